@@ -27,10 +27,11 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   private boolean due;
 
   /**
-   * Creates a writer for an anchor file (the journal's newest record hashes) that has already been
-   * verified.
+   * Creates a writer for the journal anchor, the file that holds the newest record hash of each
+   * journal stream.
    *
-   * @param failed called when a write fails; the file refuses later writes
+   * @param file the anchor file, which the caller has already verified
+   * @param failed called when a write fails; the file then refuses all later writes
    */
   public AnchorWriter(AnchorFile file, Consumer<RuntimeException> failed) {
     this.file = file;
@@ -39,14 +40,17 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   }
 
   /**
-   * Returns the last record hashes of the journal that the current journal replaced. The list is
-   * empty once the current journal has recorded them.
+   * If this node's journal has replaced an older journal, returns the last record hash of each of
+   * the older journal's streams. The list is empty once the new journal has recorded these hashes.
    */
   public synchronized List<LinkChain> before() {
     return anchor.before();
   }
 
-  /** Records that a journal stream has durably reached this position. */
+  /**
+   * Schedules a write of a journal stream's newest sequence number and record hash to the anchor
+   * file. The record must already be durable in the journal.
+   */
   @Override
   public synchronized void accept(LinkChain position) {
     JournalAnchor next = anchor.with(position);
@@ -72,7 +76,10 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
     return anchor.canonical();
   }
 
-  /** Waits up to ten seconds for the newest positions to become durable. */
+  /**
+   * Waits up to ten seconds for pending writes to the anchor file to finish, and then closes the
+   * file.
+   */
   @Override
   public void close() {
     thread.shutdown();

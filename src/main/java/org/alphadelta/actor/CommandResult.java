@@ -4,7 +4,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 
 /**
- * The result of an operator's command. In a clustered validator it may come from another machine.
+ * The result of an operator's command: accepted or refused. If the validator runs on a cluster of
+ * machines, the result may be sent from one machine to another.
  */
 public sealed interface CommandResult extends ClusterMessage {
   /** Returns the refusal of a command that may succeed later. */

@@ -21,7 +21,8 @@ import org.alphadelta.wire.PeerClass;
  */
 public final class FairQueue<T> {
   /**
-   * The maximum unused CPU time, in nanoseconds, that an idle peer class can save up for a burst.
+   * The maximum unused CPU time, in nanoseconds, that a class of peers (such as all untrusted
+   * peers) can save up while idle and spend later in a burst.
    */
   static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -29,7 +30,10 @@ public final class FairQueue<T> {
   private static final List<PeerClass> ORDER =
       List.of(PeerClass.MEMBER, PeerClass.PINNED, PeerClass.STRANGER);
 
-  /** A piece of work that was removed from the queue. Report its cost with {@link #spent}. */
+  /**
+   * A piece of work that was removed from the queue, with the peer that asked for it. After doing
+   * the work, report the CPU time that it took with {@link #spent}.
+   */
   public record Turn<T>(PeerClass from, String peer, T work) {}
 
   private static final class ClassQueue<T> {
@@ -47,8 +51,8 @@ public final class FairQueue<T> {
   /**
    * Creates an empty queue.
    *
-   * @param percent the members' CPU budget in percent of one core; each other class gets half as
-   *     much
+   * @param percent the CPU budget for the work of all committee members, in percent of one core;
+   *     configured peers and untrusted peers each get half as much
    */
   public FairQueue(int percent, long nowNanos) {
     this.percent = percent;
@@ -78,8 +82,8 @@ public final class FairQueue<T> {
   }
 
   /**
-   * Removes the next piece of work from the highest-priority peer class that is within its CPU
-   * budget.
+   * Removes the next piece of work. Committee members are served first, then configured peers, then
+   * untrusted peers. A class of peers that has used up its CPU budget is skipped.
    */
   public Optional<Turn<T>> next(long nowNanos) {
     for (PeerClass from : ORDER) {

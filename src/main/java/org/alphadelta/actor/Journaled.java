@@ -16,8 +16,9 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * The state of an event-sourced actor: the position of its journal stream and the domain state that
- * its events produced.
+ * The state of an event-sourced actor. It consists of the sequence number and hash of the actor's
+ * newest journal record ({@code chain}), and the domain state that results from all its events
+ * ({@code state}).
  */
 public record Journaled<E extends Canonical, B>(
     LinkChain chain, B state, BiFunction<B, E, B> transition) {
@@ -28,9 +29,10 @@ public record Journaled<E extends Canonical, B>(
   }
 
   /**
-   * Wraps the events as the next hash-linked records of the stream, in order.
+   * Wraps events in journal records that continue this actor's stream. Each record contains the
+   * hash of the record before it.
    *
-   * @param causes supplies the earlier record that each new record names as its cause
+   * @param causes looks up the earlier record that a new record cites as its cause
    */
   public List<Linked<E>> link(
       List<? extends E> events, EventCodecs codecs, long timeMillis, Causes causes) {
@@ -64,8 +66,9 @@ public record Journaled<E extends Canonical, B>(
   }
 
   /**
-   * Returns the state after an event. A {@link StreamPruned} marker leaves the domain state
-   * unchanged, because the events that still matter are written again after it.
+   * Returns the state after applying an event. The exception is the {@link StreamPruned} event,
+   * which marks the removal of old records and leaves the domain state unchanged. Pruning writes
+   * the events that are still needed again after that marker.
    */
   public Journaled<E, B> after(Linked<E> linked) {
     Canonical event = linked.event();

@@ -90,7 +90,10 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     return journal.after(linked);
   }
 
-  /** Called for each record that is applied to the state. A new record is not durable yet. */
+  /**
+   * Called for each journal record just before its event is applied to the state, both during
+   * replay and for new events. For a new event, the call comes before the record is durable.
+   */
   protected void applied(JournalRecord record) {
     if (!isRecovered) {
       journaling.causes().add(record);

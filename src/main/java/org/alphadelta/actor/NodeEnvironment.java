@@ -11,10 +11,11 @@ import org.alphadelta.store.disk.HomeLayout;
 /**
  * The resources that all actors of a node share.
  *
- * @param verifier verifies signatures and caches the valid ones
- * @param checks verifies the signatures of gossip in the background
- * @param validator the validator key, or empty on an observer
- * @param pins the network, generation and governors that the operator trusts
+ * @param verifier verifies signatures and caches the valid signatures
+ * @param checks verifies the signatures of gossiped data on a background thread
+ * @param validator the validator key, or empty if this node is not a validator
+ * @param pins the operator's trust settings: the network to join and the validators that may vouch
+ *     for its genesis
  */
 public record NodeEnvironment(
     Disk disk,

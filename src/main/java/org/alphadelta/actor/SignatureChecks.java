@@ -15,11 +15,11 @@ import org.alphadelta.wire.PeerClass;
  * thread, so that untrusted peers cannot keep an actor busy. Consensus messages are not verified
  * here.
  *
- * <p>Peers are served round-robin, one signature at a time, and each peer class has a CPU budget
- * (see {@link FairQueue}). The node's verifier caches valid signatures, so verifying them again is
- * free.
+ * <p>Peers are served round-robin, one signature at a time, within the CPU budgets of a {@link
+ * FairQueue}. The node's verifier caches valid signatures, so an actor can later verify the same
+ * signature again at no cost.
  *
- * <p>Backpressure bounds the queue. Callers acknowledge a peer's message only after it is verified,
+ * <p>The queue needs no size limit. Callers acknowledge a peer's message only after it is verified,
  * and the node stops reading from a peer that has too many unacknowledged messages.
  */
 public final class SignatureChecks {
@@ -34,7 +34,10 @@ public final class SignatureChecks {
     }
   }
 
-  /** The CPU budget in percent of one core. It allows thousands of transactions a second. */
+  /**
+   * The CPU budget for verifying the gossip of committee members, in percent of one core. It is
+   * enough for thousands of transactions a second.
+   */
   private static final int PERCENT = 40;
 
   /** How long the idle thread waits for more work before it exits. */
@@ -115,7 +118,10 @@ public final class SignatureChecks {
     }
   }
 
-  /** Restarts the thread if work arrived while it was exiting, or if an exception killed it. */
+  /**
+   * Called when the verification thread exits, normally or with an exception. Starts a new thread
+   * if work is still queued.
+   */
   private synchronized void ended() {
     running = false;
     if (queue.pauseNanos(clock.nanos()).isPresent()) {

@@ -17,11 +17,11 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Proposal;
 
 /**
- * The messages between a node and the actor that carries out an approved upgrade. Some builds do
- * not contain that actor.
+ * The messages between a node and its upgrade actor, which switches the node to new chains after an
+ * upgrade is approved. The mainnet build has no upgrade actor.
  *
- * <p>Every message describes a state, not a change, and its sender repeats it until it takes
- * effect. Receivers must therefore tolerate late, duplicate and reordered messages.
+ * <p>Every message describes a state, not a change. The sender repeats a message until it takes
+ * effect, so receivers must tolerate late, duplicate and reordered messages.
  */
 public final class UpgradeProtocol {
   private UpgradeProtocol() {}
@@ -30,15 +30,17 @@ public final class UpgradeProtocol {
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Asks the upgrade actor to build and check both genesis blocks well before activation. Sent on
-   * every chain update once this validator has voted Yes and both parameter files are stored.
+   * Asks the upgrade actor to build and check the genesis blocks of a proposed upgrade in advance.
+   * The node sends this on every chain update, once this validator has voted Yes and has the files
+   * from which both genesis blocks are generated.
    */
   public record Prepare(GenesisPairId source, Proposal proposal) implements Command {}
 
   /**
-   * Lists the proposals of the source chain that can still be approved. The upgrade actor discards
-   * its preparations for proposals that are not in {@code proposals}. Sent on every chain update.
+   * Tells the upgrade actor which upgrade proposals can still be approved. The actor discards what
+   * it has prepared for any proposal that is not in {@code proposals}. Sent on every chain update.
    *
+   * @param source the chains on which the proposals are voted on
    * @param proposals the proposals on which this validator has voted Yes
    * @param undecided the proposals on which the operator may still vote Yes
    */
@@ -51,42 +53,52 @@ public final class UpgradeProtocol {
   }
 
   /**
-   * The source chain has approved a proposal on which this validator voted Yes, as {@code
-   * certificate} proves. Repeated until the upgrade actor responds with {@link RetireSource}.
+   * Tells the upgrade actor to carry out an upgrade that this validator voted for. {@code
+   * certificate} proves that the upgrade was approved on the old chains ({@code source}). The node
+   * repeats this message until the upgrade actor responds with {@link RetireSource}.
    */
   public record Activate(GenesisPairId source, UpgradeCertificate certificate) implements Command {}
 
   /**
-   * A chain has executed block {@code head} at {@code height}. Sent at least once per height, for
-   * every chain pair of this node.
+   * Tells the upgrade actor that a chain has executed the block with hash {@code head} at {@code
+   * height}. Sent at least once per height for every chain that this node runs.
    */
   public record ChainAdvanced(GenesisPairId pair, ChainKind kind, long height, Hash head)
       implements Command {}
 
   /**
-   * The source committee's last Delta block (the closing block) is final on this machine. Repeated
-   * as long as the chain pair is open.
+   * Tells the upgrade actor that this validator's work on the old Delta chain is over: the last
+   * Delta block of the pre-upgrade committee is final on this machine. Repeated for as long as the
+   * node keeps the old chains open.
    */
   public record DeltaClosed(GenesisPairId source, long height, Hash block) implements Command {}
 
   /**
-   * Reports how far the local clock is ahead of the timestamp of a new block that another validator
-   * proposed. Sent for each such Alpha block.
+   * Reports how far the local clock is ahead of the timestamp in a new Alpha block. Sent for each
+   * Alpha block that another validator proposed.
    */
   public record ClockCompared(GenesisPairId source, long aheadMillis) implements Command {}
 
-  /** Retries all unfinished upgrade steps, in particular the blocked ones. */
+  /**
+   * Asks the upgrade actor to retry all unfinished steps, including steps that an earlier failure
+   * has blocked.
+   */
   public record Retry(Occasion occasion) implements Command {}
 
-  /** The reason for retrying a blocked upgrade. The numbers are part of the journal format. */
+  /**
+   * The trigger for retrying a blocked upgrade. The number of each constant is stored in the
+   * journal and must not change.
+   */
   public enum Occasion implements Numbered, Labeled {
     /** The retry timer fired. The backoff grows with each attempt. */
     TIME,
     OPERATOR,
-    /** A missing parameter file was fetched. */
+    /**
+     * The node has fetched a missing parameter file, which it needs to generate the new genesis.
+     */
     PARAMETERS;
 
-    /** The codec for a field of this type. */
+    /** Encodes this enum as a field of a {@code Codec}. */
     public static final FieldType<Occasion> TYPE = Numbered.type("occasion", Occasion.class);
   }
 
@@ -97,30 +109,35 @@ public final class UpgradeProtocol {
   public sealed interface Notification extends LocalMessage {}
 
   /**
-   * The upgrade actor has replayed its journal, and all journaled decisions are applied on disk.
+   * Tells the node that the upgrade actor has replayed its journal and that the files on disk match
+   * the journal.
    *
-   * @param current the chain pair that an upgrade has started, or empty if the node should run the
-   *     genesis that it accepted itself
+   * @param current the chains that an upgrade has started; empty if no upgrade has started any, in
+   *     which case the node runs the chains of its original genesis
    */
   public record Recovered(Optional<GenesisPairId> current) implements Notification {}
 
   /**
-   * This validator has left the source's Alpha chain at {@code height}. The node must sign nothing
-   * above that height on Alpha and keep serving the blocks. It keeps voting on Delta until the
-   * source committee's last Delta block is final.
+   * Tells the node that an upgrade has removed this validator from the old Alpha chain at {@code
+   * height}. The node must sign nothing above that height on the old Alpha chain, but keeps serving
+   * its blocks. On the old Delta chain, the node keeps voting until the last block of the
+   * pre-upgrade committee is final.
    */
   public record RetireSource(GenesisPairId source, long height) implements Notification {}
 
   /**
-   * Tells the node to run the new Alpha chain. Its directory, signing state and {@code
-   * chains/current} are already durable.
+   * Tells the node to run the new Alpha chain of an upgrade. The chain's directory, its
+   * double-signing protection file and the pointer {@code chains/current} are already durable.
    *
-   * @param attestation this validator's attestation, if it is a governor of the new chain pair
+   * @param attestation this validator's signature over the new genesis hashes; present only if it
+   *     is a governor (a validator that vouches for the genesis) of the new chains
    */
   public record StartAlpha(GenesisPair pair, Optional<SignedAttestation> attestation)
       implements Notification {}
 
-  /** Tells the node to run the new Delta chain as well. */
+  /**
+   * Tells the node to run the new Delta chain of an upgrade, in addition to the new Alpha chain.
+   */
   public record StartDelta(GenesisPairId pair) implements Notification {}
 
   /** Asks the node to fetch a missing parameter file from peers and then to send {@link Retry}. */
@@ -129,8 +146,9 @@ public final class UpgradeProtocol {
   /**
    * Reports the latest step of an upgrade, for the node's status.
    *
-   * @param blocked the reason why the upgrade waits for the operator, if it does
-   * @param others earlier upgrades, and upgrades that are being prepared at the same time
+   * @param blocked the reason why the upgrade cannot continue without the operator; empty if it can
+   *     continue
+   * @param others the progress of earlier upgrades, and of other upgrades that are being prepared
    */
   public record Progress(
       Hash proposal,
@@ -146,8 +164,8 @@ public final class UpgradeProtocol {
   }
 
   /**
-   * Lists, as warnings, the problems that would block an upgrade if the operator voted Yes on an
-   * undecided proposal.
+   * Warns the operator about upgrade proposals that this validator has not voted on yet. {@code
+   * obstacles} lists the problems that would block the upgrade on this node after a Yes vote.
    */
   public record Foreseen(GenesisPairId source, List<String> obstacles) implements Notification {
     public Foreseen {
@@ -155,7 +173,10 @@ public final class UpgradeProtocol {
     }
   }
 
-  /** No upgrade is prepared or completed, so the status shows none. */
+  /**
+   * Tells the node that no upgrade is being prepared, in progress or completed, so that its status
+   * shows no upgrade.
+   */
   public record NoUpgrade() implements Notification {}
 
   /** Tells the node to exit with code 20, so that the mainnet build can continue the upgrade. */

@@ -39,9 +39,10 @@ public final class AdminServer {
   private final HttpGateway gateway;
 
   /**
-   * Creates a server that accepts {@code token}.
+   * Creates the admin server, which admits only requests that carry the bearer token {@code token}.
    *
-   * @param validator signs the requests; in a clustered validator it may run on another machine
+   * @param validator signs the transactions that the operator requests. If the validator runs on
+   *     several machines, the signing may happen on another machine.
    * @throws IllegalArgumentException if the token has fewer than 32 characters
    */
   public AdminServer(NodePort node, ValidatorPort validator, String token) {

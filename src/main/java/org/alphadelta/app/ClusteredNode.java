@@ -53,26 +53,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one machine of a clustered validator. Only the machine that holds the seat (the exclusive
- * right to sign) uses the validator key, and it keeps its signing state in the shared database. The
- * other machines follow the chains without signing. Each change of role starts a new node in this
- * process.
+ * Runs one machine of a validator that runs on several machines. Only the machine that holds the
+ * seat (the exclusive right to sign) uses the validator key, and it keeps its signing state in the
+ * shared database. The other machines follow the chains without signing.
  *
- * <p>A following machine becomes the holder when it takes the seat. It restarts as a follower when
- * it needs fresh heights from its peers after a database rollback. The holder becomes a follower
- * when it loses or gives up the seat. A signal or a fatal error ends the process in either role.
+ * <p>Whenever this machine takes or loses the seat, it stops its node and starts a new one in the
+ * same process. A non-signing node is also restarted after a database rollback, to collect fresh
+ * heights from its peers. A signal or a fatal error ends the process.
  */
 final class ClusteredNode {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * The longest time that the signing machine waits for a gap between votes before it shuts down.
+   * When a clustered validator's signing machine is told to shut down, it first waits for a pause
+   * between consensus votes, so that the failover misses no vote. This is the longest that it
+   * waits.
    */
   private static final Duration STOP_GAP_TIMEOUT = Duration.ofSeconds(3);
 
   /**
-   * The longest time that the signing machine waits for a gap between votes before it passes
-   * signing to another machine. It is short, because an operator is waiting for the move.
+   * When an operator moves signing to another machine of a clustered validator, the signing machine
+   * first waits for a pause between consensus votes. This is the longest that it waits. It is
+   * short, because the operator is waiting too.
    */
   private static final Duration MOVE_GAP_TIMEOUT = Duration.ofMillis(400);
 
@@ -99,8 +101,8 @@ final class ClusteredNode {
   private volatile Runnable stop = () -> {};
 
   /**
-   * The event that says why this machine stopped signing. The next non-signing node writes it to
-   * its journal when it starts.
+   * The journal event that says why this machine stopped signing. The machine then restarts its
+   * node in non-signing mode, and that node journals the event.
    */
   private final AtomicReference<Optional<NodeEvent>> change =
       new AtomicReference<>(Optional.empty());
@@ -186,7 +188,8 @@ final class ClusteredNode {
   }
 
   /**
-   * Waits for the warm-up, which writes to the home and must finish before the lock is released.
+   * Waits for the thread that warms up the consensus and database code. That thread writes to the
+   * home directory, so it must finish before the directory's lock is released.
    */
   private static void await(Thread warmUp) {
     try {
@@ -225,7 +228,11 @@ final class ClusteredNode {
     }
   }
 
-  /** Turns a change of role into an exit if the process has been asked to stop. */
+  /**
+   * Returns the reason for the process to exit, or empty if it should start its next node. The
+   * result is {@code end}, except that an empty {@code end} becomes a clean exit once a stop signal
+   * has arrived.
+   */
   private Optional<Node.Stop> unlessStopping(Optional<Node.Stop> end) {
     return end.isEmpty() && stopping
         ? Optional.of(new Node.Stop(ExitCode.DONE, "told to stop"))
@@ -233,8 +240,9 @@ final class ClusteredNode {
   }
 
   /**
-   * Runs a node that does not sign. It ends when this machine takes the seat (the right to sign),
-   * or must collect its peers' heights again after a database rollback.
+   * Runs a node that follows the chains without signing, until this machine takes the seat (the
+   * right to sign). The node also ends after a database rollback, so that its replacement can
+   * collect fresh heights from peers. Returns the reason if the whole process must exit.
    */
   private Optional<Node.Stop> follow(AtomicReference<SeatCandidate.@Nullable Taken> taken)
       throws IOException {

@@ -37,9 +37,10 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Warms up the consensus code by deciding a few heights in memory with throwaway keys. A machine
- * without the seat (the right to sign) never runs consensus, and the first run of that code takes
- * longer than a block. Without the warm-up, most failovers would miss a vote.
+ * Warms up the JVM's consensus code by deciding a few heights in memory with throwaway keys. The
+ * standby machines of a clustered validator never run consensus, and the first run of that code
+ * takes longer than a block. Without the warm-up, a standby machine that takes over would usually
+ * miss a vote.
  */
 final class ConsensusWarmUp {
   static final int HEIGHTS = 8;
@@ -108,7 +109,10 @@ final class ConsensusWarmUp {
     return decided;
   }
 
-  /** Carries out an effect. No message is lost here, so timers can be ignored. */
+  /**
+   * Carries out an action that a warm-up validator's consensus engine has requested. Timers are
+   * ignored, because the in-memory warm-up never loses a message.
+   */
   private void perform(Player of, Effect effect) {
     if (effect instanceof Effect.Broadcast(ConsensusMessage message)) {
       send(of, to -> !to.equals(of.identity()), message);

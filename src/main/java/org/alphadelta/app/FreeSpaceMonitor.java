@@ -12,7 +12,10 @@ import org.alphadelta.store.disk.FreeSpaceCheck;
  * node before the disk is full.
  */
 final class FreeSpaceMonitor {
-  /** The interval is short because any other process can fill the disk quickly. */
+  /**
+   * How often the free disk space is checked. The interval is short, because another process can
+   * fill the disk quickly.
+   */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private FreeSpaceMonitor() {}

@@ -14,8 +14,8 @@ import org.alphadelta.core.MonotonicClock;
  */
 final class HeapWatchdog implements AutoCloseable {
   /**
-   * The same exit code that the JVM uses when it runs out of memory. A service manager restarts the
-   * node.
+   * The exit code with which the watchdog halts the process. The JVM uses the same code when it
+   * runs out of memory, and a service manager then restarts the node.
    */
   static final int EXIT_CODE = 3;
 
@@ -43,8 +43,8 @@ final class HeapWatchdog implements AutoCloseable {
   }
 
   /**
-   * Starts watching. Close the watchdog when the node stops, because the process may have other
-   * work.
+   * Starts a thread that halts the process if garbage collection takes nearly all its time. Close
+   * the watchdog when the node stops, because the process may go on to do other work.
    */
   static HeapWatchdog start(Consumer<String> say) {
     HeapWatchdog watch = new HeapWatchdog(say);

@@ -14,8 +14,9 @@ import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.SharedJournal;
 
 /**
- * Reads the shared journal once while a machine starts, to load the database libraries. Loading
- * them would otherwise take longer than all the rest of a failover.
+ * Loads the database libraries on a clustered validator's machine by reading the journal once at
+ * startup. Otherwise they would be loaded when the machine takes over signing, which would take
+ * longer than all the rest of the failover.
  */
 final class JournalWarmUp {
   private JournalWarmUp() {}

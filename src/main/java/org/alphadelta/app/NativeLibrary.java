@@ -9,8 +9,9 @@ final class NativeLibrary {
   private NativeLibrary() {}
 
   /**
-   * Sets the directory and empties it, since a killed process leaves its copy of the library
-   * behind.
+   * Makes LevelDB unpack its native library into {@code scratch}. The directory is emptied first,
+   * because a killed process leaves its copy of the library behind. If {@code used} is false, the
+   * native library is turned off.
    */
   static void unpackInto(Path scratch, boolean used) throws IOException {
     Files.createDirectories(scratch);

@@ -11,8 +11,9 @@ import org.alphadelta.core.OperatorError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node in a clustered validator's process. A background thread stops the node when
- * this machine gains or loses the seat (the right to sign).
+ * Runs a node on one machine of a clustered validator until the machine gains or loses the seat
+ * (the right to sign). A background thread watches for that change and stops the node. The process
+ * then starts a new node in the new role.
  */
 final class NodeIncarnation {
   private final NodeProcess node;

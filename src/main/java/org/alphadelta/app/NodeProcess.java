@@ -92,10 +92,10 @@ final class NodeProcess {
   private volatile NetworkId network;
 
   /**
-   * The keys of a node: the node key identifies it to peers, and the validator key signs votes.
+   * The keys of a node. The node key identifies it to peers, and the validator key signs votes.
    *
-   * @param self the validator that this node belongs to, even while another machine holds the seat
-   *     (the right to sign)
+   * @param self the public key of the validator that this node belongs to; present even on a
+   *     clustered validator's standby machine, where {@code validator} is empty
    */
   record Keys(KeyPair node, Optional<KeyPair> validator, Optional<PublicKey> self) {
     Keys(KeyPair node, Optional<KeyPair> validator) {
@@ -103,7 +103,10 @@ final class NodeProcess {
     }
   }
 
-  /** The build, configuration and pinned governors of a node. */
+  /**
+   * The build, the configuration and the trusted governors (from the pin file) with which a node
+   * starts.
+   */
   record Definition(CliContext context, NodeConfig config, Pins pins) {}
 
   /**
@@ -206,8 +209,9 @@ final class NodeProcess {
   }
 
   /**
-   * Returns the reason for stopping. If a write failed because the disk is full, the result has the
-   * exit code that allows a restart. Otherwise it is {@code why}.
+   * Returns {@code why}, unless the node is stopping because a write failed on a full disk. In that
+   * case returns a stop with {@link ExitCode#NO_ROOM}, which shows that the node can be restarted
+   * once space is freed.
    */
   private Node.Stop fullOr(Node.Stop why) {
     return why.exitCode() != ExitCode.DONE && why.reason().contains(NO_SPACE)
@@ -229,7 +233,10 @@ final class NodeProcess {
     return fullOr(shutdown.await());
   }
 
-  /** Reports a failed start with the exit code that allows a restart. */
+  /**
+   * Converts an exception during startup to a stop with {@link ExitCode#FAILURE}, after which a
+   * service manager may restart the node.
+   */
   private static Node.Stop unopened(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     return new Node.Stop(ExitCode.FAILURE, "the node did not start: " + cause);

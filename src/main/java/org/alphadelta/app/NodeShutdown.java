@@ -37,7 +37,10 @@ final class NodeShutdown {
     return reason.join();
   }
 
-  /** Makes a signal, or the termination of the actor system, request a shutdown too. */
+  /**
+   * Registers hooks that begin the node's shutdown when the process gets a signal or the actor
+   * system terminates. The hooks also write the reason to the journal.
+   */
   void follow(ActorSystem<Node.Command> system) {
     CoordinatedShutdown phases = CoordinatedShutdown.get(system);
     phases.addTask(
@@ -78,7 +81,10 @@ final class NodeShutdown {
     system.getWhenTerminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Returns a successful exit after a signal, and a failure otherwise. */
+  /**
+   * Returns the exit code and reason for a shutdown that Akka began: success if a signal caused it,
+   * and failure otherwise.
+   */
   private static Node.Stop reasonOf(CoordinatedShutdown phases) {
     boolean signal =
         phases.getShutdownReason().filter(CoordinatedShutdown.jvmExitReason()::equals).isPresent();

@@ -23,10 +23,11 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
   }
 
   /**
-   * The state that a node shares with the other machines of a clustered validator.
+   * What a node needs in order to cooperate with the other machines of a clustered validator.
    *
    * @param heights receives the current heights of the chains
-   * @param commands maps this node to the node that executes an operator's commands
+   * @param commands given this node, returns where to send an operator's commands: to this node if
+   *     it signs, and otherwise to the signing machine
    */
   record OtherMachines(
       SeatReport seat,
@@ -53,7 +54,10 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
             node -> node));
   }
 
-  /** Returns this storage for a machine of a clustered validator. */
+  /**
+   * Returns a copy of this storage that cooperates with the other machines of a clustered validator
+   * through {@code machines}.
+   */
   NodeStorage among(OtherMachines machines) {
     return new NodeStorage(disk, home, akka, machines);
   }

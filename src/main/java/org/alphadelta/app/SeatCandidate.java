@@ -28,17 +28,24 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Competes for the seat (the exclusive right to sign) on behalf of a follower machine. It takes the
- * seat when it is free. After a database rollback, it first repairs the signing state in the
+ * Runs on a standby machine of a clustered validator, and takes the seat (the exclusive right to
+ * sign) as soon as it is free. After a database rollback, it first repairs the signing state in the
  * database.
  */
 final class SeatCandidate {
   private static final Duration CATCH_UP = Duration.ofMillis(100);
 
-  /** After this many polls, the machine assumes that no peer has the missing blocks. */
+  /**
+   * A machine that takes over signing may first have to fetch missing blocks. If it still lacks
+   * them after this many polls (100 ms each), it lets another machine of the validator take over.
+   */
   private static final int MAX_CATCH_UP_POLLS = 30;
 
-  /** After a database rollback, how long to wait for a machine that still has the lost data. */
+  /**
+   * After a database rollback, how long to wait for another of the validator's machines to restore
+   * the lost signatures. After that, this machine uses its peers' heights to decide where signing
+   * can safely resume.
+   */
   private static final Duration OTHER_MACHINES = Duration.ofSeconds(5);
 
   /**
@@ -79,9 +86,11 @@ final class SeatCandidate {
   }
 
   /**
-   * Waits for the seat (the right to sign) to be free, takes it, and catches up with the previous
-   * holder. Returns null if the follower node must restart, because heights that peers reported
-   * before a suspected database rollback cannot be trusted.
+   * Waits until the seat (the right to sign) is free, takes it, and waits for any blocks that the
+   * previous signing machine had.
+   *
+   * <p>Returns null if this machine must restart its node first. That happens after a database
+   * rollback, because recovery needs heights that peers have reported since the rollback.
    *
    * @param beganMillis a monotonic time before the follower node's first peer connection
    */
@@ -124,8 +133,9 @@ final class SeatCandidate {
   }
 
   /**
-   * Forbids signing at every height at which this validator may already have signed, judging by the
-   * other validators' heights.
+   * Recovers from a database rollback whose lost signatures cannot be restored. It derives from the
+   * other validators' heights how far this validator may already have signed, and forbids signing
+   * up to there. Does nothing until enough validators have reported their heights.
    */
   private void forbid(SeatPoll poll, MemberHeights heights) throws SQLException, IOException {
     Optional<Map<ChainId, Long>> last =

@@ -123,8 +123,9 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Refuses to start the home of a clustered validator's machine as a standalone node. Its latest
-   * signing state is in the database, so it could sign twice.
+   * Refuses to start a standalone node in a home directory that belongs to a clustered validator.
+   * The validator's latest signing state is in the shared database, so a node that used only local
+   * files could double-sign.
    */
   private void requireOnlyMachine(HomeLayout home) {
     if (disk.exists(home.follower().records())) {
@@ -139,9 +140,10 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Moves a clustered validator from its database back into this home before the mainnet build
-   * takes over, because that build reads only local files. The first machine to do this keeps the
-   * validator, and the others never sign again.
+   * Turns a clustered validator back into a single-machine validator before the mainnet build takes
+   * over, because that build reads only local files. The signing state and journal move from the
+   * database into this home directory. The first machine to do this becomes the validator's only
+   * machine, and the others never sign again.
    */
   private void leaveCluster(NodeConfig config) throws IOException, KeyFileException {
     new Migration(
@@ -224,7 +226,10 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  /** Stands in for the upgrade actor. It only reports to the node which chain pair is current. */
+  /**
+   * Returns a stand-in for the upgrade actor of an archive node. It tells the node once which chain
+   * pair is current, and ignores all messages.
+   */
   private static Behavior<UpgradeProtocol.Command> swappedTo(
       Optional<GenesisPairId> pair, ActorRef<UpgradeProtocol.Notification> node) {
     node.tell(new UpgradeProtocol.Recovered(pair));

@@ -70,7 +70,8 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   }
 
   /**
-   * Returns a hash of the effective configuration, by which the journal shows that it has changed.
+   * Returns a hash of all effective configuration values. It is journaled at each start, so the
+   * journal shows when the configuration has changed.
    */
   Hash digest() {
     return Sha256.plain(

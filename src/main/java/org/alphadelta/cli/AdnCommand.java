@@ -54,7 +54,8 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   }
 
   /**
-   * Formats each scalar field of a record as a line. {@code layout} takes the JSON key and value.
+   * Formats each scalar field of a record as one line. {@code layout} is a format string with two
+   * arguments: the field's JSON key and its value.
    */
   public static List<String> fieldLines(Object json, String layout) {
     return Json.tree(json).properties().stream()

@@ -13,7 +13,7 @@ import org.alphadelta.journal.EventCodecs;
  * The dependencies of the commands, supplied by the application at start-up.
  *
  * @param settings the configuration keys that this build adds to the common keys
- * @param checks the semantic checks that {@code adn journal verify} runs
+ * @param checks the checks that {@code adn journal verify} runs on the meaning of events
  * @param actors the initial state of each event-sourced actor, for {@code adn journal replay}
  */
 public record CliContext(

@@ -86,7 +86,10 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     };
   }
 
-  /** Fails with exit code 3 if there is a rejection. {@code subject} names the input checked. */
+  /**
+   * Fails with exit code 3 if a validation has produced a {@code rejection}. {@code subject} names
+   * the validated input in the error message.
+   */
   public static void requireValid(Object subject, Optional<Rejection> rejection) {
     if (rejection.isPresent()) {
       throw OperatorError.no(subject + ": " + rejection.get().sentence());

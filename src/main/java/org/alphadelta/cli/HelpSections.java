@@ -9,8 +9,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Lays out the {@code --help} text of a command, with the examples first and in the same way in
- * every locale.
+ * Lays out the {@code --help} text of a command. The examples come first, and the layout does not
+ * depend on the locale.
  */
 public final class HelpSections {
   private HelpSections() {}

@@ -42,8 +42,8 @@ public final class HomeFiles {
   private HomeFiles() {}
 
   /**
-   * Returns the home at {@code root}. Fails with exit code 2 if {@code adn init} has not created
-   * it.
+   * Returns the node home directory at {@code root}. Fails with exit code 2 if {@code adn init} has
+   * not created a home there.
    */
   public static Home existing(Path root) {
     Home home = new Home(root);
@@ -102,8 +102,8 @@ public final class HomeFiles {
   }
 
   /**
-   * Reads the home's pin file. Fails with exit code 2 if the file is for a different network than
-   * the configuration.
+   * Reads the node's pin file, which lists the network and the governors that the operator trusts.
+   * Fails with exit code 2 if the pin file and the configuration name different networks.
    */
   public static Pins pins(NodeConfig config) throws ConfigException {
     Pins pins = PinFile.read(config.home().pinFile());
@@ -118,8 +118,9 @@ public final class HomeFiles {
   }
 
   /**
-   * Returns the network of the chains that the home runs, or the configured network if it has no
-   * chains yet. The two can differ after an upgrade.
+   * Returns the network of the chains that the node currently runs, or the configured network if
+   * the node has no chains yet. After an upgrade, the node may run a different network than its
+   * configuration names.
    */
   public static NetworkId network(NodeConfig config) {
     try {
@@ -133,8 +134,8 @@ public final class HomeFiles {
   }
 
   /**
-   * Locks a home so that a command can change it. Fails with exit code 10 if another process holds
-   * the lock.
+   * Locks a node's home directory so that a command can change it. Fails with exit code 10 if
+   * another process holds the lock.
    */
   public static HomeLock lock(Home home) {
     return HomeLock.require(layout(home));

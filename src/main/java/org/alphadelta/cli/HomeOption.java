@@ -17,7 +17,10 @@ public final class HomeOption {
     return home;
   }
 
-  /** Returns the home. Fails with exit code 2 if the directory is not a home. */
+  /**
+   * Returns the node home directory given by {@code --home}. Fails with exit code 2 if {@code adn
+   * init} has not created a home there.
+   */
   public Home existing() {
     return HomeFiles.existing(home);
   }

@@ -3,7 +3,10 @@ package org.alphadelta.cli;
 import org.alphadelta.core.chain.NetworkId;
 import picocli.CommandLine.Option;
 
-/** A picocli mixin for {@code --network}, the network of a new home or genesis. */
+/**
+ * A picocli mixin for {@code --network}, which selects the network for which a node directory or a
+ * genesis is created.
+ */
 public final class NetworkOption {
   @Option(
       names = "--network",

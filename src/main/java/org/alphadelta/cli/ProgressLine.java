@@ -6,7 +6,10 @@ import org.alphadelta.core.MonotonicClock;
 
 /** Shows a progress line on the terminal once a command has run for more than a second. */
 public final class ProgressLine implements AutoCloseable {
-  /** The launcher sets this system property when stdout is redirected but stderr is a terminal. */
+  /**
+   * The launcher script sets this system property when stdout is redirected but stderr is a
+   * terminal. The progress line is then still shown.
+   */
   private static final String WATCHED = "progress.watched";
 
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);

@@ -11,11 +11,17 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** Gives commands read access to the records that a clustered validator keeps in its database. */
+/**
+ * Gives commands read access to the data of a clustered validator. Such a validator runs on several
+ * machines and keeps its journal and signing state in a shared database.
+ */
 public final class SharedRecords {
   private SharedRecords() {}
 
-  /** Returns the home's configuration if the home belongs to a clustered validator. */
+  /**
+   * Returns the node's configuration if the node is one machine of a clustered validator, and empty
+   * otherwise.
+   */
   public static Optional<NodeConfig> shared(Home home, CliContext context) {
     if (!Files.exists(HomeFiles.layout(home).follower().records())) {
       return Optional.empty();
@@ -28,8 +34,9 @@ public final class SharedRecords {
   }
 
   /**
-   * Fails with exit code 2 in the home of a clustered validator, where the local records are only
-   * copies and must not be changed.
+   * Fails with exit code 2 if {@code home} belongs to a validator that runs on several machines.
+   * Such a validator keeps its records in a shared database. The local files are only copies, so a
+   * command must not change them.
    */
   public static void requireNone(HomeLayout home) {
     if (Files.exists(home.follower().records())) {
@@ -40,14 +47,18 @@ public final class SharedRecords {
     }
   }
 
-  /** Reads the signing state from a home layout. */
+  /**
+   * Reads a validator's signing state (the record of what it last signed) from the files of a node
+   * directory.
+   */
   public interface SigningReader<T> {
     T read(HomeLayout copies) throws IOException;
   }
 
   /**
-   * Applies {@code reader} to the home's signing state. For a clustered validator, it reads a
-   * temporary copy from the database.
+   * Runs {@code reader} on the node's signing state, which records what the validator last signed.
+   * If the validator runs on several machines, the state is in their shared database, and {@code
+   * reader} gets a temporary copy.
    */
   public static <T> T readSigning(Home home, CliContext context, SigningReader<T> reader)
       throws IOException {

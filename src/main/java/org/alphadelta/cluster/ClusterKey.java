@@ -29,7 +29,8 @@ public final class ClusterKey {
   }
 
   /**
-   * Reads this machine's copy of the key.
+   * Reads this machine's copy of the cluster key, with which a validator's machines authenticate
+   * each other.
    *
    * @throws OperatorError with exit code 2 if the file is missing
    */
@@ -44,8 +45,9 @@ public final class ClusterKey {
   }
 
   /**
-   * Creates and registers the key if the database has none. Otherwise checks that this machine has
-   * the registered key.
+   * Sets up the cluster key, with which a validator's machines authenticate each other. If the
+   * database has no key yet, registers this machine's key, generating it first if necessary.
+   * Otherwise checks that this machine has the registered key.
    */
   public static void ensure(NodeConfig config, Database database, SecureRandom random)
       throws KeyFileException {
@@ -70,7 +72,10 @@ public final class ClusterKey {
     }
   }
 
-  /** Fails with exit code 2 if the database has registered a different key. */
+  /**
+   * Fails with exit code 2 if this machine's cluster key, {@code own}, differs from the key that
+   * the validator's machines have registered in the database.
+   */
   static void require(Seat seat, HomeLayout home, PublicKey own) {
     if (!seat.clusterKey().equals(own.hex())) {
       throw OperatorError.usage(

@@ -81,9 +81,9 @@ public record ClusterSettings(
   }
 
   /**
-   * Returns the settings with which this machine finds the others.
+   * Reads from the configuration how this machine finds the other machines of its validator.
    *
-   * @throws OperatorError with exit code 2 if the keys contradict each other
+   * @throws OperatorError with exit code 2 if the configuration keys contradict each other
    */
   public static MembershipSettings membership(Settings settings) {
     String host = settings.get(ClusterKeys.HOST);

@@ -36,9 +36,9 @@ public final class Database {
   }
 
   /**
-   * Returns the database that a home is configured for.
+   * Returns the clustered validator's database that {@code config} names.
    *
-   * @throws OperatorError with exit code 2 if it holds another validator
+   * @throws OperatorError with exit code 2 if the database belongs to a different validator
    */
   public static Database ofValidator(NodeConfig config) {
     Database database = new Database(ClusterSettings.of(config));
@@ -62,8 +62,9 @@ public final class Database {
   }
 
   /**
-   * Fails with exit code 2 or 10 if this machine must not use the database. An unreachable database
-   * is not an error here, because it may come back.
+   * Checks that this machine may use the clustered validator's database. Fails with exit code 2 if
+   * the login or the keys do not match the database, and with exit code 10 if the validator has
+   * been moved out of it. An unreachable database is not an error here, because it may come back.
    */
   public void requireUsable(HomeLayout home, MachinePoller.Identity keys) {
     try (Connection connection = sessions.open(Optional.empty())) {
@@ -80,8 +81,8 @@ public final class Database {
   }
 
   /**
-   * Converts a failure to an error for the operator: exit code 2 if access was refused, otherwise
-   * 5.
+   * Converts a database failure to an error for the operator. The exit code is 2 if the
+   * configuration is wrong, for example the password, and 5 if the database is unreachable.
    */
   public OperatorError failure(SQLException e) {
     return DatabaseFailures.of(settings.database(), e);
@@ -114,8 +115,8 @@ public final class Database {
   }
 
   /**
-   * Takes the seat (the exclusive right to sign), provided that its row has not changed since the
-   * poll {@code seen}.
+   * Takes the seat (the exclusive right to sign for the validator) for this machine. This succeeds
+   * only if the seat has not changed since it was read in {@code seen}.
    *
    * @throws SQLException if the database is unreachable or another machine took the seat first
    * @throws OperatorError if this validator must not use the database
@@ -140,8 +141,9 @@ public final class Database {
   }
 
   /**
-   * Reads the current state of the seat (the right to sign). First checks whether the database was
-   * rolled back, by comparing it with this home's files.
+   * Reads the current state of the seat (the right to sign for the validator). If this machine's
+   * local files show that the database has lost data, first marks the database as rolled back,
+   * which pauses signing.
    */
   public SeatPoll look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
@@ -171,8 +173,11 @@ public final class Database {
   }
 
   /**
-   * Revokes the seat (the right to sign) from its holder and reserves it for {@code machine} for
-   * the next few seconds.
+   * Takes the seat (the right to sign for the validator) away from the machine that has it, and
+   * reserves it for {@code machine} for a few seconds. If {@code machine} is empty, any machine may
+   * take the seat.
+   *
+   * @throws SQLException if the seat has changed hands since {@code epoch}
    */
   public void offer(long epoch, String machine) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
@@ -189,9 +194,10 @@ public final class Database {
   }
 
   /**
-   * Returns whether the database holds this validator, or false if it holds none.
+   * Returns true if the database stores the data of {@code validator}, and false if it stores no
+   * validator's data yet.
    *
-   * @throws OperatorError with exit code 2 if it holds another validator
+   * @throws OperatorError with exit code 2 if the database belongs to a different validator
    */
   public boolean hasValidator(PublicKey validator) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
@@ -203,7 +209,7 @@ public final class Database {
     }
   }
 
-  /** Fails with exit code 2 if the database already holds a validator. */
+  /** Fails with exit code 2 if the database already stores a validator's data. */
   void requireEmpty() throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
       requireEmpty(seat(connection));
@@ -221,15 +227,15 @@ public final class Database {
     }
   }
 
-  /** Writes a validator's files and journal. */
+  /** A callback that writes a validator's signing files and journal into an empty database. */
   interface Filling {
     void with(HeldSeat seat);
   }
 
   /**
-   * Fills an empty database in one transaction.
+   * Writes a validator's signing files and journal into an empty database, in one transaction.
    *
-   * @throws OperatorError if it already holds a validator
+   * @throws OperatorError if the database already stores a validator's data
    */
   void fill(PublicKey validator, Filling filling) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
@@ -290,14 +296,21 @@ public final class Database {
     }
   }
 
-  /** Returns what each machine has reported as signed since a database rollback was detected. */
+  /**
+   * Returns the last signatures that each of the validator's machines has reported since a database
+   * rollback was detected. They show which signatures the database has lost.
+   */
   public SigningRecovery recollection() throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
       return SigningRecovery.of(connection);
     }
   }
 
-  /** Records the operator's confirmation that no missing machine has signed anything later. */
+  /**
+   * Lets recovery from a database rollback finish although some of the validator's machines have
+   * not reported their last signatures. It records the operator's confirmation that those machines
+   * signed nothing newer than what is known.
+   */
   public void complete(Seat seen) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
         PreparedStatement update =
@@ -319,8 +332,9 @@ public final class Database {
   }
 
   /**
-   * Terminates the database sessions of the machine that held the seat (the right to sign) before.
-   * If that machine was paused during a write, its locks would block the new holder.
+   * Terminates the database sessions of the machine that signed for the validator during {@code
+   * epoch}. If that machine was paused in the middle of a write, its locks would block the machine
+   * that takes over.
    */
   private static void endSessions(Connection connection, long epoch) throws SQLException {
     try (PreparedStatement query =
@@ -334,8 +348,9 @@ public final class Database {
   }
 
   /**
-   * Assigns the seat (the right to sign) to {@code holder} and increments its epoch, with a
-   * compare-and-set on the seat's row.
+   * Assigns the seat (the right to sign) to the machine named {@code holder}, and increments the
+   * seat's epoch counter. This is a compare-and-set: it fails if the counter no longer equals
+   * {@code epoch}.
    */
   private static Seat raise(Connection connection, long epoch, String validator, String holder)
       throws SQLException {

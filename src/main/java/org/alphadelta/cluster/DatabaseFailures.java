@@ -10,8 +10,8 @@ import org.alphadelta.core.OperatorError;
 /** Distinguishes a configuration error from a database that is temporarily unreachable. */
 final class DatabaseFailures {
   /**
-   * SQLSTATE prefixes, in order: wrong password or role, missing password or TLS, unknown database,
-   * missing privilege.
+   * The SQLSTATE prefixes with which PostgreSQL refuses a misconfigured client. In list order, they
+   * mean: wrong password or role, missing password or TLS, unknown database, missing privilege.
    */
   private static final List<String> REFUSALS = List.of("28", "08004", "3D000", "42501");
 
@@ -21,7 +21,8 @@ final class DatabaseFailures {
   private DatabaseFailures() {}
 
   /**
-   * Returns a one-line error, with exit code 2 if retrying cannot help and exit code 5 otherwise.
+   * Converts a database failure to a one-line error for the operator. The exit code is 2 if the
+   * configuration is wrong, and 5 if the database is unreachable.
    */
   static OperatorError of(String database, SQLException failure) {
     String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");

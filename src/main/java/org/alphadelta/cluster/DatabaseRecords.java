@@ -24,8 +24,9 @@ public final class DatabaseRecords {
   }
 
   /**
-   * A read-only view of the journal in the database. It reports a failed session as an unreachable
-   * database instead of throwing {@link SeatLost}.
+   * A read-only view of the validator's journal in the database. {@link SharedJournal} throws
+   * {@link SeatLost} when its session fails. This view reports "database unreachable" instead,
+   * because a reader never had the right to sign.
    */
   private record Reading(SharedJournal journal) implements RecordSource {
     @Override

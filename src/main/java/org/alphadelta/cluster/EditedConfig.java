@@ -54,8 +54,9 @@ public final class EditedConfig {
   }
 
   /**
-   * Returns the key of a line, even if it is commented out. A line that starts with "# " is prose
-   * and has no key.
+   * Returns the key that a line of the configuration file sets, even if the line is commented out
+   * as in {@code #key = value}. Returns the empty string for other lines. A line that starts with
+   * "# " (with a space) is an explanatory comment.
    */
   private static String key(String line) {
     int end = line.indexOf('=');

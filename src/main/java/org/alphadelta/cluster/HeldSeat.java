@@ -7,9 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The seat (the exclusive right to sign) while this machine holds it: one database session under
- * one epoch. After any failure the outcome of the last write is unknown, so the epoch is never used
- * again.
+ * The database session through which this machine holds the seat, the exclusive right to sign for a
+ * clustered validator. Each time a machine takes the seat, it gets a new number, the epoch. After
+ * any failure the outcome of the last write is unknown, so the session is closed and its epoch is
+ * never used again.
  *
  * <pre>
  * held -> closed   by close(), or by lose() after a failed statement or doubt()
@@ -30,7 +31,10 @@ public final class HeldSeat implements AutoCloseable {
     this.seat = seat;
   }
 
-  /** A single write statement, or several reads. */
+  /**
+   * SQL to run in the signing machine's database session. It must be either a single write
+   * statement or any number of reads.
+   */
   interface Work<T> {
     T on(Connection connection) throws SQLException;
   }
@@ -45,9 +49,10 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Runs work in this session.
+   * Runs SQL in this database session. Any failure closes the session, and this machine loses the
+   * right to sign.
    *
-   * @throws SeatLost if this or any earlier work has failed
+   * @throws SeatLost if this call or an earlier call has failed
    */
   synchronized <T> T run(Work<T> work) {
     if (closed) {
@@ -66,8 +71,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Gives up the seat (the right to sign) for the rest of this epoch, because a database session
-   * has failed. Returns the exception to throw.
+   * Closes this database session after a failure, so that this machine can no longer sign until it
+   * takes the seat (the right to sign) again. Returns the exception for the caller to throw.
    */
   public SeatLost lose(String why) {
     String reason = why.lines().findFirst().orElse("");
@@ -98,8 +103,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Releases the seat (the right to sign), either to the machine that the operator chose or to the
-   * first one that asks.
+   * Releases the seat (the right to sign for the validator). If the operator has chosen the next
+   * machine, the seat is reserved for that machine. Otherwise any machine may take it.
    */
   public void giveUp() {
     run(
@@ -116,8 +121,9 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Records in the database that it has lost a signature, which pauses signing on all machines, and
-   * gives up the seat (the right to sign). Returns the exception to throw.
+   * Marks the database as having lost a signature, which pauses signing on all of the validator's
+   * machines. This machine also gives up the seat (the right to sign). Returns the exception for
+   * the caller to throw.
    */
   SeatLost doubt(String reason) {
     run(

@@ -15,11 +15,16 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * This machine's copies of the files that are shared through the database. It lists only known
- * directories instead of walking the home, because a running follower deletes other files there.
+ * This machine's local copies of the files that a clustered validator keeps in its database:
+ * signing states, consensus logs and upgrade certificates. It lists only the directories that
+ * contain such files. Walking the whole home directory could fail, because the running node deletes
+ * other files there.
  */
 record LocalCopies(Disk disk, HomeLayout home) {
-  /** Returns all shared files: first the consensus logs, then the files in {@code signing/}. */
+  /**
+   * Returns the local copy of every file that is also kept in the validator's database. The
+   * consensus logs come first.
+   */
   List<Path> all() {
     return Stream.of(logs(), in(home.signing()), in(home.certificates()))
         .flatMap(files -> files)
@@ -53,8 +58,8 @@ record LocalCopies(Disk disk, HomeLayout home) {
   }
 
   /**
-   * Returns whether a file name refers to the consensus log of a chain pair that has no directory
-   * on this machine.
+   * Returns whether {@code name}, the name of a file in the database, is the consensus log of a
+   * chain for which this machine has no directory.
    */
   boolean isOfUnseenPair(String name) {
     return name.endsWith(SharedDisk.LOG)
@@ -98,7 +103,10 @@ record LocalCopies(Disk disk, HomeLayout home) {
     }
   }
 
-  /** Returns a file's name in the database. */
+  /**
+   * Returns the name under which a local file is stored in the database, which is its path relative
+   * to the home directory.
+   */
   String name(Path file) {
     return home.home().relativize(file).toString();
   }

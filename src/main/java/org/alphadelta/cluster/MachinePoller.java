@@ -19,17 +19,20 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The thread on each machine of a clustered validator that polls the seat (the right to sign)
- * through {@link SeatWatch} and writes this machine's heartbeat to the database.
+ * A thread that runs on each machine of a clustered validator. It polls the database to see whether
+ * the seat (the right to sign) is free, and writes this machine's heartbeat there.
  *
- * <p>Mistaking a live holder for dead is safe: it loses the seat, and the database refuses its next
- * write.
+ * <p>It is safe to take the seat from a machine that only seemed dead, because the database refuses
+ * that machine's next write.
  */
 public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Duration LEAVING = Duration.ofSeconds(2);
 
-  /** Housekeeping runs on every fourth poll of the database. */
+  /**
+   * Housekeeping runs on every fourth poll of the database. It checks for a duplicate node key,
+   * refreshes the list of machines, and deletes blocks that the database no longer needs.
+   */
   private static final int POLLS_PER_HOUSEKEEPING = 4;
 
   /**
@@ -39,14 +42,15 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final Duration NAME_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * How long a report of the database server that another machine uses stays valid. This is long
-   * enough for a new coordinator to collect the reports again.
+   * Each machine of a validator reports which database server it uses, so that two primary servers
+   * can be detected. A report is trusted for this long, which is enough to bridge the restart of
+   * the actor that relays the reports.
    */
   private static final Duration VIEW_LIFETIME = Duration.ofSeconds(12);
 
   /**
-   * The grace period after a database failover, during which the other machines may still report
-   * the old server.
+   * How long the validator's machines may report different database servers before that is shown as
+   * a fault. Just after a database failover, some machines still report the old server.
    */
   private static final Duration SETTLING = Duration.ofSeconds(3);
 
@@ -76,8 +80,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile Others others = new Others(List.of(), 0);
 
   /**
-   * Starts polling. {@code log} receives a log line when signing becomes impossible and when it is
-   * possible again.
+   * Starts the thread that polls the validator's database. {@code log} receives a line when signing
+   * becomes impossible, and another when it is possible again.
    */
   public MachinePoller(
       Database database, HomeLayout home, Identity identity, Consumer<String> log) {
@@ -106,8 +110,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /**
-   * Creates an empty tracker of the committee members' heights, for the node that is about to
-   * start.
+   * Creates and returns an empty tracker of the heights that the committee members have reached.
+   * Call this for each node that starts in this process. The poller reads the new tracker from then
+   * on.
    */
   public MemberHeights nextHeights() {
     heights = new MemberHeights(clock);
@@ -129,7 +134,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return call.get();
   }
 
-  /** Throws the error that bars this machine from the cluster, if there is one. */
+  /**
+   * Rethrows the error that stopped the polling thread, if any, such as a wrong cluster key or a
+   * duplicate machine name.
+   */
   public synchronized void requireFit() {
     if (failure.isPresent()) {
       throw failure.get();
@@ -137,8 +145,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /**
-   * Returns a message if another machine writes to a different database server. With two primary
-   * servers, two machines could sign at the same time.
+   * Returns an error message if another machine of this validator writes to a different database
+   * server. With two primary servers, two machines could sign at the same time.
    */
   public Optional<String> secondPrimary() {
     Others last = others;
@@ -247,7 +255,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     status = now;
   }
 
-  /** Writes the heartbeat. Returns false while another process is using this machine's name. */
+  /**
+   * Writes this machine's heartbeat to the database. Returns false while another process is
+   * registered under this machine's name.
+   */
   private boolean beat(MachineSession session, String trouble) throws SQLException {
     if (session.beat(
         new MachineSession.Heartbeat(identity.node(), self, heights.heights(), trouble))) {
@@ -315,8 +326,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /**
-   * Stops polling. Waits briefly for the last poll, which may write to the home, and for this
-   * machine to deregister.
+   * Stops polling the database. Waits briefly for the polling thread to finish its local writes and
+   * to deregister this machine from the database.
    */
   @Override
   public void close() {

@@ -24,7 +24,8 @@ import org.postgresql.PGConnection;
  * The database session in which a machine polls the seat (the right to sign) and writes its
  * heartbeat. It cannot write the validator's files or journal.
  *
- * @param process a random id for a node, or empty for a command
+ * @param process a random id of the running node process; empty if a command-line tool opened the
+ *     session
  */
 public record MachineSession(Connection open, String name, String process) implements SeatView {
   private static final String SEEN =
@@ -50,7 +51,10 @@ public record MachineSession(Connection open, String name, String process) imple
         AND began_at < coalesce((SELECT began_at FROM machine WHERE process = ? AND process <> ''), 'infinity')
       """;
 
-  /** The status that a running machine reports. */
+  /**
+   * The status that each running machine of a clustered validator writes to the database on every
+   * poll.
+   */
   record Heartbeat(
       PublicKey nodeKey,
       Optional<MachinePort.Listed> listed,
@@ -106,7 +110,10 @@ public record MachineSession(Connection open, String name, String process) imple
     }
   }
 
-  /** Fails with exit code 2 if a machine that started earlier has the same node key. */
+  /**
+   * Fails with exit code 2 if another running machine of this validator has the same node key and
+   * started earlier.
+   */
   void requireUniqueNodeKey(HomeLayout home, PublicKey nodeKey) throws SQLException {
     try (PreparedStatement query = open.prepareStatement(TWIN)) {
       query.setString(1, nodeKey.hex());
@@ -155,8 +162,8 @@ public record MachineSession(Connection open, String name, String process) imple
   }
 
   /**
-   * Asks the holder of an epoch to stop signing cleanly and release the seat (the right to sign) to
-   * this machine.
+   * Asks the machine that currently signs to stop cleanly and pass the seat (the right to sign) to
+   * this session's machine. The request lapses if the seat has changed hands since {@code epoch}.
    */
   public void askForSeat(long epoch) throws SQLException {
     try (PreparedStatement ask =

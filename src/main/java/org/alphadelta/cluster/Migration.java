@@ -21,8 +21,9 @@ import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * Moves a validator's signing files and journal from a single machine's home into the database, or
- * back. The node must be stopped.
+ * Converts a validator from one machine to several, or back. It moves the signing files and the
+ * journal from the home directory into the shared database, or in the other direction. The node
+ * must be stopped.
  */
 public final class Migration {
   private final Disk disk = new FileDisk();
@@ -39,8 +40,8 @@ public final class Migration {
   }
 
   /**
-   * Fails if the home has no signing states. That happens if they were already moved away, or if
-   * the node has no genesis yet.
+   * Fails if the home directory has no signing states (the files that prevent double signing). That
+   * happens if they were already moved away, or if the node has no genesis yet.
    */
   public void requireSignStates() {
     if (disk.list(home.signing()).isEmpty()) {
@@ -64,8 +65,8 @@ public final class Migration {
   }
 
   /**
-   * Moves the validator into the database, durably. After a failure the database holds either
-   * nothing or everything.
+   * Moves the validator's signing files and journal from the home directory into the database. This
+   * is one transaction, so after a failure the database has either all of the data or none.
    */
   public void there() {
     requireSignStates();
@@ -95,8 +96,9 @@ public final class Migration {
   }
 
   /**
-   * Moves the validator back into this home and permanently stops all other machines from signing.
-   * After a failure it is safe to run this again.
+   * Moves the validator's signing files and journal from the database back into this machine's home
+   * directory. The validator's other machines can never sign again. After a failure it is safe to
+   * run this again.
    */
   public void back() throws IOException {
     String moved = "the validator runs on " + database.machine() + " alone";

@@ -25,8 +25,8 @@ public record Overview(
   private static final double SILENCE = 3;
 
   /**
-   * The largest lag in blocks that a machine can make up quickly when it takes the seat (the right
-   * to sign).
+   * The maximum number of blocks by which a standby machine may be behind the signing machine and
+   * still count as up to date. It could fetch that many blocks quickly in a failover.
    */
   private static final long MAX_LAG = 100;
 
@@ -49,14 +49,14 @@ public record Overview(
           + " 'full_page_writes', 'synchronous_commit', 'synchronous_standby_names', 'ssl')";
 
   /**
-   * The status of one machine.
+   * The status of one machine of a clustered validator.
    *
    * @param secondsAgo the age of its last heartbeat, or negative if there was none
-   * @param joined whether it has joined the cluster of machines
+   * @param joined whether it has joined the Akka Cluster of the validator's machines
    * @param trouble why it must not sign, or empty if it may
    * @param lag the largest number of blocks by which it is behind the signing machine on any chain
-   * @param keepsUp whether its lag is small on the chains that it has; a machine that was added
-   *     after an upgrade lacks the earlier chains
+   * @param keepsUp whether it is at most 100 blocks behind; chains that it does not have, such as
+   *     those from before an upgrade, are ignored
    */
   public record Machine(
       String name,

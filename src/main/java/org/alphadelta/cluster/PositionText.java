@@ -6,8 +6,8 @@ import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Digits;
 
 /**
- * Encodes a signing position for the database, as text that sorts in the same order as the
- * positions.
+ * Encodes the position of a signature (height, round and step) as text for the database. The texts
+ * sort in the same order as the positions.
  */
 public final class PositionText {
   private PositionText() {}

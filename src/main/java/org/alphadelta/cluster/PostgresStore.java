@@ -16,9 +16,9 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * Stores the validator's shared files in PostgreSQL, split into fixed-size blocks. Only the machine
- * that currently signs can write. Each write names the version that it replaces, so a lost write is
- * detected by the next one.
+ * Stores a clustered validator's signing files in PostgreSQL, split into fixed-size blocks. Only
+ * the machine that currently signs can write. Each write states which version of the file it
+ * expects to replace. If the database has lost a write, the next write therefore fails.
  */
 public final class PostgresStore implements SharedStore {
 

@@ -18,8 +18,9 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * A machine's last observation of the database. If the database later has less data or a different
- * history, it was restored from a backup or failed over to a server that lacked the last writes.
+ * What one machine of a clustered validator last saw in the shared database. If the database later
+ * has less data or a different history, it has been rolled back: it was restored from a backup, or
+ * failed over to a server that lacked the last writes.
  *
  * @param system PostgreSQL's system identifier
  * @param timeline the timeline of PostgreSQL's write-ahead log
@@ -55,13 +56,17 @@ public record RollbackDetector(
     machines = List.copyOf(machines);
   }
 
-  /** Returns the file in which a machine stores its observation. */
+  /**
+   * Returns the local file in which a machine records what it last saw in the database, so that it
+   * can detect a rollback after a restart.
+   */
   static AtomicFile file(Disk disk, HomeLayout home) {
     return new AtomicFile(disk, home.follower().records().resolve("database.seen"));
   }
 
   /**
-   * Reads the stored observation, or returns empty before the machine's first poll.
+   * Reads from a local file what this machine last saw in the database. Returns empty if the
+   * machine has never polled the database.
    *
    * @throws StoreDamage if the file is damaged
    */
@@ -85,8 +90,8 @@ public record RollbackDetector(
   }
 
   /**
-   * Compares this observation with a later one. Returns a description of the rollback, if there was
-   * one.
+   * Compares this earlier observation of the database with {@code now}. If the database has lost
+   * data or changed its history in between, returns a description of the change.
    */
   Optional<String> forgotten(RollbackDetector now) {
     if (!system.equals(now.system)) {
@@ -102,7 +107,9 @@ public record RollbackDetector(
   }
 
   /**
-   * Returns a message if any signature in {@code known} is later than the last one in the database.
+   * Returns an error message if this observation of the database lacks a signature in {@code
+   * known}. Each entry of {@code known} names a signing state file and the position of its last
+   * signature.
    */
   Optional<String> lacks(List<String> known) {
     return newest(List.of(known, signed)).equals(newest(List.of(signed)))
@@ -114,7 +121,10 @@ public record RollbackDetector(
     return Optional.of(what + " from " + before + " to " + now);
   }
 
-  /** Returns the latest signature for each signing state across all lists. */
+  /**
+   * Merges lists of "name position" lines, each of which gives a signing state file and the
+   * position of its last signature. Returns the latest position for each file name.
+   */
   static Map<String, String> newest(List<List<String>> all) {
     return all.stream()
         .flatMap(List::stream)

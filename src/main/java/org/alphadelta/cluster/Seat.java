@@ -30,12 +30,14 @@ public record Seat(
       "validator, epoch, token, holder, halted, doubt, doubted, complete, trusted, cluster_key";
 
   /**
-   * The state of a suspected database rollback.
+   * Records whether the validator's database is suspected of having lost signatures in a rollback.
+   * Signing is paused while the suspicion lasts.
    *
    * @param reason why signatures may be lost; empty if there is no suspicion
-   * @param since the epoch at which the rollback was detected
-   * @param complete whether the operator has confirmed that no missing machine signed anything
-   *     later
+   * @param since the epoch (the count of changes of the signing machine) at which the rollback was
+   *     detected
+   * @param complete whether the operator has confirmed that the machines which have not reported
+   *     signed nothing newer
    * @param trusted the epoch at which the last recovery finished
    */
   public record Doubt(String reason, long since, boolean complete, long trusted) {
@@ -44,7 +46,7 @@ public record Seat(
     }
   }
 
-  /** Reads a row that starts with {@link #COLUMNS}. */
+  /** Reads the current row of a query whose first columns are {@link #COLUMNS}. */
   static Seat of(ResultSet row) throws SQLException {
     return new Seat(
         row.getString(1),
@@ -64,8 +66,9 @@ public record Seat(
   }
 
   /**
-   * Fails with exit code 10 if the validator has been moved out of this database, and with exit
-   * code 3 during recovery from a database rollback.
+   * Checks that an operator may move signing to another machine. Fails with exit code 10 if the
+   * validator no longer uses this database, and with exit code 3 during recovery from a database
+   * rollback.
    */
   public void requireMovable() {
     requireNotHalted();
@@ -76,8 +79,8 @@ public record Seat(
   }
 
   /**
-   * Returns the token with which the signing machine's database sessions prove that it holds the
-   * seat. The database checks the token on every write.
+   * Returns the token with which a database session proves that its machine holds the seat (the
+   * right to sign). The database checks the token on every write.
    */
   String claim() {
     return epoch + ":" + token;

@@ -17,9 +17,12 @@ import java.util.Optional;
 public record SeatPoll(
     Seat seat, RollbackDetector now, String server, int running, Optional<String> free) {
   /**
-   * The query that decides whether the seat (the right to sign) is free. A killed holder's session
-   * ends at once, while a paused or disconnected holder stops sending heartbeats. A new holder gets
-   * three seconds to open its session. After a server start, the machines get three seconds to
+   * The query that decides whether the seat (the right to sign) is free. The seat is free if the
+   * signing machine's database session has ended, or if its heartbeat is more than three seconds
+   * old.
+   *
+   * <p>There are two grace periods of three seconds. One lets a machine that has just taken the
+   * seat open its session. The other follows a start of the database server, and lets the machines
    * check for a rollback.
    */
   private static final String QUERY =
@@ -50,7 +53,10 @@ public record SeatPoll(
           FROM seat
           """;
 
-  /** Polls on behalf of the named machine. */
+  /**
+   * Reads the state of the seat (the right to sign), including whether {@code machine} may take it
+   * now.
+   */
   static SeatPoll at(Connection open, String machine) throws SQLException {
     try (PreparedStatement query = open.prepareStatement(QUERY)) {
       query.setString(1, machine);

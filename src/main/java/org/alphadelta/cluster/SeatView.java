@@ -11,16 +11,22 @@ public interface SeatView {
   SeatPoll look() throws SQLException;
 
   /**
-   * Marks the database as rolled back and raises the epoch above {@code epoch}, unless the seat
-   * (the right to sign) has changed since {@code seen}. Recovery then waits for reports from {@code
-   * machines}.
+   * Marks the database as rolled back, which pauses signing. Does nothing if the seat (the right to
+   * sign) has changed since it was read as {@code seen}.
+   *
+   * @param epoch the highest value of the seat's change counter that this machine has seen; the
+   *     counter is raised above it
+   * @param machines the machines that must report their last signatures before signing resumes
    */
   void doubt(Seat seen, long epoch, String reason, List<String> machines) throws SQLException;
 
   /**
-   * Reports this machine's last signatures, and the names of the machines that it knows, for
-   * recovery from the database rollback detected at epoch {@code doubt}. Returns false while
-   * another process has this machine's name.
+   * Reports this machine's last signatures to the database, for recovery from a rollback. Returns
+   * false while another process is registered under this machine's name.
+   *
+   * @param doubt identifies the rollback by the epoch at which it was detected
+   * @param machines the validator's machines that this machine knows of; recovery waits for their
+   *     reports too
    */
   boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException;
 

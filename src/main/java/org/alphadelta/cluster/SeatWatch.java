@@ -12,8 +12,9 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Decides what one machine should do about the seat (the right to sign), and detects database
- * rollbacks. It owns no thread or connection, so the node and the simulator run the same code.
+ * Decides when one machine of a clustered validator should take the seat (the right to sign), and
+ * detects database rollbacks. It owns no thread or connection, so the node and the simulator run
+ * the same code.
  *
  * <p>Each poll finds the database in one of two states:
  *
@@ -26,23 +27,34 @@ import org.alphadelta.store.disk.HomeLayout;
  * </pre>
  */
 public final class SeatWatch {
-  /** The longest interval between two writes of the last observation to disk. */
+  /**
+   * How often a machine saves to disk what it last saw in the database. The saved copy lets it
+   * detect a database rollback after a restart.
+   */
   private static final Duration REMEMBER_EVERY = Duration.ofSeconds(1);
 
-  /** The action that this machine should take. */
+  /**
+   * The action that a machine of a clustered validator should take after it has polled the
+   * database.
+   */
   public sealed interface Call {
     /**
-     * Returns the poll that led to this action. The action is valid only for that epoch and server.
+     * Returns the database poll that led to this action. The action is void if the signing machine
+     * or the database server has changed since that poll.
      */
     SeatPoll look();
   }
 
-  /** Take the seat (the right to sign), because it has no live holder. */
+  /**
+   * This machine should take the seat (the right to sign for the validator), because no running
+   * machine holds it.
+   */
   public record Free(SeatPoll look, String reason) implements Call {}
 
   /**
-   * Take the seat (the right to sign) to restore the signatures that the database lost, or to
-   * finish the recovery.
+   * After a database rollback, this machine should briefly take the seat (the right to sign and
+   * write). It can then restore lost signatures from its local files, or declare the recovery
+   * finished.
    */
   public record Remind(SeatPoll look, String doubt) implements Call {}
 
@@ -53,7 +65,10 @@ public final class SeatWatch {
    */
   public record Doubted(SeatPoll look, long sinceMillis) implements Call {}
 
-  /** A poll and the action that follows from it, if any. */
+  /**
+   * The result of polling the database, and the action that this machine should take as a result,
+   * if any.
+   */
   public record Seen(SeatPoll look, Optional<Call> call) {}
 
   private final String name;
@@ -150,8 +165,9 @@ public final class SeatWatch {
   }
 
   /**
-   * Remembers an observation. It is written to disk at once for a new epoch, and otherwise
-   * periodically.
+   * Remembers what this machine saw in the database, so that a later rollback can be detected. The
+   * record is saved to disk once a second, and immediately if the seat (the right to sign) has
+   * changed hands.
    */
   private void remember(RollbackDetector now) {
     boolean isNews = remembered.filter(last -> last.epoch() == now.epoch()).isEmpty();

@@ -46,7 +46,9 @@ record Sessions(ClusterSettings settings) {
   }
 
   /**
-   * Opens and checks a session. It can write the validator's data only if {@code seat} is given.
+   * Opens a database session and checks the server's durability settings and schema version. The
+   * session can write the validator's files and journal only if {@code seat}, the proof of this
+   * machine's right to sign, is given.
    */
   Connection open(Optional<Seat> seat) throws SQLException {
     Connection connection = DriverManager.getConnection(url(), properties(seat));
@@ -125,8 +127,9 @@ record Sessions(ClusterSettings settings) {
   }
 
   /**
-   * Rejects PostgreSQL settings that can lose commits. The database also checks them on every
-   * write, but this check reports them earlier. A running machine waits until they are corrected.
+   * Fails if PostgreSQL's {@code fsync} or {@code synchronous_commit} setting could lose a
+   * committed write. The database also checks these settings on every write, but this check reports
+   * them earlier. A running machine keeps reconnecting until they are corrected.
    */
   private void requireDurable(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();

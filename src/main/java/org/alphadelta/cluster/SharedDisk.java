@@ -32,7 +32,10 @@ public final class SharedDisk implements Disk {
     this.files = files;
   }
 
-  /** Returns whether a file is stored in the database. */
+  /**
+   * Returns whether a file is one that a clustered validator keeps in its database: a file in
+   * {@code signing/} or a consensus log.
+   */
   static boolean isShared(HomeLayout home, Path path) {
     String name = String.valueOf(path.getFileName());
     return !AtomicFile.isLeftover(name)

@@ -68,7 +68,8 @@ final class SharedFile implements DiskFile {
   }
 
   /**
-   * Always fails. The database holds only complete writes, so there is never a torn end to remove.
+   * Always fails. Files are truncated only to remove a partial write after a crash, and a file in
+   * the database never contains a partial write.
    */
   @Override
   public void truncate(long shorter) {

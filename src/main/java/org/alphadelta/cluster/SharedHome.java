@@ -45,7 +45,10 @@ import org.alphadelta.store.signing.FileSignState;
 public final class SharedHome {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
 
-  /** A height that no chain ever reaches. */
+  /**
+   * A height that no chain ever reaches. Forbidding signatures up to this height forbids them for
+   * good.
+   */
   private static final long FOR_EVER = Long.MAX_VALUE - 1;
 
   private final Disk local;
@@ -62,32 +65,38 @@ public final class SharedHome {
     this.copies = new LocalCopies(local, home);
   }
 
-  /** Returns the disk for the node that signs in this home. */
+  /**
+   * Returns the disk that the signing node must use. It writes signing states and consensus logs to
+   * the database before it writes them locally.
+   */
   public Disk disk() {
     return disk;
   }
 
   /**
-   * Returns the recently decided blocks in the database, through which the signing machine passes
-   * them to its successor.
+   * Returns the database's store of recently decided blocks. The signing machine writes blocks
+   * there, so that the machine that takes over in a failover can read them.
    */
   public SharedBlocks blocks() {
     return store;
   }
 
   /**
-   * Replaces every local copy with the database's file.
+   * Overwrites this machine's signing states, consensus logs and certificates with the versions in
+   * the validator's database.
    *
-   * @throws SeatLost if the database has lost a signature; signing is then paused until recovery
+   * @throws SeatLost if a local file shows that the database has lost a signature; signing is then
+   *     paused until recovery
    */
   public void copyHere() {
     copyKnown().forEach(this::download);
   }
 
   /**
-   * Replaces every local copy with the database's file, like {@link #copyHere}. Returns false if
-   * this machine joined the network at a later generation than the validator has reached. The
-   * machine cannot sign then, because it cannot get the earlier generation's blocks.
+   * Overwrites this machine's signing files with the versions in the database, like {@link
+   * #copyHere}. Returns false if this machine started directly on the chains created by an upgrade,
+   * while the validator still has to finish the old chains. This machine cannot sign then, because
+   * it lacks the old chains' blocks.
    */
   public boolean copyUnlessTooLate() {
     Map<String, SharedStore.Entry> unseen = copyKnown();
@@ -103,8 +112,9 @@ public final class SharedHome {
   }
 
   /**
-   * Copies the database's files for the chain pairs that this machine has. Returns the consensus
-   * logs that the validator still needs but whose chain pairs this machine lacks.
+   * Copies the validator's signing files from the database to this machine. Consensus logs of
+   * chains for which this machine has no directory are skipped. Returns the skipped logs, except
+   * those of chains that the validator has left.
    */
   private Map<String, SharedStore.Entry> copyKnown() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
@@ -143,8 +153,9 @@ public final class SharedHome {
   }
 
   /**
-   * Restores the signatures and locks that the database lost from this machine's copies. Signing
-   * then resumes, unless another machine has later signatures.
+   * After a database rollback, uploads the signing states and consensus logs that are newer on this
+   * machine than in the database. Signing then resumes, unless another machine of the validator has
+   * not reported yet or has still newer signatures.
    */
   public void remind() throws IOException {
     uploadLost();
@@ -160,9 +171,9 @@ public final class SharedHome {
   }
 
   /**
-   * Uploads the local files that are newer than the database's. Each consensus log goes before its
-   * signing state, because recovery assumes that a restored signature's locked block is restored
-   * too.
+   * After a database rollback, uploads each local signing state that is newer than the database's
+   * version. The chain's consensus log is uploaded first. It holds the block on which the validator
+   * is locked, and recovery assumes that a restored signature comes with that block.
    */
   private void uploadLost() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
@@ -176,9 +187,10 @@ public final class SharedHome {
   }
 
   /**
-   * Ends recovery from a database rollback by forbidding signatures up to the given height on each
-   * listed chain, even a chain that the database does not know. On unlisted chains it forbids
-   * signing entirely, because their lost signatures are unknown.
+   * Ends recovery from a database rollback when the lost signatures cannot be restored. To prevent
+   * double signing, the validator may sign on each chain in {@code heights} only above the given
+   * height. On all its other chains it may never sign again, because it is unknown how far it had
+   * signed there.
    */
   public void forbid(PublicKey validator, Map<ChainId, Long> heights) throws IOException {
     uploadLost();
@@ -191,9 +203,10 @@ public final class SharedHome {
   }
 
   /**
-   * Forbids signatures up to the latest position that this machine saw in the database or in its
-   * blocks. This applies even if the operator has confirmed that a lost machine signed nothing
-   * later.
+   * Prevents double signing after a database rollback in which some machine's records are
+   * unavailable. On each chain, forbids signing up to the last signature that this machine ever saw
+   * in the database, and up to the height of its newest stored block. This applies even if the
+   * operator has confirmed that nothing was lost.
    */
   private void forbidSeen() throws IOException {
     Map<String, String> seen = RollbackDetector.newest(List.of(RollbackDetector.seen(local, home)));
@@ -229,8 +242,9 @@ public final class SharedHome {
   }
 
   /**
-   * Returns whether each chain has its blocks up to height - 1, where height is the one that the
-   * validator's consensus log has reached.
+   * Returns whether this machine has the blocks that it needs to take over signing. If the
+   * validator's consensus has reached height h on a chain, the machine needs that chain's blocks up
+   * to h - 1.
    *
    * @param stored maps a consensus log's path to the local height of its chain
    * @param withShared whether blocks in the database count as available
@@ -253,7 +267,10 @@ public final class SharedHome {
     return true;
   }
 
-  /** Opens a log, which removes any torn end, and returns its height. */
+  /**
+   * Returns the height that a consensus log has reached. Opening the log also removes a partial
+   * write that a crash left at its end.
+   */
   private long recover(Path path) {
     try {
       FileConsensusLog log = FileConsensusLog.open(local, path);
@@ -265,7 +282,8 @@ public final class SharedHome {
   }
 
   /**
-   * Returns the height of the block store next to a consensus log. A node may have the store open.
+   * Returns the height of a chain's local block store, given the path of that chain's consensus
+   * log. It is safe to call this while a node has the block store open.
    */
   public static long storedHeight(Path log) {
     try {
@@ -279,8 +297,9 @@ public final class SharedHome {
   }
 
   /**
-   * Moves to quarantine each chain pair that this machine followed without ever signing on it. The
-   * signing node would otherwise mistake the missing signing states for a lost disk. No node may be
+   * Prepares a standby machine to take over signing. Moves to the quarantine directory the chains
+   * that this machine has synced but for which the validator has no signing state. The signing node
+   * would otherwise conclude that the signing states were lost, and refuse to start. No node may be
    * running.
    */
   public void putFollowedAside(PublicKey validator) {
@@ -296,8 +315,9 @@ public final class SharedHome {
   }
 
   /**
-   * Returns whether a database rollback lost the validator's upgrade to this chain pair, including
-   * its attestation as a governor. The upgrade must then be carried out again.
+   * Returns whether a database rollback erased this governor's upgrade to the given chains. In that
+   * case its attestation of their genesis is missing, and the signing state holds only the height
+   * limit that recovery set. The upgrade must then be carried out again.
    */
   private boolean isOnlyForbidden(GenesisSummary known, PublicKey validator) {
     GenesisPairId pair = known.pair();
@@ -307,8 +327,9 @@ public final class SharedHome {
   }
 
   /**
-   * Returns whether this machine has, or can rebuild, the genesis of every chain pair that the
-   * validator has upgraded to and is still part of.
+   * Returns whether this machine has every genesis that it needs to take over signing. It needs the
+   * genesis of each chain pair that the validator has upgraded to and not left since. A genesis
+   * that can be rebuilt from stored parameter files counts as present.
    */
   public boolean hasGenesis(PublicKey validator) {
     for (UpgradeCertificate upgrade : new CertificateStore(local, home).all()) {
@@ -324,15 +345,18 @@ public final class SharedHome {
     return true;
   }
 
-  /** Uploads all shared files of a home that has signed on its own until now. */
+  /**
+   * Uploads this machine's signing states, consensus logs and certificates to the database. This is
+   * used when a single-machine validator becomes a clustered validator.
+   */
   void copyThere() {
     store.entries();
     copies.all().forEach(this::upload);
   }
 
   /**
-   * Uploads a file. A log's torn end is removed first, because the database holds only complete
-   * writes.
+   * Uploads a local file to the database. If it is a consensus log, a partial write at its end is
+   * removed first, because the database must hold only complete writes.
    */
   private void upload(Path file) {
     if (file.endsWith(SharedDisk.LOG)) {

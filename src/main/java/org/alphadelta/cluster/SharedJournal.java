@@ -35,8 +35,9 @@ public final class SharedJournal implements RecordSource {
   }
 
   /**
-   * Returns the Akka settings for an actor system that uses this journal. Without a seat (the right
-   * to sign), the system can only read.
+   * Returns the Akka settings for an actor system that keeps its journal in the validator's
+   * database. If {@code seat} (the proof of this machine's right to sign) is empty, the system can
+   * only read the journal.
    */
   public static Map<String, Object> settings(Database database, Optional<Seat> seat) {
     Map<String, Object> values = new LinkedHashMap<>();

@@ -8,10 +8,10 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.SharedBlocks;
 
 /**
- * Gives the signing machine access to the validator's files and blocks in the database. An instance
- * is valid for one epoch, which ends when the machine loses the seat (the right to sign). All calls
- * block. A call throws {@link SeatLost} if it or an earlier call has failed. A failed write may
- * still have been committed.
+ * Gives the signing machine of a clustered validator access to the files and blocks in the shared
+ * database. An instance is valid only until the machine loses the seat (the right to sign). All
+ * calls block. Once a call has failed, that call and all later calls throw {@link SeatLost}. A
+ * failed write may still have been committed.
  */
 public interface SharedStore extends SharedBlocks {
   /** The size in bytes of the blocks into which files are split. */
@@ -20,7 +20,10 @@ public interface SharedStore extends SharedBlocks {
   /** A file's size and, for a signing state, the position of its last signature. */
   record Entry(long size, Optional<String> position) {}
 
-  /** The changed blocks of a file. If {@code whole} is set, they replace the entire file. */
+  /**
+   * A write to a file in the database. Files are stored in fixed-size blocks, and {@code blocks}
+   * holds the changed ones by index. If {@code whole} is true, they replace the entire file.
+   */
   record Change(
       long size, Optional<String> position, boolean whole, SortedMap<Integer, Bytes> blocks) {
     /** Returns a change that replaces the entire file. */

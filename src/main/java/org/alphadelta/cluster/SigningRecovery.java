@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The signatures that a validator's machines have reported after a database rollback. Every
- * released signature is also in the files of the machine that made it, so these reports show what
- * the database has lost.
+ * The last signatures that each machine of a clustered validator has reported after a database
+ * rollback. A machine also writes each signature to its local files before sending it, so the
+ * reports show which signatures the database has lost.
  *
  * @param database the last signatures in the database
  * @param told the last signatures of each machine that has reported
@@ -51,20 +51,26 @@ public record SigningRecovery(
   }
 
   /**
-   * Returns whether all machines have reported, or the operator has vouched for the missing ones.
+   * Returns whether recovery from a database rollback has all the reports that it needs. That is so
+   * if every machine has reported its last signatures, or if the operator has chosen to continue
+   * without the missing reports.
    */
   public boolean isComplete() {
     return silent.isEmpty() || seat.doubt().complete();
   }
 
-  /** Returns whether the database has every reported signature. */
+  /**
+   * Returns whether the database contains every signature that the validator's machines have
+   * reported since the rollback.
+   */
   boolean isWhole() {
     return missing().values().stream().allMatch(Map::isEmpty);
   }
 
   /**
-   * Returns whether {@code machine} should act now, either to restore its signatures to the
-   * database or to finish the recovery.
+   * Returns whether {@code machine} can advance the recovery from a database rollback now. All
+   * reports must be in. Then either the machine has signatures that the database lacks, or nothing
+   * is missing and the machine can declare the recovery finished.
    */
   boolean needs(String machine) {
     return isComplete() && (isWhole() || !missing().getOrDefault(machine, Map.of()).isEmpty());
@@ -79,8 +85,11 @@ public record SigningRecovery(
   }
 
   /**
-   * Returns the signatures in {@code seen} that neither the database nor any reporting machine has,
-   * by signing state. Only a machine that has not reported can have made them.
+   * Returns the signatures that were in the database before its rollback, but that neither the
+   * database nor any reporting machine has now. A machine that has not reported must have made
+   * them. The result maps each signing state file to a position.
+   *
+   * @param seen the last signatures that this machine saw in the database before the rollback
    */
   public Map<String, String> unaccounted(List<String> seen) {
     Map<String, String> known =
@@ -95,7 +104,11 @@ public record SigningRecovery(
     return later;
   }
 
-  /** Reports a machine's last signatures and the machines that it knows. */
+  /**
+   * Writes a machine's report for recovery from a database rollback: its last signatures, and the
+   * names of the validator's machines that it knows of. Returns false if another process is
+   * registered under the machine's name.
+   */
   static boolean tell(
       MachineSession session, long doubt, List<String> signed, List<String> machines)
       throws SQLException {
@@ -114,7 +127,10 @@ public record SigningRecovery(
     }
   }
 
-  /** Registers machines whose reports the recovery must wait for. */
+  /**
+   * Adds machines to the database's machine table, so that recovery from a rollback waits for each
+   * of them to report its last signatures.
+   */
   static void name(Connection open, List<String> machines) throws SQLException {
     try (PreparedStatement known =
         open.prepareStatement("INSERT INTO machine (name) VALUES (?) ON CONFLICT DO NOTHING")) {

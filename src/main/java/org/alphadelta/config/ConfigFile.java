@@ -15,9 +15,9 @@ import java.net.URL;
 import java.nio.file.Path;
 
 /**
- * Parses a restricted HOCON in which every value is visible in a local file. The main file may use
- * {@code include file(...)}, relative to itself. Nested includes, URL and classpath includes, and
- * substitutions are rejected.
+ * Parses configuration files in a restricted form of HOCON, so that every value can be read
+ * directly from a local file. The main file may use {@code include file(...)} with a path relative
+ * to itself. Nested includes, URL and classpath includes, and substitutions are rejected.
  */
 final class ConfigFile {
   private ConfigFile() {}
@@ -66,7 +66,10 @@ final class ConfigFile {
     return config;
   }
 
-  /** Rejects every include. It is used for plain text and inside an included file. */
+  /**
+   * Rejects every HOCON {@code include}. It is used for configuration text that does not come from
+   * a file, and for files that were themselves included.
+   */
   private static class Refusing
       implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
     @Override

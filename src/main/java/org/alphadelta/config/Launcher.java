@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The {@code adn} shell script. It runs each build from a folder next to it, or compiles the build
- * in a source checkout.
+ * The {@code adn} shell script that starts the JVM. In a release, it runs the chosen build's jar
+ * from a folder next to the script. In a source checkout, it compiles the build first.
  */
 public record Launcher(Path script) {
   /** Returns the script that started this process, or empty if it was started another way. */
@@ -17,8 +17,8 @@ public record Launcher(Path script) {
   }
 
   /**
-   * Returns the path of the mainnet jar if that jar is missing and there are no sources to build it
-   * from.
+   * Returns the path at which the mainnet jar is expected, if the launcher script cannot run the
+   * mainnet build. That is so when the jar is missing and there are no sources to build it from.
    */
   public Optional<Path> lacksMainnet() {
     return Optional.of(script.resolveSibling("mainnet").resolve("adn.jar"))

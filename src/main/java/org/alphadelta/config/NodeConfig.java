@@ -40,8 +40,9 @@ public record NodeConfig(
   }
 
   /**
-   * Whether a joining node follows upgrades past the pinned generation (SUCCESSION) or stays on it
-   * (CHAIN).
+   * Which chains a joining node runs if the network has been upgraded since its pin file (the list
+   * of trusted governors) was written. {@code SUCCESSION} follows the upgrades to the newest
+   * chains. {@code CHAIN} stays on the generation that the file names.
    */
   public enum Follow implements Labeled {
     SUCCESSION,

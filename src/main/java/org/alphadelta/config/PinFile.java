@@ -57,7 +57,10 @@ public final class PinFile {
     return pins.get();
   }
 
-  /** Returns the content of a pin file for these pins. */
+  /**
+   * Returns the JSON text of a pin file, which names a network, a generation and the governors that
+   * the operator trusts.
+   */
   public static String text(Pins pins) {
     ObjectNode root = JSON.createObjectNode();
     root.put("network", pins.network().label());

@@ -1,6 +1,9 @@
 package org.alphadelta.core;
 
-/** Exit codes of the process, for scripts and systemd. Part of the public interface. */
+/**
+ * Exit codes of the process, for scripts and systemd. The numbers are part of the public interface
+ * and must not change.
+ */
 public final class ExitCode {
   /** The command succeeded, or the check passed. */
   public static final int DONE = 0;
@@ -11,10 +14,15 @@ public final class ExitCode {
   /** The command line or the configuration is wrong. Restarting will not help. */
   public static final int USAGE = 2;
 
-  /** The check failed, or the chain rejected the request. */
+  /**
+   * The answer is no: the check that the command ran has failed, or the chain rejected the request.
+   */
   public static final int NO = 3;
 
-  /** The check had too little information to pass or fail. */
+  /**
+   * The command ran a check, but had too little information to say whether the check passed or
+   * failed.
+   */
   public static final int CANNOT_TELL = 4;
 
   /** The command could not reach the node. */
@@ -35,10 +43,16 @@ public final class ExitCode {
   /** The node has finished an upgrade to mainnet. Start the mainnet build to continue. */
   public static final int OTHER_BUILD = 20;
 
-  /** The preflight check of an upgrade failed. */
+  /**
+   * The preflight check, which tests in advance whether an upgrade would succeed on this node,
+   * found a problem.
+   */
   public static final int PREFLIGHT_FAILS = 30;
 
-  /** The preflight check of an upgrade cannot run yet. */
+  /**
+   * The preflight check, which tests in advance whether an upgrade would succeed on this node,
+   * cannot run yet.
+   */
   public static final int PREFLIGHT_NOT_YET = 31;
 
   private ExitCode() {}

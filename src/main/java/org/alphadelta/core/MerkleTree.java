@@ -12,13 +12,18 @@ public final class MerkleTree {
 
   private MerkleTree() {}
 
-  /** An append-only Merkle tree that keeps only the roots of its perfect subtrees in memory. */
+  /**
+   * An append-only Merkle tree that does not store its leaves. It keeps only the root hashes of its
+   * perfect subtrees (those with a power of two of leaves), which suffice to compute the tree's
+   * root.
+   */
   public static final class Growing {
     private final Deque<Hash> smallestFirst = new ArrayDeque<>();
     private long size;
 
     /**
-     * Restores a tree from the roots of its perfect subtrees, without its leaves.
+     * Restores a tree from the roots of its perfect subtrees, as returned by {@link #subtrees}. The
+     * leaves are not needed.
      *
      * @throws IllegalArgumentException if the number of subtrees does not match {@code size}
      */
@@ -37,7 +42,10 @@ public final class MerkleTree {
       return tree;
     }
 
-    /** Returns the roots of the perfect subtrees, smallest first. */
+    /**
+     * Returns the root hashes of the perfect subtrees (those with a power of two of leaves) that
+     * make up this tree, smallest subtree first.
+     */
     public List<Hash> subtrees() {
       return List.copyOf(smallestFirst);
     }

@@ -12,7 +12,10 @@ public final class Quorum {
     return Math.multiplyExact(3, weight) > Math.multiplyExact(2, total);
   }
 
-  /** Returns whether the weight must include an honest validator: {@code 3 * weight > total}. */
+  /**
+   * Returns whether validators with this voting weight must include an honest validator, because
+   * they hold more than a third of the total weight.
+   */
   public static boolean oneHonest(long weight, long total) {
     return Math.multiplyExact(3, weight) > total;
   }

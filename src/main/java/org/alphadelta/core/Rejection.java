@@ -4,16 +4,23 @@ package org.alphadelta.core;
  * The reason why input from outside the node is refused: a stable code and a text for people.
  *
  * <p>Each package creates its rejections in one factory class, such as {@code
- * GovernanceRejections}. A rejection has its own type only where callers must tell it apart.
+ * GovernanceRejections}. Most rejections differ only in code and text. A rejection has its own Java
+ * type only if callers need to handle it specially.
  */
 public interface Rejection {
   /** Returns the stable code, in lower case with hyphens. Codes are part of the public API. */
   String code();
 
-  /** Returns the offending value of a comparison, or else the whole message. */
+  /**
+   * Returns the wrong value, if this rejection has the form "found X, expected Y". For any other
+   * rejection, returns the whole message.
+   */
   String found();
 
-  /** Returns the required value of a comparison, or the empty string if nothing was compared. */
+  /**
+   * Returns the required value, if this rejection has the form "found X, expected Y". For any other
+   * rejection, returns the empty string.
+   */
   String expected();
 
   /** Returns the text for people, without the code. */
@@ -41,6 +48,9 @@ public interface Rejection {
     return expected.isEmpty() ? found : "found " + found + ", expected " + expected;
   }
 
-  /** A rejection that callers identify by its code alone. */
+  /**
+   * The general-purpose rejection. Callers tell such rejections apart by their code, not by their
+   * Java type.
+   */
   record Plain(String code, String found, String expected) implements Rejection {}
 }

@@ -12,9 +12,12 @@ public interface SignatureVerifier {
   boolean verify(PublicKey key, Bytes message, Signature signature);
 
   /**
-   * Announces that these items will next be verified one by one with {@code rule}, such as {@code
-   * SignedTransaction::verify}. A caching verifier may verify them as a batch now. The results do
-   * not change.
+   * Hints that the caller is about to verify the signatures of these items one by one. A caching
+   * verifier may verify them now as a batch, so that the later calls are fast. The hint never
+   * changes a result.
+   *
+   * @param claims the signed items, such as transactions
+   * @param rule verifies one item, such as {@code SignedTransaction::verify}
    */
   default <T> void expect(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {}
 }

@@ -1,9 +1,10 @@
 package org.alphadelta.core;
 
 /**
- * Limits the rate of work whose cost is known only afterwards, like a token bucket that may be
- * overdrawn. Each charge adds to a debt, and elapsed time pays it off. The caller starts no further
- * work while there is debt. Idle time is saved as credit, up to a burst limit.
+ * A rate limiter for work whose cost is known only afterwards, like a token bucket that may be
+ * overdrawn. After each piece of work, the caller adds its cost, expressed as time, to a debt. The
+ * debt shrinks as time passes, and the caller starts no further work until it is paid off. Idle
+ * time is saved as credit, up to a burst limit.
  *
  * <p>All times are nanoseconds of a {@link MonotonicClock}. This class is not thread-safe.
  */
@@ -11,18 +12,27 @@ public final class TimeDebt {
   private final long burstNanos;
   private long paidOffAtNanos;
 
-  /** Starts with the full credit of {@code burstNanos}. */
+  /**
+   * Creates a rate limiter with full credit, so that work costing up to {@code burstNanos} can run
+   * without waiting.
+   */
   public TimeDebt(long burstNanos, long nowNanos) {
     this.burstNanos = burstNanos;
     this.paidOffAtNanos = nowNanos - burstNanos;
   }
 
-  /** Returns the time until the debt is paid off, or the saved credit as a negative number. */
+  /**
+   * Returns how long the caller must wait before it starts more work, in nanoseconds. A negative
+   * value means no wait: it is the credit saved while idle.
+   */
   public long owedNanos(long nowNanos) {
     return Math.max(paidOffAtNanos - nowNanos, -burstNanos);
   }
 
-  /** Adds a cost to the debt and returns the new value of {@link #owedNanos}. */
+  /**
+   * Records the cost of finished work as a debt that elapsed time pays off. Returns how long the
+   * caller must now wait before more work, as {@link #owedNanos} does.
+   */
   public long charge(long costNanos, long nowNanos) {
     paidOffAtNanos = nowNanos + owedNanos(nowNanos) + costNanos;
     return owedNanos(nowNanos);

@@ -34,9 +34,9 @@ public final class Ed25519 {
   }
 
   /**
-   * Returns whether a key may join a committee. It must canonically encode a point of the
-   * prime-order subgroup other than the identity. This does not prove possession of the private
-   * key.
+   * Returns whether a key is acceptable as a validator key. It must canonically encode a point of
+   * the prime-order subgroup other than the identity. This check does not prove that anybody has
+   * the private key.
    */
   public static boolean isValid(PublicKey key) {
     return org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyFull(key.bytes().toArray(), 0);

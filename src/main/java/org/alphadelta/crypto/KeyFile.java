@@ -97,8 +97,9 @@ public final class KeyFile {
   }
 
   /**
-   * Returns the public key from the file's first line, if any. This needs no passphrase and is not
-   * verified.
+   * Returns the public key that a key file states in plain text on its first line, or empty if
+   * there is none. This needs no passphrase, so the result is not checked against the encrypted
+   * private key.
    */
   public static Optional<PublicKey> publicKey(Path file) {
     try {

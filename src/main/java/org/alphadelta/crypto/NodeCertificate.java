@@ -26,8 +26,8 @@ import org.bouncycastle.operator.ContentSigner;
 
 /**
  * The self-signed X.509 certificate of a node key (RFC 5280, RFC 8410). The same key always yields
- * the same bytes. The certificate only carries the key through TLS; the peer handshake decides how
- * far to trust that key.
+ * the same bytes. The certificate serves only to present the key in TLS. Whether the key is trusted
+ * is decided afterwards, in adn's own peer handshake.
  */
 public final class NodeCertificate {
   private static final X500Name NAME = new X500Name("CN=adn node");

@@ -32,9 +32,10 @@ public final class NodeTls {
   private static final String[] NAMED_GROUPS = {"x25519"};
 
   /**
-   * The cipher suites in order of preference. Before JIT compilation, the JDK's AES-GCM costs 70 ns
-   * per byte, which is more than peers are charged for a response. ChaCha20 costs 12 ns before and
-   * 3 ns after. AES remains for peers without ChaCha20 (RFC 8446, 9.1).
+   * The cipher suites in order of preference. ChaCha20 comes first because it is fast even before
+   * JIT compilation: 12 ns per byte, against 70 ns for the JDK's AES-GCM. At 70 ns, a response
+   * would take more CPU time than the rate limit for peers assumes. AES remains for peers without
+   * ChaCha20 (RFC 8446, 9.1).
    */
   private static final String[] CIPHER_SUITES = {
     "TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384"

@@ -11,8 +11,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents the node's certificate whenever the peer accepts Ed25519, regardless of the issuers that
- * it asks for.
+ * A TLS key manager that presents this node's certificate whenever the peer accepts Ed25519. It
+ * ignores the list of certificate issuers that the peer asks for.
  */
 final class OneKeyManager extends X509ExtendedKeyManager {
   private static final String ALIAS = "node";

@@ -91,8 +91,8 @@ public final class Passphrase {
   }
 
   /**
-   * Returns true unless this passphrase came from {@link #generate}, since a user may have chosen
-   * it.
+   * Returns whether a person may have chosen this passphrase, which would make it guessable. Only a
+   * passphrase from {@link #generate} is known to be random.
    */
   boolean isGuessable() {
     return guessable;

@@ -31,7 +31,8 @@ import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 /** Encrypts and decrypts a PKCS#8 Ed25519 key with PBES2 (RFC 8018, RFC 8410). */
 final class Pkcs8Encryption {
   /**
-   * The PBKDF2 iteration count. It slows down guessing without noticeably delaying a node's start.
+   * The PBKDF2 iteration count for a passphrase that a person chose. It slows down guessing without
+   * noticeably delaying a node's start.
    */
   static final int ITERATIONS = 80_000;
 

@@ -65,7 +65,7 @@ final class SelfSignedTrustManager extends X509ExtendedTrustManager {
   private static void check(X509Certificate[] chain) throws CertificateException {
     if (chain.length != 1) {
       throw new CertificateException(
-          "found " + chain.length + " certificates, expected one self-signed");
+          "found " + chain.length + " certificates, expected a single self-signed one");
     }
     X509Certificate certificate = chain[0];
     PublicKey key =

@@ -16,15 +16,18 @@ import org.jspecify.annotations.Nullable;
  * and not again when the block is built, validated and executed. Concurrent calls for the same
  * signature share one verification.
  *
- * <p>The cache key is the SHA-256 of key, message and signature. If it left out the signature, a
- * forged signature could pass on some nodes and fail on others. Only valid signatures are cached,
- * so filling the cache requires the key of a committee member or a funded account.
+ * <p>The cache key is the SHA-256 of key, message and signature. If the cache key omitted the
+ * signature, a forged signature could pass on some nodes and fail on others. Only valid signatures
+ * are cached, so filling the cache requires the key of a committee member or a funded account.
  *
- * <p>The cache has two generations. When the young one is full, it replaces the old one. An entry
- * that is used again is copied to the young generation.
+ * <p>The cache consists of a young and an old set. New and reused entries go into the young set.
+ * When the young set is full, the old set is dropped and the young set becomes the old one.
  */
 public final class VerifiedSignatures implements SignatureVerifier {
-  /** The number of entries per generation, enough for three full blocks (about 4 MB). */
+  /**
+   * The capacity of each of the two sets (young and old) that make up the signature cache. One set
+   * holds the signatures of three full blocks (about 4 MB).
+   */
   public static final int GENERATION = 32_768;
 
   /**
@@ -37,7 +40,10 @@ public final class VerifiedSignatures implements SignatureVerifier {
   private final int most;
   private volatile Generations known = new Generations(fresh(), fresh());
 
-  /** Two sets of cache keys. The map values are always true. */
+  /**
+   * The cached signatures, as two sets of hashes. When {@code young} is full, it replaces {@code
+   * old}. The maps serve as sets, so their values are always true.
+   */
   private record Generations(
       ConcurrentHashMap<Hash, Boolean> young, ConcurrentHashMap<Hash, Boolean> old) {}
 
@@ -75,8 +81,8 @@ public final class VerifiedSignatures implements SignatureVerifier {
   }
 
   /**
-   * Fills the cache using all processors. It stops at the first invalid claim, so many forgeries
-   * cost no more than one.
+   * Verifies the items' signatures in parallel and caches the valid ones. It stops at the first
+   * invalid signature, so a batch of many forgeries costs about as much as one forgery.
    */
   @Override
   public <T> void expect(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {

@@ -9,9 +9,10 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateChunk;
 
 /**
- * Validates the accounts of an {@link AccountsRoot}, chunk by chunk. Each must have an address of
- * the network and sequence number 0. Their count must match the genesis, and their total balance
- * must be below 2^63. The caller verifies the chunks against the root first.
+ * Validates genesis accounts that are downloaded in chunks instead of being listed in the parameter
+ * file. Each account must have an address of the network and sequence number 0. The number of
+ * accounts must match the {@link AccountsRoot}, and their total balance must be below 2^63. The
+ * caller must first verify the hash of each chunk.
  */
 public final class AccountsCheck {
   private final NetworkId network;
@@ -40,7 +41,9 @@ public final class AccountsCheck {
     try {
       Address.parse(network, entry.key().utf8());
     } catch (IllegalArgumentException e) {
-      return impossible("account " + count + ": " + e.getMessage(), "an address of " + network);
+      return impossible(
+          "account " + count + " with an invalid address (" + e.getMessage() + ")",
+          "an address of " + network);
     }
     if (!(Account.CODEC.decode(entry.value()) instanceof Decoded.Ok<Account>(Account account))
         || account.nextSequence() != 0) {
@@ -55,7 +58,10 @@ public final class AccountsCheck {
     return Optional.empty();
   }
 
-  /** Checks the total number of accounts. Call it after the last chunk. */
+  /**
+   * Checks that the number of accounts seen equals the number that the genesis declares. Call it
+   * after the last chunk.
+   */
   public Optional<Rejection> end() {
     return count == expected.count()
         ? Optional.empty()

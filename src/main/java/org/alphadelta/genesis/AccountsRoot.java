@@ -10,9 +10,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Refers to genesis accounts that are too many to list in the parameter file, by their count and
- * the root of their {@link org.alphadelta.ledger.tree.StateTree}. Nodes download them in chunks and
- * verify these against the root.
+ * Stands for a genesis's accounts when they are too many to list in its parameter file. It holds
+ * their count and the root hash of their {@link org.alphadelta.ledger.tree.StateTree}. Nodes
+ * download the accounts in chunks and verify each chunk against that root.
  */
 public record AccountsRoot(Hash root, long count) implements Canonical {
   public static final Codec<AccountsRoot> CODEC =

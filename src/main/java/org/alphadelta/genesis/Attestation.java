@@ -11,12 +11,16 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A governor's statement that a genesis pair is the genesis of its network and generation. The
- * manifests give the size and chunk hashes of both genesis files.
+ * A governor's statement that two genesis blocks, Alpha and Delta, are the true start of a network
+ * and generation. New nodes rely on such statements to trust a genesis. The manifests give the size
+ * and chunk hashes of each genesis file.
  */
 public record Attestation(GenesisPairId pair, Manifest alpha, Manifest delta, PublicKey governor)
     implements Canonical {
-  /** The size limit in bytes, enough for the manifests of two genesis files of maximum size. */
+  /**
+   * The size limit of an attestation in bytes, enough to list the chunk hashes of two genesis files
+   * of maximum size.
+   */
   public static final int MAX_BYTES = 60 * 1024;
 
   public static final Codec<Attestation> CODEC =

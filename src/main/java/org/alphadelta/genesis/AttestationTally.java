@@ -17,9 +17,9 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
- * Counts the governors' attestations of a genesis, to decide whether 67 % of the governors in the
- * pin file agree. Each governor counts once. A governor that signs two different attestations no
- * longer counts. Immutable.
+ * Counts the governors' signed statements (attestations) about a genesis, to decide whether 67 % of
+ * the governors that the operator trusts agree. Each governor counts once. A governor that signs
+ * two different attestations no longer counts. Immutable.
  */
 public final class AttestationTally {
   private final Pins pins;
@@ -39,7 +39,10 @@ public final class AttestationTally {
     return new AttestationTally(pins, new TreeMap<>(), new TreeMap<>());
   }
 
-  /** Creates a tally that already excludes the governors known to have attested twice. */
+  /**
+   * Creates an empty count of genesis attestations. The governors in {@code known} have signed two
+   * conflicting attestations and are excluded from the start.
+   */
   public static AttestationTally of(Pins pins, List<DoubleAttestation> known) {
     SortedMap<PublicKey, SignedAttestation> first = new TreeMap<>();
     SortedMap<PublicKey, DoubleAttestation> conflicts = new TreeMap<>();
@@ -67,11 +70,14 @@ public final class AttestationTally {
       Optional<Rejection> rejection,
       Optional<DoubleAttestation> evidence) {}
 
-  /** The current result of the tally. */
+  /**
+   * Whether enough trusted governors attest the same genesis: they do, they do not yet, or they no
+   * longer can.
+   */
   public sealed interface Result {
     /**
-     * At least 67 % of the governors attest this genesis pair. The manifests list the chunks to
-     * download.
+     * At least 67 % of the trusted governors attest the same Alpha and Delta genesis. The manifests
+     * list the chunks in which the two genesis files are downloaded.
      */
     record Agreed(
         GenesisPairId pair, Manifest alpha, Manifest delta, List<SignedAttestation> attestations)
@@ -87,15 +93,15 @@ public final class AttestationTally {
         };
       }
 
-      /** Returns the total size of both genesis files in bytes. */
+      /** Returns the total size of the Alpha and Delta genesis files in bytes. */
       public long size() {
         return alpha.size() + delta.size();
       }
     }
 
     /**
-     * No genesis has enough attestations yet. {@code have} is the count of the leading candidate,
-     * and {@code answers} lists all candidates.
+     * No genesis is attested by enough governors yet. {@code have} is the number of attestations
+     * for the most attested genesis, and {@code answers} lists every genesis attested so far.
      */
     @SuppressWarnings("JavaLangClash")
     record Short(long have, long needed, List<Answer> answers) implements Result {
@@ -103,13 +109,19 @@ public final class AttestationTally {
         answers = List.copyOf(answers);
       }
 
-      /** Returns the progress for display, such as "4 of 5 needed". */
+      /**
+       * Returns the number of attestations received and required, for display, such as "4 of 5
+       * needed".
+       */
       public String words() {
         return have + " of " + needed + " needed";
       }
     }
 
-    /** No genesis can reach 67 % any more, whatever the remaining governors attest. */
+    /**
+     * The governors disagree so much that no genesis can be attested by 67 % of them, even if all
+     * governors that have not attested yet do so.
+     */
     record Disputed(long have, long needed, List<Answer> answers) implements Result {
       public Disputed {
         answers = List.copyOf(answers);
@@ -117,7 +129,7 @@ public final class AttestationTally {
     }
   }
 
-  /** One candidate genesis and the attestations for it. */
+  /** A genesis that at least one governor attests, with the signed attestations for it. */
   public record Answer(
       GenesisPairId pair, Manifest alpha, Manifest delta, List<SignedAttestation> by) {
     public Answer {
@@ -130,8 +142,9 @@ public final class AttestationTally {
   }
 
   /**
-   * Returns whether an attestation could change the tally and is worth verifying. It must be new,
-   * for the pinned generation, and from a pinned governor that has not attested twice.
+   * Returns whether an attestation could change the count and is therefore worth verifying. It must
+   * be new and for the expected network and generation. Its governor must be trusted and must not
+   * already be excluded for conflicting attestations.
    */
   public boolean isNews(SignedAttestation signed) {
     Attestation attestation = signed.attestation();
@@ -144,7 +157,10 @@ public final class AttestationTally {
         && (before == null || !before.attestation().equals(attestation));
   }
 
-  /** Returns whether this attestation is counted. */
+  /**
+   * Returns whether this attestation has been added and still counts. It no longer counts once its
+   * governor has signed a conflicting attestation.
+   */
   public boolean counts(SignedAttestation signed) {
     return !conflicts.containsKey(signed.attestation().governor())
         && signed.equals(first.get(signed.attestation().governor()));
@@ -206,7 +222,10 @@ public final class AttestationTally {
     verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);
   }
 
-  /** Returns the evidence against each governor that attested twice and so no longer counts. */
+  /**
+   * Returns the evidence against each governor that signed two conflicting attestations and so no
+   * longer counts.
+   */
   public SortedMap<PublicKey, DoubleAttestation> conflicts() {
     return Collections.unmodifiableSortedMap(conflicts);
   }
@@ -235,7 +254,10 @@ public final class AttestationTally {
         : new Result.Disputed(have, pins.needed(), answers);
   }
 
-  /** Groups the attestations by genesis pair and manifests, with the most attested group first. */
+  /**
+   * Groups the counted attestations by the genesis that they attest (its hashes and chunk lists),
+   * with the largest group first.
+   */
   private List<Answer> answers() {
     SortedMap<Bytes, List<SignedAttestation>> groups = new TreeMap<>();
     for (SignedAttestation one : counted()) {

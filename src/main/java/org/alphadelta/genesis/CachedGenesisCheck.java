@@ -7,11 +7,12 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * Verifies a genesis pair from the local cache. The pair must be consistent, have the expected
- * governors and match the last upgrade certificate. It must also have enough attestations, unless
- * the operator imported it.
+ * Verifies the Alpha and Delta genesis that this node stored in an earlier run. The two must be
+ * consistent, have the trusted governors, and match the last upgrade certificate, if there is one.
+ * Enough governors must also have attested them, unless the operator imported them.
  *
- * @param line the upgrades from the pinned generation to the pair's generation
+ * @param line the certified upgrades that lead from the generation that the operator trusts to the
+ *     stored genesis
  */
 public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifier) {
   public Pins pins() {
@@ -19,8 +20,8 @@ public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifie
   }
 
   /**
-   * Verifies the genesis pair, and returns empty if it can be accepted. {@code attestations} is
-   * empty for an imported pair.
+   * Verifies a stored Alpha and Delta genesis, and returns empty if it can be accepted. {@code
+   * attestations} is empty if the operator imported the genesis.
    */
   public Optional<Rejection> check(GenesisPair pair, List<SignedAttestation> attestations) {
     Optional<Rejection> unsound =
@@ -43,7 +44,7 @@ public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifie
         .map(certified -> GenesisRejections.notCertified(pair, certified));
   }
 
-  /** Counts the attestations that were cached with a genesis pair. */
+  /** Verifies and counts the governors' attestations that were stored together with a genesis. */
   public AttestationTally agreement(List<SignedAttestation> attestations) {
     return AttestationTally.of(pins()).withAll(attestations, verifier);
   }

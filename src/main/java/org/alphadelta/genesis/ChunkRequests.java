@@ -27,20 +27,27 @@ import java.util.stream.Stream;
  */
 public final class ChunkRequests<P, K> {
   /**
-   * The interval between calls of {@link #tick}. Timeouts count ticks instead of time, so that an
-   * overloaded node does not blame its peers.
+   * The interval between calls of {@link #tick}. Request timeouts are measured in these calls
+   * instead of clock time, so that an overloaded node does not mistake its own delay for slow
+   * peers.
    */
   public static final int TICK_MILLIS = 100;
 
-  /** The number of ticks without a delivery after which a request times out. */
+  /**
+   * The number of timer ticks ({@link #TICK_MILLIS} each) without a delivery after which a chunk
+   * request times out.
+   */
   public static final int PATIENCE_TICKS = 10;
 
-  /** New peers are tried only while fewer than this many requests are pending. */
+  /**
+   * Peers that have not delivered a chunk yet are tried alongside the fast peers only while fewer
+   * than this many chunk requests are pending.
+   */
   private static final int MAX_FETCHING = 16;
 
   /**
-   * The initial number of peers that are asked at once until one delivers a chunk. The number grows
-   * after timeouts.
+   * The number of peers that are asked in parallel at the start of a download, while no peer has
+   * delivered a chunk. After timeouts, more peers are asked.
    */
   private static final int FIRST_WIDTH = 8;
 
@@ -58,7 +65,7 @@ public final class ChunkRequests<P, K> {
   private long ticks;
 
   /**
-   * Creates a schedule for the missing chunks.
+   * Creates a request scheduler for downloading the missing chunks.
    *
    * @param vouched tests whether a peer probably has the chunks; such peers are asked first
    */
@@ -72,7 +79,10 @@ public final class ChunkRequests<P, K> {
     return missing.size();
   }
 
-  /** Advances time by one tick and returns the requests to send now. */
+  /**
+   * Advances the request timeouts by one tick, and returns the chunk requests to send now. Call it
+   * every {@link #TICK_MILLIS} milliseconds.
+   */
   public List<Request<P, K>> tick(List<P> peers) {
     ticks++;
     boolean late = false;
@@ -85,7 +95,10 @@ public final class ChunkRequests<P, K> {
     return request(peers);
   }
 
-  /** Returns the requests to send to these peers in addition to those already pending. */
+  /**
+   * Returns the new chunk requests to send to these peers now. Requests that are already pending
+   * are not included.
+   */
   public List<Request<P, K>> request(List<P> peers) {
     long best = peers.stream().map(this::source).mapToLong(ChunkSource::pace).min().orElse(0);
     List<P> fast = peers.stream().filter(p -> source(p).isFast(best)).toList();
@@ -93,9 +106,10 @@ public final class ChunkRequests<P, K> {
   }
 
   /**
-   * Asks idle peers for one chunk each, possibly the same chunk. Peers with the fewest timeouts
-   * come first. The others are asked too, so that a stream of new silent peers cannot crowd out an
-   * honest peer.
+   * Searches for a working peer while none is known to be fast. It asks idle peers for one chunk
+   * each, possibly the same chunk. Peers with the fewest timeouts come first. Peers that timed out
+   * are retried too, so that an attacker cannot crowd out an honest peer by opening ever new
+   * connections.
    */
   private List<Request<P, K>> race(List<P> peers) {
     List<Request<P, K>> requests = new ArrayList<>();
@@ -117,8 +131,9 @@ public final class ChunkRequests<P, K> {
   }
 
   /**
-   * Assigns each unrequested chunk to a fast or new peer. If fast peers still have capacity, they
-   * also get the chunks that new peers have not delivered yet.
+   * Assigns each unrequested chunk to a peer that has proved fast, or else to an untried peer. Fast
+   * peers with spare capacity are also asked for the chunks that other peers have not delivered
+   * yet.
    */
   private List<Request<P, K>> spread(List<P> fast, List<P> peers) {
     List<Request<P, K>> requests = new ArrayList<>();

@@ -4,26 +4,30 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Tracks one peer's pending requests and speed for {@link ChunkRequests}. Time is measured in
- * ticks.
+ * Tracks one peer's pending chunk requests and its speed. Time is measured in ticks, which are
+ * calls of {@link ChunkRequests#tick}.
  */
 final class ChunkSource<K> {
-  /** The maximum number of pending requests to a peer that has already delivered. */
+  /** The maximum number of pending chunk requests to a peer that has already delivered a chunk. */
   private static final int PIPELINE = 4;
 
   /**
-   * The maximum number of times that a peer's timeout is doubled. It doubles each time it expires.
+   * A peer's request timeout doubles each time it expires. This is the maximum number of doublings.
    */
   private static final int MOST_DOUBLINGS = 5;
 
-  /** A peer that delivers a chunk within this many ticks always counts as fast. */
+  /**
+   * A peer that delivers a chunk within this many timer ticks counts as fast, even if other peers
+   * are much faster.
+   */
   private static final long ALWAYS_FAST_TICKS = 5;
 
   private static final int SLOWER_THAN_BEST = 4;
   private static final long UNKNOWN = Long.MAX_VALUE;
 
   /**
-   * The unanswered requests. They are kept after a timeout, so that a late chunk is still accepted.
+   * The chunks that this peer was asked for and has not delivered. They stay here after a timeout,
+   * so that a late chunk is still accepted.
    */
   private final Set<K> asked = new LinkedHashSet<>();
 
@@ -54,7 +58,10 @@ final class ChunkSource<K> {
     return late ? 0 : asked.size();
   }
 
-  /** Checks for a timeout. Returns true once per timeout, however many requests are pending. */
+  /**
+   * Marks this peer as late if its pending chunk requests have timed out. Returns true once per
+   * timeout, however many requests are pending.
+   */
   boolean becomesLate(long now) {
     long patience = (long) ChunkRequests.PATIENCE_TICKS << Math.min(timeouts, MOST_DOUBLINGS);
     if (late || asked.isEmpty() || now - since < patience) {
@@ -73,7 +80,7 @@ final class ChunkSource<K> {
     timeouts = 0;
   }
 
-  /** Records that the peer does not have the chunk yet, and backs off from the peer. */
+  /** Records that the peer does not have the chunk yet, and pauses requests to that peer. */
   void lacks(K piece, long now) {
     asked.remove(piece);
     timeouts++;
@@ -81,8 +88,8 @@ final class ChunkSource<K> {
   }
 
   /**
-   * Returns the ticks that the last chunk took, or the maximum value if the peer has not delivered
-   * or has failed since.
+   * Returns how many timer ticks this peer took to deliver its last chunk. Returns {@link
+   * Long#MAX_VALUE} if it has delivered none, or if a request has failed since.
    */
   long pace() {
     return timeouts == 0 ? pace : UNKNOWN;

@@ -9,8 +9,8 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
- * Evidence that a governor signed two different attestations for one network and generation, which
- * no honest governor does. The order of the two is irrelevant.
+ * Evidence that a governor signed two different genesis attestations for one network and
+ * generation, which no honest governor does. It does not matter which attestation is {@code first}.
  */
 public record DoubleAttestation(SignedAttestation first, SignedAttestation second)
     implements Canonical {
@@ -43,8 +43,8 @@ public record DoubleAttestation(SignedAttestation first, SignedAttestation secon
   }
 
   /**
-   * Returns whether two genesis pairs have the same network and generation, so that a governor may
-   * attest only one of them.
+   * Returns whether two genesis ids have the same network and generation. A governor may attest
+   * only one genesis per network and generation.
    */
   public static boolean sameSlot(GenesisPairId one, GenesisPairId other) {
     return one.network() == other.network() && one.generation() == other.generation();

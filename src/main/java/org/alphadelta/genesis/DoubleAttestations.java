@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A bounded list of evidence against governors that attested twice, in order of discovery. A
- * governor appears at most once per network and generation.
+ * A bounded list of evidence against governors that signed two conflicting genesis attestations, in
+ * order of discovery. A governor appears at most once per network and generation.
  */
 public record DoubleAttestations(List<DoubleAttestation> all) {
-  /** The maximum number of entries. Each can be large, because attestations list chunk hashes. */
+  /**
+   * The maximum number of pieces of evidence in the list. Each can be large, because it holds two
+   * attestations with all the chunk hashes of their genesis files.
+   */
   static final int MAX = 256;
 
   public static final DoubleAttestations NONE = new DoubleAttestations(List.of());
@@ -18,7 +21,8 @@ public record DoubleAttestations(List<DoubleAttestation> all) {
   }
 
   /**
-   * Returns whether this attestation's governor has attested twice for that network and generation.
+   * Returns whether this attestation's governor is known to have signed two conflicting
+   * attestations for the same network and generation as this one.
    */
   public boolean accuse(Attestation attestation) {
     return all.stream()

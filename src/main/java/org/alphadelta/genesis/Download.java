@@ -9,31 +9,37 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
- * Tracks the download of an attested genesis pair. It schedules requests with {@link ChunkRequests}
- * and verifies each chunk against its attested hash. The caller sends the requests and stores the
- * chunks.
+ * Tracks the download of the Alpha and Delta genesis files that the governors have attested. It
+ * schedules requests with {@link ChunkRequests} and verifies each chunk against its attested hash.
+ * The caller sends the requests and stores the chunks.
  *
  * @param <P> a connection; a peer that reconnects counts as a new peer
  */
 public final class Download<P> {
-  /** Identifies a chunk by its chain and index. */
+  /**
+   * Identifies one chunk of a genesis file by the file's chain (Alpha or Delta) and the chunk's
+   * index.
+   */
   public record Piece(ChainKind kind, int index) {}
 
   /**
-   * A chunk that a peer sent for the genesis pair with this Alpha genesis hash. Empty content means
-   * that the peer does not have it.
+   * A chunk of a genesis file, as a peer sent it. {@code alpha} is the Alpha genesis hash, which
+   * identifies the download. Empty content means that the peer does not have the chunk.
    */
   public record Chunk(Hash alpha, Piece piece, Bytes content) {}
 
   /** The result of handling a received chunk. */
   public sealed interface Taken {
-    /** The chunk is valid and was missing. Store it under this hash. */
+    /** The chunk is valid and was still missing. The caller must store it under {@code hash}. */
     record Kept(Hash hash) implements Taken {}
 
     /** The chunk was not requested from this peer, is already stored, or is empty. */
     record Ignored() implements Taken {}
 
-    /** The chunk does not match its attested hash. Do not ask this peer again. */
+    /**
+     * The chunk does not have the hash that the governors attested. The caller must not ask the
+     * peer that sent it again.
+     */
     record Wrong(Rejection why) implements Taken {}
   }
 
@@ -41,10 +47,10 @@ public final class Download<P> {
   private final ChunkRequests<P, Piece> requests;
 
   /**
-   * Starts a download.
+   * Starts downloading the Alpha and Delta genesis files that the governors agreed on.
    *
-   * @param vouched tests whether a peer sent attestations of this genesis pair, and so probably has
-   *     it
+   * @param vouched tests whether a peer sent attestations of this genesis, and so probably has the
+   *     files
    * @param held tests whether a chunk is already stored from an earlier run
    */
   public Download(

@@ -8,9 +8,10 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Decides which generation a node joins when certificates prove a series of upgrades. The node
- * joins the newest generation. It stops earlier at a chain that its validator must stay on, or must
- * leave by running the upgrade itself.
+ * Decides which chains a node joins when certificates prove that its network has been upgraded,
+ * possibly several times. Normally the node joins the newest chains. It stops before an upgrade
+ * that its validator did not vote for and so stayed behind. It also stops if its validator may have
+ * signed on the old chains, because the node must then carry out the upgrade itself.
  *
  * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})
  * @param validator this node's validator key, if any
@@ -20,9 +21,11 @@ public record FollowRule(
     boolean follows, Optional<PublicKey> validator, Predicate<NetworkId> runs) {
 
   /**
-   * Returns the upgrades that lead to the generation to join.
+   * Returns the first upgrades of {@code proven}, up to the one that created the chains that this
+   * node should join.
    *
-   * @param works tests whether this validator may already have signed on a chain pair
+   * @param works tests whether this validator may already have signed on the chains with the given
+   *     genesis
    */
   public Succession.Line joined(Succession.Line proven, Predicate<GenesisPairId> works) {
     List<UpgradeCertificate> upgrades = proven.certificates();
@@ -38,8 +41,8 @@ public record FollowRule(
   }
 
   /**
-   * Returns whether this node has already run the upgrade itself, which created its signing states
-   * for the target chains.
+   * Returns whether this node has already carried out the upgrade itself. This shows in the
+   * double-signing records that the upgrade created for the new chains.
    */
   private boolean hasLeft(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     return validator.filter(upgrade.stayers()::contains).isEmpty()

@@ -5,20 +5,29 @@ import org.alphadelta.core.Rejection;
 
 /** The commands that {@link GenesisState#decide} handles. */
 public sealed interface GenesisCommand {
-  /** Accepts a genesis pair that the operator imported. */
+  /**
+   * Asks the node to accept an Alpha and Delta genesis that the operator imported. {@code pins}
+   * lists the governors that the genesis must have.
+   */
   record Import(GenesisPair pair, Pins pins) implements GenesisCommand {}
 
   /**
-   * Accepts a downloaded genesis pair. {@code agreed} holds the attestations of the pinned
-   * governors.
+   * Asks the node to accept an Alpha and Delta genesis that it downloaded from peers. {@code
+   * agreed} holds the attestations of the governors that the operator trusts.
    */
   record Accept(GenesisPair pair, AttestationTally.Result.Agreed agreed, Pins pins)
       implements GenesisCommand {}
 
-  /** Records this governor's own attestation, which is already signed and stored durably. */
+  /**
+   * Asks the node to record in its journal that it has attested a genesis as a governor. The
+   * attestation is already signed and stored durably.
+   */
   record Attest(SignedAttestation attestation) implements GenesisCommand {}
 
-  /** Records verified evidence that governors signed two different attestations. */
+  /**
+   * Asks the node to record in its journal verified evidence that governors signed two conflicting
+   * genesis attestations.
+   */
   record Accuse(List<DoubleAttestation> evidence) implements GenesisCommand {
     public Accuse {
       evidence = List.copyOf(evidence);

@@ -10,13 +10,16 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The events of the {@code genesis} journal stream, which records the genesis pairs that this node
- * accepts and attests.
+ * The events of the {@code genesis} stream of the journal. They record each genesis that this node
+ * accepts or attests, and governors that sign conflicting attestations.
  */
 public sealed interface GenesisEvent extends Canonical {
   GenesisPairId pair();
 
-  /** The operator imported this genesis pair, and it matches the pin file. */
+  /**
+   * The operator imported this Alpha and Delta genesis, and it has the network, generation and
+   * governors that the operator trusts.
+   */
   record GenesisImported(GenesisPairId pair) implements GenesisEvent {
     public static final Codec<GenesisImported> CODEC =
         Codec.of(
@@ -27,8 +30,9 @@ public sealed interface GenesisEvent extends Canonical {
   }
 
   /**
-   * Enough governors attested this genesis pair. {@code pinned} is the number of governors in the
-   * pin file, and {@code attestations} are those that were counted.
+   * This node accepted an Alpha and Delta genesis because enough trusted governors attested it.
+   * {@code pinned} is the total number of trusted governors, and {@code attestations} are those
+   * that were counted.
    */
   record GenesisAccepted(GenesisPairId pair, int pinned, List<SignedAttestation> attestations)
       implements GenesisEvent {
@@ -54,7 +58,9 @@ public sealed interface GenesisEvent extends Canonical {
     }
   }
 
-  /** This node attested the genesis pair as a governor. */
+  /**
+   * This node, as a governor, signed an attestation that vouches for this Alpha and Delta genesis.
+   */
   record GenesisAttested(GenesisPairId pair, SignedAttestation attestation)
       implements GenesisEvent {
     public static final Codec<GenesisAttested> CODEC =
@@ -67,8 +73,8 @@ public sealed interface GenesisEvent extends Canonical {
   }
 
   /**
-   * A governor attested two different genesis pairs, so its attestations no longer count for that
-   * generation.
+   * A governor signed two conflicting genesis attestations for one network and generation, so
+   * neither of them counts.
    */
   record AttestedTwice(DoubleAttestation evidence) implements GenesisEvent {
     public static final Codec<AttestedTwice> CODEC =
@@ -85,8 +91,8 @@ public sealed interface GenesisEvent extends Canonical {
   }
 
   /**
-   * The cached genesis pair failed verification at start-up and was moved to quarantine. The node
-   * fetches it again.
+   * This node's stored copy of the Alpha and Delta genesis failed verification at start-up and was
+   * moved to the quarantine directory. The node fetches the genesis again.
    */
   record CacheQuarantined(GenesisPairId pair, String reason) implements GenesisEvent {
     public static final Codec<CacheQuarantined> CODEC =

@@ -24,13 +24,16 @@ import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 
-/** Generates genesis blocks deterministically from their parameters, and verifies genesis pairs. */
+/**
+ * Generates genesis blocks deterministically from their parameters, and verifies that an Alpha and
+ * a Delta genesis are valid and belong together.
+ */
 public final class GenesisGenerator {
   private GenesisGenerator() {}
 
   /**
-   * Generates both genesis blocks of a network and generation. {@code predecessor} is the source
-   * chain's Alpha genesis hash, if an upgrade creates the genesis pair.
+   * Generates the Alpha and Delta genesis blocks of a network and generation. If an upgrade creates
+   * them, {@code predecessor} is the Alpha genesis hash of the network being upgraded.
    */
   public static GenesisPair pair(
       GenesisParameters alpha, GenesisParameters delta, Optional<Hash> predecessor) {
@@ -51,7 +54,10 @@ public final class GenesisGenerator {
         Optional.of(new Anchor(0, alphaGenesis)));
   }
 
-  /** Returns the chain origin for a genesis that lists all its accounts in its parameters. */
+  /**
+   * Returns a chain's starting point: its genesis header, committee and state at height 0. The
+   * genesis must list all its accounts in its parameters.
+   */
   public static ChainOrigin origin(Genesis genesis) {
     GenesisParameters parameters = genesis.parameters();
     return new ChainOrigin(
@@ -59,8 +65,9 @@ public final class GenesisGenerator {
   }
 
   /**
-   * Returns the roots of the state trees at height 0. If the accounts are stored separately, their
-   * root is only a reference by hash.
+   * Returns the root nodes of the state trees at height 0. If the parameters do not list the
+   * accounts but refer to them by hash, the accounts tree's root is a placeholder that holds only
+   * that hash.
    */
   public static List<StateNode> roots(GenesisParameters parameters) {
     List<StateNode> roots =
@@ -91,8 +98,8 @@ public final class GenesisGenerator {
   }
 
   /**
-   * Verifies that both genesis blocks follow from their parameters, can start a working chain, and
-   * belong together. Returns the first problem found.
+   * Verifies that the Alpha and Delta genesis blocks match their parameters, can start working
+   * chains, and belong together. Returns the first problem found.
    */
   public static Optional<Rejection> check(GenesisPair pair) {
     GenesisParameters alpha = pair.alpha().parameters();
@@ -121,8 +128,8 @@ public final class GenesisGenerator {
   }
 
   /**
-   * Verifies the genesis pair as {@link #check(GenesisPair)} does, and checks that its network,
-   * generation and governors match the pin file.
+   * Verifies an Alpha and Delta genesis as {@link #check(GenesisPair)} does. Also checks that it
+   * has the network, generation and governors that the operator trusts ({@code pins}).
    */
   public static Optional<Rejection> check(GenesisPair pair, Pins pins) {
     GenesisHeader alpha = pair.alpha().header();

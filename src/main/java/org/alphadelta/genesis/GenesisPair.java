@@ -14,8 +14,8 @@ import org.alphadelta.core.codec.Field;
  */
 public record GenesisPair(Genesis alpha, Genesis delta) implements Canonical {
   /**
-   * The size limit of an encoded genesis pair. It is just the maximum array size, because each
-   * genesis has its own limit.
+   * The size limit for encoding the Alpha and Delta genesis together. It is effectively unlimited,
+   * because each genesis has its own limit.
    */
   public static final int MAX_BYTES = Integer.MAX_VALUE;
 
@@ -39,7 +39,7 @@ public record GenesisPair(Genesis alpha, Genesis delta) implements Canonical {
     };
   }
 
-  /** Returns the initial committee, which is the same for both chains. */
+  /** Returns the initial committee, which is the same for the Alpha and the Delta chain. */
   public Committee committee() {
     return alpha.parameters().committee();
   }

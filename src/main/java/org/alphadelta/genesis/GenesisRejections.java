@@ -12,13 +12,16 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Creates the rejections of genesis pairs, attestations and upgrade certificates. A mismatch in a
+ * Creates the rejections of genesis blocks, attestations and upgrade certificates. A mismatch in a
  * genesis field is reported as a {@link GenesisDifference} instead.
  */
 final class GenesisRejections {
   private GenesisRejections() {}
 
-  /** Rejects parameters that cannot start a working chain. */
+  /**
+   * Rejects genesis parameters from which no working chain can start, such as a committee without a
+   * governor.
+   */
   static Rejection impossibleParameters(ChainKind kind, String is, String wanted) {
     return Rejection.of("genesis-impossible-parameters", kind + " " + is, wanted);
   }
@@ -37,8 +40,8 @@ final class GenesisRejections {
   }
 
   /**
-   * Rejects a second, different genesis pair for a network and generation. The node stops and keeps
-   * both.
+   * Rejects a genesis because this node has already accepted a different one for the same network
+   * and generation. The node stops and keeps both as evidence.
    */
   static Rejection otherPairAccepted(GenesisPairId is, GenesisPairId accepted) {
     return Rejection.of(
@@ -46,8 +49,8 @@ final class GenesisRejections {
   }
 
   /**
-   * Rejects a genesis pair that differs from the target named in this generation's upgrade
-   * certificate.
+   * Rejects a genesis that differs from the one named in the certificate of the upgrade that
+   * created this generation.
    */
   static Rejection notCertified(GenesisPairId is, GenesisPairId certified) {
     return Rejection.of(
@@ -79,8 +82,8 @@ final class GenesisRejections {
   }
 
   /**
-   * Rejects a governor's second, different attestation for one generation. The governor no longer
-   * counts.
+   * Rejects a governor's attestation because the governor has already signed a different one for
+   * the same network and generation. Neither attestation counts from then on.
    */
   static Rejection conflicting(DoubleAttestation evidence) {
     Attestation second = evidence.second().attestation();

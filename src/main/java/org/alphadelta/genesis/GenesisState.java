@@ -14,20 +14,20 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisCommand.Decision;
 
 /**
- * The state of the {@code genesis} journal stream: the accepted genesis pairs, this node's own
- * attestations, and evidence against governors that attested twice.
+ * The state that this node rebuilds from the {@code genesis} stream of its journal: each accepted
+ * genesis, this node's own attestations, and evidence against governors.
  *
- * <p>These are the legal transitions for each network and generation:
+ * <p>These changes are possible for each network and generation:
  *
  * <ul>
- *   <li>No pair to accepted: the operator imports a valid pair, or enough pinned governors attest
- *       one.
- *   <li>Not attested to attested: this node signs its attestation as a governor.
- *   <li>A governor goes from counted to excluded: it signed two different attestations.
+ *   <li>A genesis is accepted, because the operator imports it or enough trusted governors attest
+ *       it.
+ *   <li>This node attests the genesis as a governor.
+ *   <li>A governor is excluded, because it signed two conflicting attestations.
  * </ul>
  *
- * <p>All three are final. Repeating a command changes nothing, and a different pair or attestation
- * is rejected. Quarantining a damaged cache does not undo the acceptance.
+ * <p>All three changes are final. Repeating a command changes nothing, and a different genesis or
+ * attestation is rejected. A genesis stays accepted even if its stored copy is later found damaged.
  */
 public final class GenesisState {
   public static final GenesisState EMPTY =
@@ -61,20 +61,24 @@ public final class GenesisState {
   }
 
   /**
-   * Returns the event with which this node accepted the genesis pair of a network and generation.
+   * Returns the journal event in which this node accepted the genesis of a network and generation,
+   * or empty if it has accepted none.
    */
   public Optional<GenesisEvent> accepted(NetworkId network, int generation) {
     return Optional.ofNullable(accepted.get(new Slot(network, generation)));
   }
 
-  /** Returns whether this node has accepted this genesis pair. */
+  /** Returns whether this node has accepted exactly this Alpha and Delta genesis. */
   public boolean hasAccepted(GenesisPairId pair) {
     return accepted(pair.network(), pair.generation())
         .filter(event -> event.pair().equals(pair))
         .isPresent();
   }
 
-  /** Returns this node's own attestation for a network and generation. */
+  /**
+   * Returns the genesis attestation that this node signed as a governor for a network and
+   * generation, if any.
+   */
   public Optional<SignedAttestation> attested(NetworkId network, int generation) {
     return Optional.ofNullable(attested.get(new Slot(network, generation)));
   }
@@ -102,8 +106,8 @@ public final class GenesisState {
   }
 
   /**
-   * Returns the event that records a damaged cache for the pinned generation. There is none if no
-   * genesis pair was accepted.
+   * Returns the event that records that the stored genesis for the network and generation of {@code
+   * pins} is damaged. The list is empty if this node never accepted such a genesis.
    */
   public List<GenesisEvent> quarantine(Pins pins, String reason) {
     return accepted(pins.network(), pins.generation()).stream()
@@ -152,8 +156,8 @@ public final class GenesisState {
   }
 
   /**
-   * Returns an event for each double attestation that is not journaled yet, at most one per
-   * governor, network and generation.
+   * Returns an event for each piece of evidence of conflicting attestations that is not in the
+   * journal yet. There is at most one event per governor, network and generation.
    */
   private List<GenesisEvent> accuse(List<DoubleAttestation> found) {
     List<GenesisEvent> events = new ArrayList<>();

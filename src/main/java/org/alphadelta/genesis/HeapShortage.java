@@ -10,29 +10,33 @@ import java.util.Optional;
 public record HeapShortage(long genesis, long found, long needed) {
   private static final long MIB = 1L << 20;
 
-  /** The heap that a node needs without any accounts. */
+  /** The heap in bytes that a node needs even if its genesis has no accounts. */
   private static final long BASE = 32 * MIB;
 
   /**
-   * The heap needed at start-up per byte of genesis, because the node regenerates and compares it.
+   * The bytes of heap needed at start-up for each byte of the genesis files. The factor is high
+   * because the node verifies the genesis by generating it again.
    */
   private static final long AT_START = 16;
 
-  /** The heap that a running node keeps per byte of genesis. */
+  /** The bytes of heap that a running node uses for each byte of the genesis files. */
   private static final long RUNNING = 6;
 
-  /** The maximum share of the heap, in percent, that peers may use once the node has started. */
+  /**
+   * The maximum percentage of the heap that a running node may use for its peers' connections and
+   * messages.
+   */
   public static final int MOST_FOR_PEERS = 50;
 
   /**
-   * The recommended heap is a twentieth larger than needed, because the JVM reserves a thirtieth
-   * for the garbage collector.
+   * The divisor for the safety margin in a recommended heap size: a twentieth is added to the heap
+   * needed. The margin covers the thirtieth that the JVM reserves for the garbage collector.
    */
   private static final long RESERVE = 20;
 
   /**
-   * Returns the shortage if the heap is too small for a genesis pair whose two genesis files total
-   * {@code genesis} bytes.
+   * Checks whether {@code heap} bytes suffice for Alpha and Delta genesis files that total {@code
+   * genesis} bytes. Returns empty if they do.
    */
   public static Optional<HeapShortage> of(long genesis, long heap) {
     long running = (BASE + RUNNING * genesis) * 100 / (100 - MOST_FOR_PEERS);

@@ -20,8 +20,8 @@ public record Manifest(long size, List<Hash> chunks) implements Canonical {
   public static final int CHUNK_BYTES = 256 * 1024;
 
   /**
-   * The maximum size of a genesis file. The limit keeps an attestation small enough to be gossiped
-   * without a request.
+   * The maximum size of a genesis file in bytes. An attestation lists the hash of every chunk of
+   * the file, so this limit keeps attestations small enough to be gossiped.
    */
   public static final long MAX_SIZE = 200L << 20;
 

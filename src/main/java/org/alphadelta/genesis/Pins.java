@@ -19,12 +19,18 @@ public record Pins(NetworkId network, int generation, SortedSet<PublicKey> gover
     governors = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(governors));
   }
 
-  /** Returns whether a genesis pair has the pinned network and generation. */
+  /**
+   * Returns whether a genesis has the network and generation for which the operator trusts these
+   * governors.
+   */
   public boolean areOf(GenesisPairId pair) {
     return pair.network() == network && pair.generation() == generation;
   }
 
-  /** Returns the number of governors that must attest the same genesis pair. */
+  /**
+   * Returns how many of the trusted governors (67 %) must attest the same genesis before a node
+   * accepts it.
+   */
   public long needed() {
     return Quorum.governanceNeeded(governors.size());
   }

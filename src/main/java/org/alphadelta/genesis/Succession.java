@@ -14,20 +14,21 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ProposalTerms;
 
 /**
- * The series of upgrades that certificates prove, starting at the pinned governors. If two valid
- * certificates conflict, the result is a {@link Contradiction}; the node never chooses between
- * them.
+ * The series of upgrades that upgrade certificates prove, starting from the generation whose
+ * governors the operator trusts. If two valid certificates conflict, the result is a {@link
+ * Contradiction}; the node never chooses between them.
  */
 public sealed interface Succession {
   /**
-   * The maximum number of upgrades followed from one pin file. Leaked keys of old governors could
-   * otherwise certify an endless series. Later generations need a newer pin file.
+   * The maximum number of consecutive upgrades that a node follows from the generation that its
+   * operator trusts. Leaked keys of old governors could otherwise certify an endless series. To go
+   * further, the operator must list the governors of a newer generation in the pin file.
    */
   int MAX_UPGRADES = 64;
 
   /**
-   * A verified series of upgrades. The pinned governors vouch for the first certificate, and each
-   * certificate names the governors that vouch for the next.
+   * A verified series of upgrades. The governors that the operator trusts ({@code pinned}) vouch
+   * for the first certificate, and each certificate names the governors that vouch for the next.
    */
   record Line(Pins pinned, List<UpgradeCertificate> certificates) implements Succession {
     public Line {
@@ -35,25 +36,29 @@ public sealed interface Succession {
     }
 
     /**
-     * Returns the chain pair that the last upgrade created, or empty if there are no certificates.
+     * Returns the id of the Alpha and Delta chains that the last upgrade in this series created, or
+     * empty if the series has no upgrades.
      */
     public Optional<GenesisPairId> newest() {
       return last().map(certificate -> UpgradeCertificates.successor(certificate.terms()));
     }
 
-    /** Returns the governors of the newest generation. */
+    /**
+     * Returns the governors of the chains that the last upgrade in this series created. If the
+     * series has no upgrades, returns the governors that the operator trusts.
+     */
     public Pins pins() {
       return last().map(certificate -> successors(certificate.terms())).orElse(pinned);
     }
 
-    /** Returns the series cut to its first {@code upgrades} certificates. */
+    /** Returns a series that holds only the first {@code upgrades} upgrades of this one. */
     public Line first(int upgrades) {
       return new Line(pinned, certificates.subList(0, upgrades));
     }
 
     /**
-     * Returns the part of the series that ends at the chain pair's generation, or empty if the
-     * series does not reach it.
+     * Returns the upgrades of this series that lead up to the network and generation of {@code
+     * pair}, or empty if the series never reaches them.
      */
     public Optional<Line> until(GenesisPairId pair) {
       return IntStream.rangeClosed(0, certificates.size())
@@ -68,13 +73,13 @@ public sealed interface Succession {
   }
 
   /**
-   * Two valid certificates prove different upgrades of one generation. The node must stop and keep
-   * both.
+   * Two valid certificates prove different upgrades of the same network and generation. The node
+   * must stop and keep both certificates as evidence.
    */
   record Contradiction(UpgradeCertificate one, UpgradeCertificate other) implements Succession {
     /**
-     * Describes the contradiction for the operator, naming the source chain pair and both
-     * activation blocks.
+     * Describes the two conflicting upgrade certificates for the operator. The text names the
+     * upgraded chains and the activation block that each certificate claims.
      */
     public String sentence() {
       return lenientFormat(
@@ -87,7 +92,7 @@ public sealed interface Succession {
    * Builds the longest verified series of upgrades from unordered certificates, up to {@link
    * #MAX_UPGRADES}. Certificates that do not continue the series are skipped.
    *
-   * @param source the genesis pair of the pinned generation, if it is known
+   * @param source the id of the chains that the series starts from, if it is known
    */
   static Succession longest(
       Pins pins,
@@ -120,9 +125,10 @@ public sealed interface Succession {
   }
 
   /**
-   * Orders certificates for a peer that runs {@code pair}, most useful first, because a message may
-   * have space for only one. The upgrade from the peer's generation is first. The upgrade that led
-   * to that generation is second, because it may contradict the peer's. Later upgrades follow.
+   * Orders upgrade certificates for sending to a peer that runs the chains {@code pair}. The most
+   * useful comes first, because a message may have space for only one. First is the upgrade away
+   * from the peer's chains. Second is the upgrade that created the peer's generation, which may
+   * contradict the certificate that the peer holds. Later upgrades follow.
    */
   static List<UpgradeCertificate> from(
       GenesisPairId pair, Collection<UpgradeCertificate> certificates) {
@@ -146,8 +152,8 @@ public sealed interface Succession {
   }
 
   /**
-   * Returns the governors of an upgrade's target committee, in the form of a pin file for the
-   * target generation.
+   * Returns the governors of the chains that an upgrade creates, with their network and generation.
+   * A node that trusts the upgrade trusts these governors from then on.
    */
   static Pins successors(ProposalTerms terms) {
     return new Pins(

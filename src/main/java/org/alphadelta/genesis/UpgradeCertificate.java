@@ -17,9 +17,9 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Proof that a source chain approved an upgrade. It can be verified offline by anyone who trusts
- * the source chain's governors; see {@link UpgradeCertificates}. The terms contain both new genesis
- * headers and the target committee. Attestations and Yes votes are sorted by key.
+ * Proof that a chain approved an upgrade. Anyone who trusts that chain's governors can verify the
+ * proof offline; see {@link UpgradeCertificates}. The {@code terms} contain the genesis headers and
+ * the committee of the new chains. Attestations and Yes votes are sorted by key.
  */
 public record UpgradeCertificate(
     GenesisHeader source,

@@ -26,16 +26,16 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Assembles and verifies upgrade certificates offline, trusting only the given governors. Public
- * validators alone cannot create a certificate, because it needs both attestations and Yes votes
- * from 67 % of the governors.
+ * Assembles upgrade certificates, and verifies them offline against a list of trusted governors.
+ * Validators that are not governors cannot forge a certificate, because it needs genesis
+ * attestations and Yes votes from 67 % of the governors.
  */
 public final class UpgradeCertificates {
   private UpgradeCertificates() {}
 
   /**
-   * Assembles a certificate without verifying it. It sorts the parts and keeps only as many
-   * attestations as a verifier needs.
+   * Assembles an upgrade certificate without verifying it. It sorts the attestations and votes by
+   * key, and keeps only as many attestations as a verifier needs.
    *
    * @throws IllegalArgumentException if a governor or a voter occurs twice
    */
@@ -107,15 +107,18 @@ public final class UpgradeCertificates {
     return votes;
   }
 
-  /** Verifies a certificate, trusting only the governors of the source's network and generation. */
+  /**
+   * Verifies an upgrade certificate offline. {@code trusted} must list the governors of the chain
+   * that approved the upgrade.
+   */
   public static UpgradeVerdict verify(
       UpgradeCertificate certificate, Pins trusted, SignatureVerifier verifier) {
     return verify(certificate, trusted, Optional.empty(), verifier);
   }
 
   /**
-   * Verifies a certificate against the trusted governors. If {@code source} is present, the
-   * certificate must also be from that chain pair.
+   * Verifies an upgrade certificate against the trusted governors. If {@code source} is present,
+   * the upgrade must also have been approved on the chains with that id.
    */
   public static UpgradeVerdict verify(
       UpgradeCertificate certificate,
@@ -130,8 +133,9 @@ public final class UpgradeCertificates {
   }
 
   /**
-   * Returns whether two valid certificates for the same network and generation differ in their
-   * source genesis, proposal or activation block.
+   * Returns whether two valid certificates prove conflicting upgrades of the same network and
+   * generation. They conflict if they differ in the old chain's genesis, the proposal or the
+   * activation block.
    */
   public static boolean contradict(UpgradeCertificate one, UpgradeCertificate other) {
     return one.source().network() == other.source().network()
@@ -158,7 +162,10 @@ public final class UpgradeCertificates {
     return Optional.empty();
   }
 
-  /** Returns the id of the chain pair that approved the upgrade, as its governors attested it. */
+  /**
+   * Returns the id of the Alpha and Delta chains that the upgrade started from, taken from the
+   * governors' attestations in the certificate.
+   */
   public static GenesisPairId source(UpgradeCertificate certificate) {
     return certificate.attestations().getFirst().attestation().pair();
   }
@@ -170,7 +177,7 @@ public final class UpgradeCertificates {
         Succession.successors(certificate.terms()));
   }
 
-  /** Returns the id of the chain pair that an upgrade with these terms creates. */
+  /** Returns the id of the Alpha and Delta chains that an upgrade with these terms creates. */
   public static GenesisPairId successor(ProposalTerms terms) {
     return new GenesisPairId(
         terms.targetNetwork(),

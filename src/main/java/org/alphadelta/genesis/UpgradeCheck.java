@@ -23,9 +23,9 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * Verifies one upgrade certificate in this order: source, attestations, proposal, votes, approval
- * rules, activation block and commit certificate. Changing any byte of a certificate makes it
- * invalid.
+ * Verifies one upgrade certificate in this order: the old chain's genesis, its attestations,
+ * proposal, votes, approval rules, activation block and commit certificate. Changing any byte of a
+ * certificate makes it invalid.
  */
 final class UpgradeCheck {
   private final UpgradeCertificate certificate;
@@ -146,8 +146,10 @@ final class UpgradeCheck {
   }
 
   /**
-   * Checks the approval rules, assuming that all Yes voters in the target committee were ready. The
-   * certificate has no readiness data; the certified activation block proves readiness instead.
+   * Checks that the certificate's Yes votes satisfy the approval rules of the upgrade. A
+   * certificate holds no readiness reports, so every Yes voter in the new committee is assumed to
+   * be ready. That is safe, because the chain checked readiness before it committed the activation
+   * block.
    */
   private Optional<Rejection> checkApproval() {
     SortedSet<PublicKey> yes = voters();

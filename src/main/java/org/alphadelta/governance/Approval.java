@@ -19,13 +19,12 @@ import org.alphadelta.core.codec.FieldType;
 
 /**
  * Evaluates the approval rules for an upgrade proposal from chain state alone ({@code
- * docs/governance.md}). The voters are the source committee, which runs the chain before the
- * activation height.
+ * docs/governance.md}). The voters are the validators that run the chain before the upgrade.
  *
  * @param rules each rule, with the number needed and the number reached
  * @param yes the validators that voted Yes
- * @param committed the Yes voters that are in the target committee and, if the proposal requires
- *     it, have attested readiness
+ * @param committed the Yes voters that will run the new chains and, if the proposal requires it,
+ *     have reported that they are ready
  */
 public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<PublicKey> committed) {
   public Approval {
@@ -34,11 +33,15 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     committed = Collections.unmodifiableSortedSet(new TreeSet<>(committed));
   }
 
-  /** One approval rule, with the number of validators needed and the number reached. */
+  /**
+   * One condition for approving an upgrade, such as Yes votes from 67 % of the governors. {@code
+   * need} is the number of validators that it requires, and {@code have} is the number that
+   * qualify.
+   */
   public record Rule(String name, long need, long have) implements Canonical {
     /**
-     * The codec of a rule. It also writes an {@code ok} field, so that readers need not compare the
-     * two numbers.
+     * The codec of an approval rule. It also writes an {@code ok} field, so that readers need not
+     * compare {@code need} with {@code have}.
      */
     public static final Codec<Rule> CODEC =
         Codec.of(
@@ -70,14 +73,18 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     return rules.stream().allMatch(Rule::ok);
   }
 
-  /** Evaluates the proposal against the votes in {@code state}. */
+  /**
+   * Evaluates the approval rules for an upgrade proposal, using the votes and readiness reports in
+   * {@code state}.
+   */
   public static Approval evaluate(Proposal proposal, GovernanceState state, Committee committee) {
     SortedSet<PublicKey> yes = state.yesVoters(proposal.id());
     return of(proposal.terms(), committee, yes, committed(proposal, state, yes));
   }
 
   /**
-   * Evaluates the best case, in which every member of the source committee votes Yes and is ready.
+   * Evaluates the approval rules for an upgrade's best case, in which every member of the current
+   * committee votes Yes and reports that it is ready.
    */
   static Approval best(ProposalTerms terms, Committee committee) {
     SortedSet<PublicKey> all = new TreeSet<>(committee.keys());
@@ -86,7 +93,13 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     return of(terms, committee, all, joining);
   }
 
-  /** Evaluates the rules for the given Yes voters and committed validators. */
+  /**
+   * Evaluates the approval rules of an upgrade proposal for the given voters.
+   *
+   * @param yes the validators that voted Yes
+   * @param committed the Yes voters that will run the new chains and, if the proposal requires it,
+   *     have reported that they are ready
+   */
   public static Approval of(
       ProposalTerms terms,
       Committee committee,
@@ -119,8 +132,9 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
   }
 
   /**
-   * Returns the Yes voters that are in the target committee and, if the proposal requires it,
-   * attested the expected genesis hashes.
+   * Returns the Yes voters that will run the new chains, as members of the proposal's new
+   * committee. If the proposal requires readiness, a voter counts only if it has reported the
+   * expected genesis hashes.
    */
   private static SortedSet<PublicKey> committed(
       Proposal proposal, GovernanceState state, SortedSet<PublicKey> yes) {
@@ -139,7 +153,10 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
         .isPresent();
   }
 
-  /** Returns the Yes voters that attested unexpected genesis hashes. */
+  /**
+   * Returns the Yes voters that computed and reported genesis hashes different from those in the
+   * upgrade proposal.
+   */
   public static SortedSet<PublicKey> divergent(Proposal proposal, GovernanceState state) {
     SortedSet<PublicKey> divergent = new TreeSet<>();
     for (PublicKey key : state.yesVoters(proposal.id())) {
@@ -151,7 +168,10 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     return divergent;
   }
 
-  /** Returns whether a readiness attestation has the genesis hashes that the proposal expects. */
+  /**
+   * Returns whether the genesis hashes that a validator computed and reported are those that the
+   * upgrade proposal expects.
+   */
   public static boolean matches(ProposalTerms terms, Readiness attested) {
     Hash alpha = terms.alphaExpectedHash();
     return attested.alpha().equals(alpha) && attested.delta().equals(terms.deltaExpectedHash());

@@ -6,7 +6,10 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** The vote counts of one electorate (governors or public validators) on one proposal. */
+/**
+ * The numbers of Yes, No and Abstain votes on one upgrade proposal from one group of voters: the
+ * governors or the public validators.
+ */
 public record BallotCount(int yes, int no, int abstain) implements Canonical {
   public static final Codec<BallotCount> CODEC =
       Codec.of(

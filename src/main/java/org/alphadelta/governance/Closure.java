@@ -6,7 +6,10 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
-/** The height at which a proposal was closed. */
+/**
+ * The height at which an upgrade proposal was closed, meaning that it was approved, rejected,
+ * withdrawn or lapsed.
+ */
 public record Closure(long height) implements Canonical {
   public static final Codec<Closure> CODEC =
       Codec.of(

@@ -12,8 +12,9 @@ import org.alphadelta.governance.GovernorEvent.StatusRecorded;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 
 /**
- * Converts a {@link GovernorState} back into events, one per entry. The state does not keep a
- * voter's role or the chain of a parameter file, so the events carry placeholders for these.
+ * Converts a {@link GovernorState} back into events that rebuild it: one for each proposal, vote,
+ * readiness report, closure and parameter file. The state does not store a voter's role or the
+ * chain of a parameter file, so the events carry placeholders in those two fields.
  */
 final class CompactedEvents {
   private static final Hash NO_CHAIN = Hash.of(new byte[Hash.LENGTH]);

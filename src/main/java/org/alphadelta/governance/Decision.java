@@ -9,9 +9,12 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The tally of a proposal when it was closed: the size of the committee that voted, the number of
- * Yes voters that were in the target committee and ready, and the result of each {@link Approval}
- * rule.
+ * The numbers on which the outcome of an upgrade proposal was based.
+ *
+ * @param committee the size of the committee that voted
+ * @param committed the number of Yes voters that were in the new chains' committee and, if
+ *     required, ready
+ * @param rules the result of each {@link Approval} rule
  */
 public record Decision(int committee, int committed, List<Approval.Rule> rules)
     implements Canonical {

@@ -12,9 +12,9 @@ import org.alphadelta.governance.GovernanceOutcome.Accepted;
 import org.alphadelta.governance.GovernanceOutcome.Refused;
 
 /**
- * The on-chain rules for submitting, voting on, attesting and withdrawing upgrade proposals ({@code
- * docs/governance.md}). All methods are pure. The caller verifies the signatures and sequence
- * numbers of transactions.
+ * The on-chain rules for submitting and withdrawing upgrade proposals, voting on them and reporting
+ * readiness for them ({@code docs/governance.md}). All methods are pure. The caller verifies the
+ * signatures and sequence numbers of transactions.
  *
  * <p>A submitted proposal is {@code OPEN}. These are the legal transitions, and every other status
  * is final:
@@ -27,7 +27,10 @@ import org.alphadelta.governance.GovernanceOutcome.Refused;
  * </ul>
  */
 public final class Governance {
-  /** The order in which proposals with the same activation height are evaluated. */
+  /**
+   * The order in which upgrade proposals with the same activation height are evaluated: oldest
+   * first, then by id.
+   */
   static final Comparator<Proposal> FIRST_COME =
       Comparator.comparingLong(Proposal::createdAtHeight).thenComparing(Proposal::id);
 
@@ -73,8 +76,8 @@ public final class Governance {
   }
 
   /**
-   * Records a vote. Votes are accepted up to and including the last voting height, and a Yes cannot
-   * be changed.
+   * Records a vote on an upgrade proposal. Votes are accepted up to and including the proposal's
+   * last voting height, and a Yes cannot be changed.
    */
   public static GovernanceOutcome vote(
       GovernanceContext context,
@@ -107,9 +110,10 @@ public final class Governance {
   }
 
   /**
-   * Records the genesis hashes that a Yes voter computed, up to and including the freeze height.
-   * Unexpected hashes are recorded too, so that everybody can see them, but they do not count as
-   * readiness.
+   * Records a Yes voter's readiness report: the genesis hashes that it computed for the upgrade's
+   * new chains. Reports are accepted up to and including their deadline, the freeze height. Hashes
+   * that differ from the proposal's are recorded for everybody to see, but the voter does not count
+   * as ready.
    */
   public static GovernanceOutcome attest(
       GovernanceContext context,
@@ -156,9 +160,9 @@ public final class Governance {
   }
 
   /**
-   * Closes the proposals whose activation height is {@code context.height()}. This runs before the
-   * block's transactions. Proposals are evaluated by creation height, then by id. Once one is
-   * approved, all other open proposals lapse.
+   * Approves or rejects the upgrade proposals whose activation height is {@code context.height()}.
+   * This runs before the block's transactions. Proposals are evaluated oldest first, then by id.
+   * Once one is approved, all other open proposals are closed as lapsed.
    */
   public static Closed closeAt(GovernanceContext context, GovernanceState state) {
     List<Proposal> due =

@@ -9,11 +9,12 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernorCommand.Observe;
 
 /**
- * Computes the events that bring the journal up to date with a chain's governance state. The order
- * is new proposals, votes, readiness, vote counts, and then closed proposals.
+ * Compares a chain's governance state with this node's journal, and returns events for whatever the
+ * journal lacks. The events come in this order: new proposals, votes, readiness reports, vote
+ * counts, closed proposals.
  *
- * <p>Votes and readiness are not added to a proposal that the journal already has as closed,
- * because the operator may have pruned them.
+ * <p>If the journal already records a proposal as closed, no votes or readiness reports are added
+ * for it, because the operator may have pruned them on purpose.
  */
 final class GovernanceDiff {
   private final GovernanceState known;
@@ -38,7 +39,10 @@ final class GovernanceDiff {
     return diff.events;
   }
 
-  /** Records each new proposal as open and without votes. Later changes get their own events. */
+  /**
+   * Adds an event for each proposal that is on chain but not yet in the journal. The event shows
+   * the proposal as open and without votes, because votes and status changes get their own events.
+   */
   private void proposals() {
     now.state().proposals().values().stream()
         .filter(p -> known.proposal(p.id()).isEmpty())

@@ -90,7 +90,10 @@ public final class GovernanceRejections {
             source, generation, target, targetGeneration, Progression.allowed(source, generation)));
   }
 
-  /** Rejects a height or period that is out of range. {@code what} is its name. */
+  /**
+   * Rejects an upgrade proposal because a height or period is out of range. {@code what} names that
+   * height or period.
+   */
   static Rejection impossibleHeights(String what, long found, String expected) {
     return Rejection.of("impossible-heights", what + " " + found, expected);
   }
@@ -100,8 +103,8 @@ public final class GovernanceRejections {
   }
 
   /**
-   * Rejects a genesis header that contradicts the proposal's terms, naming the first {@code field}
-   * that differs.
+   * Rejects an upgrade proposal that contains a genesis header inconsistent with the rest of the
+   * proposal. {@code field} is the first header field that differs.
    */
   static Rejection headerDiffers(ChainKind kind, String field, String value, String wanted) {
     return Rejection.of("header-differs", kind + " " + field + " " + value, wanted);
@@ -117,7 +120,10 @@ public final class GovernanceRejections {
         "Key " + key.hex() + " in the target committee is not a valid Ed25519 public key.");
   }
 
-  /** Rejects a proposal that would fail this rule even if every member voted Yes and was ready. */
+  /**
+   * Rejects an upgrade proposal that would fail the given approval rule even if every committee
+   * member voted Yes and was ready.
+   */
   static Rejection canNeverPass(Approval.Rule rule) {
     return Rejection.of(
         "can-never-pass",
@@ -231,8 +237,8 @@ public final class GovernanceRejections {
   }
 
   /**
-   * Rejects a repeated request. This validator has already journaled the decision and sent its
-   * transaction.
+   * Rejects a repeated request to vote or to report readiness. This validator has already recorded
+   * the first request in its journal and sent the transaction.
    */
   static Rejection alreadyDecided(Hash proposal, String decision) {
     return Rejection.of(

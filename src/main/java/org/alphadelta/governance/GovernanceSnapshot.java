@@ -9,9 +9,10 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * The governance view of an Alpha chain after its latest block.
+ * The upgrade proposals and votes of an Alpha chain after its latest block, with the chain data
+ * needed to evaluate them.
  *
- * @param source the source committee, which runs the chain until an upgrade activates
+ * @param source the committee that runs the chain from its genesis until an upgrade activates
  * @param next the committee of the next height
  * @param closingBlocks the hashes of the blocks in which proposals were closed, by height
  */
@@ -34,7 +35,8 @@ public record GovernanceSnapshot(
   }
 
   /**
-   * Returns the context of the next block, the earliest that can include a transaction sent now.
+   * Returns the context for checking a governance transaction that is sent now. It describes the
+   * next block, which is the earliest that can include the transaction.
    */
   public GovernanceContext nextBlock() {
     return new GovernanceContext(

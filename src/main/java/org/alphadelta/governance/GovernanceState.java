@@ -13,9 +13,9 @@ import org.alphadelta.core.PublicKey;
 import org.pcollections.TreePMap;
 
 /**
- * The immutable governance state of a chain: proposals, votes, readiness attestations and closing
- * heights. {@link Governance} decides which changes are allowed. An update takes logarithmic time,
- * because the maps share structure.
+ * The immutable governance state of a chain: upgrade proposals, votes, readiness attestations and
+ * the heights at which proposals were closed. {@link Governance} decides which changes are allowed.
+ * An update takes logarithmic time, because the maps share structure.
  */
 public final class GovernanceState {
   public static final GovernanceState EMPTY =

@@ -10,18 +10,20 @@ import org.alphadelta.core.chain.GenesisPairId;
 /** The commands that {@link GovernorState#decide} handles. */
 public sealed interface GovernorCommand {
   /**
-   * Reports the governance state after block {@code height}. {@code chain} is Alpha's genesis hash,
-   * and {@code committee} is the source committee, which determines the voters' roles.
+   * Reports a chain's governance state after block {@code height}, so that its changes can be
+   * written to the journal. {@code chain} is Alpha's genesis hash. {@code committee} is the
+   * committee before any upgrade, which determines each voter's role.
    */
   record Observe(Hash chain, long height, GovernanceState state, Committee committee)
       implements GovernorCommand {}
 
   /**
-   * Asks this validator to vote, on behalf of the operator.
+   * Asks this validator to vote on an upgrade proposal, on behalf of the operator.
    *
    * @param context the earliest block that can include the vote
-   * @param rebuilt the genesis just computed from the local parameter files. Only a Yes needs it.
-   *     The journaled result is not enough, because the files may have been lost since.
+   * @param rebuilt the hashes of the proposed genesis blocks, just computed from the local
+   *     parameter files. Only a Yes needs them. An earlier computation is not enough, because the
+   *     files may have been lost since.
    */
   record CastVote(
       GovernanceContext context,
@@ -33,20 +35,24 @@ public sealed interface GovernorCommand {
       implements GovernorCommand {}
 
   /**
-   * Asks this validator to attest the genesis hashes that it computed. {@code context} is the
-   * earliest block that can include the attestation.
+   * Asks this validator to report on chain that it is ready for an upgrade, by publishing the
+   * genesis hashes that it computed. {@code context} is the earliest block that can include the
+   * report.
    */
   record AttestReadiness(
       GovernanceContext context, GovernanceState state, PublicKey self, Hash proposal)
       implements GovernorCommand {}
 
   /**
-   * Reports that the local store holds a parameter file with this content id and {@code size}
-   * bytes.
+   * Reports that this node has stored a parameter file, from which an upgrade's genesis is
+   * generated. {@code cid} is the file's content id (a hash), and {@code size} is in bytes.
    */
   record PinParameters(Hash chain, Cid cid, long size) implements GovernorCommand {}
 
-  /** Reports the hashes of both genesis blocks, rebuilt from the locally stored parameter files. */
+  /**
+   * Reports the Alpha and Delta genesis hashes that this node computed for an upgrade proposal from
+   * its local copies of the parameter files.
+   */
   record RecordRebuild(Hash chain, Hash proposal, Hash alpha, Hash delta)
       implements GovernorCommand {}
 }

@@ -20,12 +20,12 @@ public sealed interface GovernorEvent extends Canonical {
   Hash chain();
 
   /**
-   * An action of this validator itself. These events differ between the journals of different
-   * validators.
+   * An event for an action of this validator, such as casting a vote. Unlike events observed on
+   * chain, such events differ from one validator's journal to another's.
    */
   sealed interface Own extends GovernorEvent {}
 
-  /** The chain recorded a proposal. */
+  /** An upgrade proposal was included in a block. */
   record ProposalRecorded(Hash chain, Proposal proposal) implements GovernorEvent {
     public static final Codec<ProposalRecorded> CODEC =
         Codec.of(
@@ -36,7 +36,10 @@ public sealed interface GovernorEvent extends Canonical {
             ProposalRecorded::new);
   }
 
-  /** The chain counted a vote. A later vote from the same voter replaces it. */
+  /**
+   * A validator's vote on an upgrade proposal was included in a block. A later vote from the same
+   * voter replaces it.
+   */
   record VoteRecorded(Hash chain, Hash proposal, PublicKey voter, Role role, CastBallot cast)
       implements GovernorEvent {
     public static final Codec<VoteRecorded> CODEC =
@@ -51,7 +54,10 @@ public sealed interface GovernorEvent extends Canonical {
             VoteRecorded::new);
   }
 
-  /** The chain recorded the genesis hashes that a validator computed. */
+  /**
+   * A validator's readiness report for an upgrade was included in a block. The report holds the
+   * genesis hashes that the validator computed for the new chains.
+   */
   record ReadinessRecorded(Hash chain, Hash proposal, PublicKey voter, Readiness readiness)
       implements GovernorEvent {
     public static final Codec<ReadinessRecorded> CODEC =
@@ -95,7 +101,10 @@ public sealed interface GovernorEvent extends Canonical {
             StatusRecorded::new);
   }
 
-  /** A parameter file was verified against its content id and saved in the local store. */
+  /**
+   * This node verified a genesis parameter file against its content id (a hash) and saved the file
+   * locally.
+   */
   record ParametersPinned(Hash chain, Cid cid, long size) implements Own {
     public static final Codec<ParametersPinned> CODEC =
         Codec.of(
@@ -108,8 +117,9 @@ public sealed interface GovernorEvent extends Canonical {
   }
 
   /**
-   * Both genesis blocks were rebuilt from the stored parameter files. {@code matches} is true if
-   * they have the hashes that the proposal expects.
+   * This node generated the Alpha and Delta genesis blocks of an upgrade proposal from its stored
+   * parameter files. {@code matches} is true if the blocks have the hashes that the proposal
+   * expects.
    */
   record GenesisRebuilt(Hash chain, Hash proposal, Hash alpha, Hash delta, boolean matches)
       implements Own {
@@ -125,7 +135,10 @@ public sealed interface GovernorEvent extends Canonical {
             GenesisRebuilt::new);
   }
 
-  /** This validator decided to vote. The transaction is sent after this event is journaled. */
+  /**
+   * This validator decided to vote on an upgrade proposal. The vote is sent as a transaction only
+   * after this event is in the journal.
+   */
   record VoteCast(Hash chain, Hash proposal, Ballot ballot) implements Own {
     public static final Codec<VoteCast> CODEC =
         Codec.of(
@@ -138,8 +151,8 @@ public sealed interface GovernorEvent extends Canonical {
   }
 
   /**
-   * This validator decided to attest readiness. The transaction is sent after this event is
-   * journaled.
+   * This validator decided to report that it is ready for an upgrade, with the genesis hashes that
+   * it computed. The report is sent as a transaction only after this event is in the journal.
    */
   record ReadinessAttested(Hash chain, Hash proposal, Hash alpha, Hash delta) implements Own {
     public static final Codec<ReadinessAttested> CODEC =

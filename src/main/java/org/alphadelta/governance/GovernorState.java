@@ -20,20 +20,21 @@ import org.alphadelta.governance.GovernorEvent.VoteCast;
 import org.pcollections.TreePMap;
 
 /**
- * The state of the {@code governor} journal stream: the governance activity that this validator has
- * journaled for each chain, and its own decisions.
+ * The governance state that this node rebuilds from the {@code governor} stream of its journal: the
+ * proposals and votes observed on each chain, and this validator's own decisions.
  *
- * <p>Observed chain state is compared with the journal, so a repeated block or a restart never
- * produces an event twice. Votes on proposals that closed without approval are dropped.
+ * <p>Only differences between the chain and this state become new events, so a repeated block or a
+ * restart never produces an event twice. Votes on proposals that closed without approval are
+ * dropped.
  *
- * <p>This validator's own part in a proposal advances as follows:
+ * <p>This validator can take these steps on an upgrade proposal:
  *
  * <ul>
- *   <li>No vote, No or Abstain to a different ballot: the operator votes before voting ends.
- *   <li>To Yes: only if both parameter files are stored locally and both rebuilt genesis blocks
- *       have the expected hashes. Yes is final.
- *   <li>Yes to readiness attested: the Yes is on chain and the freeze height has not passed. This
- *       happens once.
+ *   <li>Vote, or change a No or Abstain, until voting ends.
+ *   <li>Vote Yes, which is final. The node must first have generated the new Alpha and Delta
+ *       genesis blocks from local parameter files, with the expected hashes.
+ *   <li>Report readiness, once. Its Yes must be on chain, and the deadline (the freeze height) must
+ *       not have passed.
  * </ul>
  */
 public final class GovernorState {
@@ -60,7 +61,7 @@ public final class GovernorState {
     this.attested = attested;
   }
 
-  /** Returns the governance state of a chain as journaled so far. */
+  /** Returns a chain's proposals and votes as far as this node has written them to its journal. */
   public GovernanceState journaled(Hash chain) {
     return chains.getOrDefault(chain, GovernanceState.EMPTY);
   }
@@ -102,7 +103,10 @@ public final class GovernorState {
     };
   }
 
-  /** Applies an event. No rule is checked, because a journaled event has already happened. */
+  /**
+   * Returns the state after an event. No rule is checked, because an event in the journal has
+   * already happened.
+   */
   public GovernorState after(GovernorEvent event) {
     Hash chain = event.chain();
     return switch (event) {
@@ -127,8 +131,9 @@ public final class GovernorState {
   }
 
   /**
-   * Returns this validator's journaled votes that are not on chain yet and must be sent, also after
-   * a restart. {@code height} is the earliest height that can include them.
+   * Returns the votes that this validator has recorded in its journal but that are not on chain
+   * yet. The caller must send them, even after a restart. {@code height} is the earliest height
+   * that can include them.
    */
   public List<VoteCast> votesToSend(
       Hash chain, GovernanceState state, PublicKey self, long height) {
@@ -140,7 +145,10 @@ public final class GovernorState {
         .toList();
   }
 
-  /** Returns this validator's journaled readiness attestations that are not on chain yet. */
+  /**
+   * Returns the readiness reports that this validator has recorded in its journal but that are not
+   * on chain yet. Reports whose deadline has passed are left out.
+   */
   public List<ReadinessAttested> readinessToSend(
       Hash chain, GovernanceState state, PublicKey self, long height, long freeze) {
     return attested.values().stream()
@@ -151,8 +159,9 @@ public final class GovernorState {
   }
 
   /**
-   * Returns the proposals for which this validator should attest readiness now: its Yes is on
-   * chain, it has rebuilt both genesis blocks, and the freeze height has not passed.
+   * Returns the upgrade proposals for which this validator should now report that it is ready. For
+   * each, its Yes vote is on chain, it has generated the new genesis blocks, and the deadline for
+   * reports has not passed.
    */
   public List<Hash> readinessDue(GovernanceState state, PublicKey self, long height, long freeze) {
     return rebuilt.keySet().stream()

@@ -5,8 +5,9 @@ import java.util.stream.Collectors;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Defines the allowed targets of an upgrade ({@code docs/governance.md}): generation 0 of a network
- * closer to production, or the next generation of the same network. Mainnet cannot be upgraded.
+ * Defines where an upgrade may lead ({@code docs/governance.md}). It may start generation 0 of a
+ * network closer to production, such as testnet to mainnet, or the next generation of the same
+ * network. Mainnet cannot be upgraded.
  */
 public final class Progression {
   private Progression() {}
@@ -21,7 +22,10 @@ public final class Progression {
         && (long) targetGeneration == generation + 1L;
   }
 
-  /** Lists the allowed targets, for error messages. */
+  /**
+   * Lists the networks and generations to which the given network and generation may be upgraded,
+   * for error messages.
+   */
   static String allowed(NetworkId source, int generation) {
     if (source == NetworkId.MAINNET) {
       return "none, because mainnet cannot be upgraded";

@@ -58,7 +58,10 @@ public record Proposal(
         status);
   }
 
-  /** Returns the freeze height, the last height at which readiness can be attested. */
+  /**
+   * Returns the freeze height: the last height at which a validator can report that it is ready for
+   * this upgrade.
+   */
   public long freezeHeight(ChainParameters parameters) {
     return terms.activationHeight() - parameters.freeze();
   }

@@ -20,16 +20,17 @@ import org.alphadelta.crypto.Ed25519;
  */
 public final class ProposalRules {
   /**
-   * The upper limit for {@code delta_min_alpha_blocks}. With a higher value, Delta would in
-   * practice never start.
+   * The upper limit for {@code delta_min_alpha_blocks}, the height that the Alpha chain must reach
+   * before the Delta chain starts. With a higher value, Delta would in practice never start.
    */
   public static final long MAX_DELTA_MIN_ALPHA_BLOCKS = 1_000_000;
 
   private ProposalRules() {}
 
   /**
-   * Checks the rules that depend only on the terms and the source chain. Upgrade certificates are
-   * verified with the same rules.
+   * Checks an upgrade proposal's terms against the id and committee of the chain that is to be
+   * upgraded. No other chain state is needed, so upgrade certificates are verified offline with the
+   * same check.
    */
   public static Optional<Rejection> checkTerms(
       ProposalTerms terms, ChainId source, Committee committee) {
@@ -55,9 +56,10 @@ public final class ProposalRules {
   }
 
   /**
-   * Checks the heights of a proposal included at height {@code created}. It requires {@code
-   * voting_ends + notice <= activation <= created + horizon} and {@code notice >= freeze +
-   * members}. Sums that overflow are rejected.
+   * Checks the timing of an upgrade proposal that is included at height {@code created}. Activation
+   * must be at least {@code notice} blocks after voting ends, and at most {@code horizon} blocks
+   * after {@code created}. The chain's parameters must also satisfy {@code notice >= freeze +
+   * members}. Heights that overflow are rejected.
    */
   public static Optional<Rejection> checkHeights(
       long activation, long created, ChainParameters parameters, int members) {

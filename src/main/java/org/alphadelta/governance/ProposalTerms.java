@@ -20,9 +20,9 @@ import org.alphadelta.core.codec.FieldType;
 /**
  * The immutable terms of a network upgrade proposal, as submitted.
  *
- * @param alphaParams the content id of the target Alpha chain's parameter file
- * @param deltaParams the content id of the target Delta chain's parameter file
- * @param successor the target committee, which will run the new chains
+ * @param alphaParams the content id of the file from which the new Alpha genesis is generated
+ * @param deltaParams the content id of the file from which the new Delta genesis is generated
+ * @param successor the committee that will run the new chains
  */
 public record ProposalTerms(
     NetworkId sourceNetwork,
@@ -81,8 +81,8 @@ public record ProposalTerms(
   }
 
   /**
-   * Returns the proposal id: a hash of the source chain, all terms, the proposer and the sequence
-   * number.
+   * Returns the proposal id: a hash of the id of the chain to be upgraded, all terms, the proposer,
+   * and the sequence number of the submitting transaction.
    */
   public Hash id(ChainId source, PublicKey proposer, long sequence) {
     Bytes by = new CanonicalWriter().bytes(1, proposer.bytes()).uint(2, sequence).toBytes();

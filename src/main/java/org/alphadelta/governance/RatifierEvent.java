@@ -11,7 +11,8 @@ import org.alphadelta.core.codec.FieldType;
 
 /**
  * The events of the {@code ratifier} journal stream, which records the final outcome of each
- * proposal exactly once. Events written by earlier versions have no {@link Decision}.
+ * upgrade proposal exactly once. Events written by earlier adn versions lack the {@link Decision},
+ * which holds the result of each approval rule.
  */
 public sealed interface RatifierEvent extends Canonical {
   /** Returns the Alpha genesis hash of the chain that this event belongs to. */
@@ -29,8 +30,8 @@ public sealed interface RatifierEvent extends Canonical {
   BallotCount publics();
 
   /**
-   * The proposal was approved in {@code block} at {@code height}. {@code stayers} are the remaining
-   * validators, which form the committee of the next height.
+   * An upgrade proposal was approved in {@code block} at {@code height}. {@code stayers} are the
+   * validators that did not vote Yes; they continue the old chains from the next height.
    */
   record ProposalApproved(
       Hash chain,
@@ -56,7 +57,10 @@ public sealed interface RatifierEvent extends Canonical {
             Field.optional(8, "decision", Decision.CODEC, ProposalApproved::decision),
             ProposalApproved::new);
 
-    /** Creates the event without a {@link Decision}, as earlier versions recorded it. */
+    /**
+     * Creates the event in the format of earlier adn versions, which did not record the results of
+     * the approval rules ({@link Decision}).
+     */
     public ProposalApproved(
         Hash chain,
         Hash proposal,
@@ -99,7 +103,10 @@ public sealed interface RatifierEvent extends Canonical {
             Field.optional(8, "decision", Decision.CODEC, ProposalClosed::decision),
             ProposalClosed::new);
 
-    /** Creates the event without a {@link Decision}, as earlier versions recorded it. */
+    /**
+     * Creates the event in the format of earlier adn versions, which did not record the results of
+     * the approval rules ({@link Decision}).
+     */
     public ProposalClosed(
         Hash chain,
         Hash proposal,

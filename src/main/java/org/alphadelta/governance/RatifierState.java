@@ -11,9 +11,9 @@ import org.alphadelta.core.chain.Committee;
 import org.pcollections.TreePMap;
 
 /**
- * The state of the {@code ratifier} journal stream: the final outcome of each proposal. An event
- * carries the height of the block that closed the proposal, even if this node processes that block
- * much later.
+ * The final outcome of each upgrade proposal, as rebuilt from the {@code ratifier} stream of the
+ * journal. Each outcome carries the height of the block that closed the proposal, even if this node
+ * processed that block much later.
  */
 public final class RatifierState {
   public static final RatifierState EMPTY = new RatifierState(TreePMap.empty());
@@ -38,11 +38,12 @@ public final class RatifierState {
   }
 
   /**
-   * Returns the outcomes in a chain's state that are not journaled yet, ordered by height.
-   * Proposals that closed before this node's initial state snapshot are skipped.
+   * Returns an event for each closed upgrade proposal whose outcome is not in the journal yet,
+   * ordered by height. If this node started from a state snapshot, proposals that closed before the
+   * snapshot are skipped.
    *
    * @param chain Alpha's genesis hash
-   * @param committee the source committee
+   * @param committee the committee that voted
    * @param blockAt returns the hash of the block at a height, if this node has it; called only for
    *     heights up to that of {@code state}
    */

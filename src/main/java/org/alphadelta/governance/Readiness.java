@@ -8,8 +8,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A readiness attestation: the genesis hashes that a Yes voter computed on its own machine, and the
- * height that included them. It cannot be retracted.
+ * A Yes voter's on-chain report that it is ready for an upgrade. It holds the new Alpha and Delta
+ * genesis hashes, as the voter computed them, and the height of the block that included the report.
+ * A report cannot be retracted.
  */
 public record Readiness(Hash alpha, Hash delta, long height) implements Canonical {
   public static final Codec<Readiness> CODEC =

@@ -7,23 +7,25 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Determines the activation height of an upgrade as soon as its approval is certain. That is the
- * case from the freeze height on, when neither votes nor readiness can change.
+ * Determines the height at which an upgrade will activate, as soon as its approval is certain.
+ * Approval is certain once the proposal meets all rules and the deadlines for votes and readiness
+ * reports have passed.
  */
 public final class ScheduledActivation {
   private ScheduledActivation() {}
 
   /**
-   * Returns the activation height, or empty while no upgrade is certain. Once present, it never
-   * changes.
+   * Returns the height at which this chain's upgrade activates, or empty while no upgrade is
+   * certain to be approved. Once present, the result never changes.
    */
   public static Optional<Long> of(GovernanceSnapshot chain) {
     return of(chain.state(), chain.parameters(), chain.next(), chain.height());
   }
 
   /**
-   * Returns the activation height, given the latest block's {@code height} and the next height's
-   * {@code committee}.
+   * Returns the height at which an upgrade activates, or empty while no upgrade is certain to be
+   * approved. {@code height} is that of the latest block, and {@code committee} is the committee of
+   * the next height.
    */
   static Optional<Long> of(
       GovernanceState state, ChainParameters parameters, Committee committee, long height) {
@@ -34,8 +36,9 @@ public final class ScheduledActivation {
   }
 
   /**
-   * Returns the open proposal that the chain is certain to approve. If several pass, the first to
-   * be evaluated wins and the others will lapse.
+   * Returns the open upgrade proposal that is certain to be approved, because it meets all rules
+   * and its votes and readiness reports can no longer change. If several qualify, returns the one
+   * that the chain will evaluate first.
    */
   static Optional<Proposal> certain(
       GovernanceState state, Committee committee, long freeze, long height) {

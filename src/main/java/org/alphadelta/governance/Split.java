@@ -5,13 +5,16 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Computes the committee that continues the source chain after an approved upgrade: the source
- * committee without the Yes voters.
+ * Computes the committee that continues the old chains after an approved upgrade. The Yes voters
+ * leave, and all other validators remain.
  */
 public final class Split {
   private Split() {}
 
-  /** Returns the remaining validators. If none remain, the source chains conclude. */
+  /**
+   * Returns the validators that stay on the old chains after an upgrade: all but the Yes voters. If
+   * none stay, the old chains stop producing blocks.
+   */
   public static Committee stayers(Committee committee, SortedSet<PublicKey> yesVoters) {
     return committee.without(yesVoters);
   }

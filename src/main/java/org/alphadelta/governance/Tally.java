@@ -11,17 +11,18 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Role;
 
 /**
- * The progress of a proposal at one height, for display. It is computed from chain state and does
- * not affect approval, which {@link Approval} decides.
+ * The progress of an upgrade proposal at one height, for display. It is computed from chain state
+ * and does not affect approval, which {@link Approval} decides.
  *
  * @param height the height of the latest executed block
  * @param needed the number of governors that must vote Yes to reach 67 %
  * @param missing how many of those votes are still missing
  * @param canStillPass whether future votes and attestations could still satisfy every rule
  * @param rules each approval rule, with the number needed and the number reached
- * @param committed the Yes voters in the target committee that are ready, if readiness is required
+ * @param committed the Yes voters that will run the new chains and, if required, have reported that
+ *     they are ready
  * @param divergent the Yes voters that attested unexpected genesis hashes
- * @param stayersSeen the remaining validators from which this node has recently received a message
+ * @param stayersSeen the validators that have not voted Yes and recently sent this node a message
  */
 public record Tally(
     Hash proposal,
@@ -46,7 +47,10 @@ public record Tally(
     stayersSeen = frozen(stayersSeen);
   }
 
-  /** The size and the vote counts of one electorate (governors or public validators). */
+  /**
+   * The size and the vote counts of one group of voters on an upgrade: the governors or the public
+   * validators.
+   */
   public record Electorate(int total, BallotCount votes) {
     public int silent() {
       return total - votes.total();
@@ -61,10 +65,11 @@ public record Tally(
   }
 
   /**
-   * Computes the tally after block {@code height}.
+   * Computes the progress of an upgrade proposal towards approval, as of block {@code height}.
    *
-   * @param committee the source committee, which on Alpha is the genesis committee
-   * @param freeze the number of blocks before activation in which readiness is no longer accepted
+   * @param committee the committee that votes, which is Alpha's genesis committee
+   * @param freeze how many blocks before activation validators must have reported that they are
+   *     ready
    */
   public static Tally of(
       Proposal proposal,

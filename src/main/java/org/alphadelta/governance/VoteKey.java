@@ -3,7 +3,7 @@ package org.alphadelta.governance;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
-/** The map key for one validator's vote or readiness on one proposal. */
+/** The map key for one validator's vote or readiness report on one upgrade proposal. */
 public record VoteKey(Hash proposal, PublicKey voter) implements Comparable<VoteKey> {
 
   private static final PublicKey LOWEST = PublicKey.of(new byte[PublicKey.LENGTH]);

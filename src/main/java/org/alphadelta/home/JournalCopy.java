@@ -9,8 +9,8 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Copies a journal, such as the one in a validator's database, into a home's LevelDB in the layout
- * of Akka Persistence.
+ * Copies a journal from any source into a home's LevelDB, in the layout of Akka Persistence. A
+ * typical source is the PostgreSQL database of a validator that runs on several machines.
  */
 public final class JournalCopy {
   /** The number that Akka's LevelDB plugin assigns to the first stream name (persistence id). */
@@ -20,7 +20,7 @@ public final class JournalCopy {
 
   /**
    * Replaces the home's journal with all records of {@code source}. The result is durable on
-   * return. The caller must hold the home's lock and check the home afterwards.
+   * return. The caller must hold the home's lock, and must verify the home's files afterwards.
    */
   public static void replace(Disk disk, HomeLayout home, RecordSource source) throws IOException {
     JournalPruning.finish(disk, home);

@@ -28,9 +28,8 @@ import org.alphadelta.store.leveldb.LevelFiles;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * Deletes obsolete records from the stream {@code governor}, which grows with the proposals and
- * votes of other validators. The other streams, which hold decisions and signing state, are not
- * changed.
+ * Deletes obsolete records from the journal stream {@code governor}, which grows with the proposals
+ * and votes of other validators. The other streams are not changed.
  *
  * <p>Pruning writes a new journal next to the old one, verifies it on disk, renames it into place
  * and then deletes the old journal. The caller must hold the home's lock.
@@ -40,9 +39,10 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   public sealed interface Outcome {}
 
   /**
-   * The records that pruning would delete and keep.
+   * Says which records of the journal stream {@code governor} pruning would delete and which it
+   * would keep.
    *
-   * @param end the position of the stream's last record
+   * @param end the sequence number and hash of the stream's last record
    * @param counting selects the records to keep
    */
   public record Plan(LinkChain end, LiveRecords counting) implements Outcome {
@@ -56,7 +56,10 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     }
   }
 
-  /** Pruning is refused because the signed checkpoint does not cover all records of the stream. */
+  /**
+   * The journal stream may not be pruned. Pruning requires a signed checkpoint that covers every
+   * record of the stream, and the given checkpoint does not.
+   */
   public record Refused(Rejection reason) implements Outcome {}
 
   /**
@@ -89,7 +92,10 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     return new Refused(Rejection.of("checkpoint", message));
   }
 
-  /** Deletes the planned records. The result is durable on return. */
+  /**
+   * Prunes the journal: deletes the records that {@code plan} marks as obsolete. The result is
+   * durable on return.
+   */
   public void run(Plan plan, long nowMillis) {
     JournalScan old = checked(home.journal());
     JournalFiles source = old.source(home.journal());
@@ -118,7 +124,10 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     finish(disk, home);
   }
 
-  /** Copies the newest value of every key, except the records and counter of one stream. */
+  /**
+   * Copies the home's journal database to {@code to}, except the records and the sequence counter
+   * of one stream. {@code stream} is Akka's number for the stream to leave out.
+   */
   private void copyOtherStreams(int stream, JournalWriter to) {
     byte[][] previous = {new byte[0]};
     LevelEntries.walk(
@@ -136,8 +145,9 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Returns a copy of {@code record}, renumbered and rehashed so that it follows {@code last}. The
-   * copy names no causing record, because pruning may delete the cause.
+   * Returns a copy of {@code record} for the pruned journal, with a new sequence number and hash so
+   * that it follows {@code last}. The copy's {@code cause} field is empty, because the record that
+   * it named may have been deleted.
    */
   private static JournalRecord copyAfter(JournalRecord last, JournalRecord record) {
     return new JournalRecord(
@@ -164,8 +174,9 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Creates the record that replaces the deleted ones. It gets the time of the stream's first
-   * record, so that it still sorts first.
+   * Creates the {@link StreamPruned} record that stands in for the deleted records. Its timestamp
+   * is that of the stream's original first record, so that it comes first when records are sorted
+   * by time.
    */
   private JournalRecord beginning(JournalFiles source, Plan plan, long nowMillis) {
     StreamPruned deleted = Checkpoint.deleted(source, Streams.GOVERNOR, plan.kept(), nowMillis);
@@ -196,8 +207,9 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Updates the journal anchor (the newest record hashes, kept outside the journal) to the old
-   * journal's last records. An outdated anchor would name a record that pruning has deleted.
+   * Brings the file {@code signing/journal.anchor} up to date before the pruned journal replaces
+   * the old one. The file holds the newest record hash of each stream, and may lag behind after a
+   * crash. If it named a record that pruning deletes, the pruned journal would fail verification.
    */
   private void remember(List<LinkChain> newest) {
     try (AnchorFile file = AnchorFile.open(disk, home).orElseThrow()) {

@@ -21,14 +21,16 @@ import org.alphadelta.store.leveldb.LevelFiles;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * The two ways to recover when a node refuses its journal: accept the journal as it is, or start a
- * new one. Neither changes a record. The caller must hold the home's lock.
+ * The two ways to recover when a node refuses to start because its journal fails verification:
+ * {@link #accept} the journal as it is, or {@link #retire} it and start a new one. Neither changes
+ * a record. The caller must hold the home's lock.
  */
 public record JournalRepair(Disk disk, HomeLayout home) {
 
   /**
-   * Accepts the journal as it is by writing its newest record hashes to the anchor file, against
-   * which every start checks the journal. The old anchor file is moved to quarantine.
+   * Makes the node trust its journal as it is now. Every start compares the journal with the record
+   * hashes in {@code signing/journal.anchor}, so this method rewrites that file from the journal.
+   * The old file is moved to quarantine.
    *
    * @throws StoreDamage if the journal itself is damaged
    */
@@ -53,9 +55,9 @@ public record JournalRepair(Disk disk, HomeLayout home) {
   }
 
   /**
-   * Moves the journal to quarantine, so that the next start creates a new one. If the journal is
-   * unreadable or already gone, its last record hashes are taken from the anchor file in {@code
-   * signing/}.
+   * Moves the journal to quarantine, so that the next start creates a new one. The result holds the
+   * last record hash of each old stream. If the journal is unreadable or already gone, those hashes
+   * come from {@code signing/journal.anchor}.
    */
   public Retired retire() {
     JournalPruning.finish(disk, home);

@@ -19,9 +19,9 @@ import org.alphadelta.store.leveldb.LevelFiles;
  * Checks a home before the node opens any file for writing, because LevelDB silently drops data
  * that it cannot read. The caller must hold the home's lock.
  *
- * <p>If data that exists only on this node is damaged, the check throws {@link StoreDamage} and
- * changes nothing. Otherwise it moves writes that a crash left incomplete to quarantine, and
- * restores files that have another copy.
+ * <p>If irreplaceable data is damaged, the check throws {@link StoreDamage} and changes nothing.
+ * Otherwise the check makes two kinds of repair. It moves writes that a crash left incomplete to
+ * the quarantine directory, and it restores damaged genesis files from their second copy.
  */
 public final class StartCheck {
   private StartCheck() {}
@@ -33,8 +33,9 @@ public final class StartCheck {
   }
 
   /**
-   * Like {@link #run(Disk, HomeLayout)}, for a clustered validator, whose journal and newest blocks
-   * are in its database.
+   * Like {@link #run(Disk, HomeLayout)}, for a validator that runs on several machines. Such a
+   * validator keeps its journal and its newest blocks in a shared database, so the caller passes
+   * them in.
    */
   public static List<String> run(
       Disk disk, HomeLayout home, RecordSource journal, SharedBlocks shared) {

@@ -38,15 +38,15 @@ import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
- * Prepares a home for mainnet after an upgrade, when the previous build has handed it over. The
- * mainnet genesis is trusted because a chain of upgrade certificates leads to it from the
- * operator's pin file.
+ * Prepares a home for the mainnet build of adn, after another build has carried out an upgrade to
+ * mainnet and exited. The mainnet genesis is trusted only if upgrade certificates lead to it from
+ * the governors that the operator trusts (listed in {@code pins.json}).
  *
- * <p>The data of earlier networks moves to {@link HomeLayout#archive}, which is a home of its own.
- * The archive is assembled in a temporary directory and then renamed, so it is either absent or
- * complete. Every step can be repeated after a crash. The order is: copies of the configuration,
- * certificates, parameter files and states, then the journal, then the chains, with the source
- * chain last. {@code signing/} is not moved.
+ * <p>The data of earlier networks moves to {@link HomeLayout#archive}. The archive is assembled in
+ * a temporary directory and then renamed, so it is either absent or complete. First the
+ * configuration, certificates, parameter files and states are copied. Then the journal is moved,
+ * and finally the old chains. {@code signing/} stays in place. Every step can be repeated after a
+ * crash.
  *
  * <p>The caller must hold the home's lock and must have checked its files.
  */
@@ -66,11 +66,12 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Verifies that upgrade certificates lead to the mainnet chain pair, and archives the earlier
-   * networks unless that is already done. Returns the mainnet governors.
+   * Verifies that upgrade certificates lead from the trusted governors {@code pinned} to the
+   * mainnet chains {@code pair}. Then moves the data of earlier networks to the archive, unless
+   * that is already done. Returns the mainnet governors.
    *
-   * @throws StoreDamage if the home's certificates do not prove the pair, or if the validator has
-   *     attested a different pair
+   * @throws StoreDamage if the home's certificates do not lead to {@code pair}, or if the validator
+   *     has attested a different mainnet genesis
    */
   public Pins run(Pins pinned, GenesisPairId pair, Optional<? extends Signer> validator) {
     GenesisPair genesis = genesis(pair);
@@ -92,9 +93,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the chain pair to serve when this home is started with {@code --archive}. If the home
-   * was upgraded to mainnet but its old chains are not archived yet, this is the upgrade's source
-   * pair. Otherwise it is the home's current pair.
+   * Returns the chain pair that {@code adn start --archive} serves from this home. This is normally
+   * the home's current pair. If the home was upgraded to mainnet but its old chains are not
+   * archived yet, it is the pair that ran before the upgrade.
    */
   public Optional<GenesisPairId> archived() {
     return handedOver(disk, home)
@@ -122,10 +123,12 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the governors of {@code pair} by following the home's upgrade certificates from the
-   * pinned governors.
+   * Returns the governors of the chain pair {@code pair}. It starts from {@code pinned}, the
+   * governors that the operator trusts, and follows the home's upgrade certificates from one
+   * upgrade to the next.
    *
-   * @throws StoreDamage if no certificates lead to the chain pair, or if two contradict each other
+   * @throws StoreDamage if no certificates lead to {@code pair}, or if two certificates contradict
+   *     each other
    */
   public Pins pins(Pins pinned, GenesisPairId pair) {
     if (pinned.network() == pair.network() && pinned.generation() == pair.generation()) {
@@ -163,8 +166,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns this home's genesis pairs of networks other than the network of {@code now}. The pair
-   * that {@code now} was upgraded from comes last.
+   * Returns the genesis of every chain pair in this home that belongs to a different network than
+   * {@code now}. The direct predecessor of {@code now} comes last in the list.
    */
   private List<GenesisPair> earlier(GenesisPair now) {
     Optional<?> predecessor = now.alpha().header().predecessor();
@@ -175,8 +178,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Attests the mainnet genesis if the key is a governor. The previous build could not, because it
-   * does not run mainnet.
+   * Signs an attestation of the mainnet genesis hashes, if this validator is a mainnet governor.
+   * The build that carried out the upgrade does not sign for mainnet, so the mainnet build does it
+   * here.
    */
   private void attest(GenesisPair genesis, Signer key) {
     boolean governor =
@@ -222,8 +226,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Copies the parameter files to the archive. A validator that has not upgraded yet can fetch them
-   * only from an archive node, because mainnet nodes refuse its connection.
+   * Copies the genesis parameter files to the archive. A validator that is behind needs these files
+   * to carry out the upgrade. Mainnet nodes refuse its connection, so it can fetch them only from a
+   * node that serves the archive.
    */
   private void copyParameters(HomeLayout archive) {
     ParameterStore files = new ParameterStore(disk, home);
@@ -239,9 +244,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Moves the journal to the archive. Its last record hashes are first saved in the anchor file in
-   * {@code signing/}, so that the next journal can record them and this step can be repeated after
-   * a crash.
+   * Moves the journal to the archive. Before the move, the last record hash of each stream is saved
+   * in {@code signing/journal.anchor}, so that the new mainnet journal can record where the old
+   * journal ended. This method can be repeated after a crash.
    */
   private void journal(HomeLayout archive) {
     if (!disk.exists(archive.journal())) {

@@ -14,8 +14,9 @@ public sealed interface AnchorMismatch {
   String sentence();
 
   /**
-   * The stream ends at record {@code last}, although it had earlier reached record {@code
-   * anchored}. The journal is an older copy or has lost its end.
+   * A journal stream has lost records. It ends at record number {@code last}, but the file {@code
+   * signing/journal.anchor} shows that it once reached record number {@code anchored}. The journal
+   * was truncated or restored from an older copy.
    */
   record RolledBack(String stream, long last, long anchored) implements AnchorMismatch {
     @Override
@@ -28,8 +29,9 @@ public sealed interface AnchorMismatch {
   }
 
   /**
-   * The record at {@code sequence} has a different hash than the one saved outside the journal, so
-   * that record or an earlier one was changed.
+   * A journal stream was altered. Its record number {@code sequence} has the hash {@code found},
+   * but the file {@code signing/journal.anchor} saved the hash {@code anchored} for that record.
+   * Either this record or an earlier one was changed.
    */
   record Rewritten(String stream, long sequence, Hash found, Hash anchored)
       implements AnchorMismatch {

@@ -11,11 +11,15 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * The subject that groups related records across streams. A proposal and its upgrade are identified
- * by the proposal id. Joining a network is identified by the Alpha genesis hash.
+ * Says which proposal, upgrade or joining of a network a journal record is about, so that related
+ * records in different streams can be found. For a proposal or an upgrade, {@code id} is the
+ * proposal id. For joining a network, it is the Alpha genesis hash.
  */
 public record Correlation(Subject subject, Hash id) implements Canonical {
-  /** The kinds of subject that {@code adn journal explain} can follow. */
+  /**
+   * What a group of related journal records is about: a governance proposal, an upgrade, or this
+   * node joining a network. {@code adn journal explain} shows the records of one such group.
+   */
   public enum Subject implements Numbered, Labeled {
     PROPOSAL,
     UPGRADE,

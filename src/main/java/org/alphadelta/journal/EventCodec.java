@@ -10,15 +10,16 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
 
 /**
- * Describes how one kind of event is stored and displayed. The layout of a manifest never changes.
- * A new layout gets a new version, and the old one remains readable.
+ * Describes how one kind of journal event is stored and displayed. A stored encoding never changes.
+ * A new encoding gets a new version number, and the old one remains readable.
  *
- * @param manifest the stream, kind and version, such as {@code governor.vote-recorded.1}
- * @param codec the codec of the payload; if it yields a type other than {@code type}, the payload
- *     is malformed
+ * @param manifest the name stored with each event: its stream, kind and version, such as {@code
+ *     governor.vote-recorded.1}
+ * @param codec encodes and decodes the event; a decoded value that is not of {@code type} counts as
+ *     malformed
  * @param formatter renders the event as a sentence for users
- * @param subject returns the proposal, upgrade or join that the event belongs to
- * @param current whether new events are written in this layout
+ * @param subject returns the proposal, upgrade or joining of a network that the event is about
+ * @param current whether new events are written with this version
  */
 public record EventCodec<E extends Canonical>(
     String manifest,
@@ -34,13 +35,20 @@ public record EventCodec<E extends Canonical>(
     }
   }
 
-  /** Creates a codec for events without a subject. */
+  /**
+   * Creates a codec for events that do not belong to a proposal, an upgrade or the joining of a
+   * network. {@code formatter} renders an event as a sentence for users.
+   */
   public EventCodec(
       String manifest, Class<E> type, Codec<? super E> codec, Function<E, String> formatter) {
     this(manifest, type, codec, (event, names) -> formatter.apply(event));
   }
 
-  /** Creates a codec for events without a subject whose sentences name validators. */
+  /**
+   * Creates a codec for events that do not belong to a proposal, an upgrade or the joining of a
+   * network. {@code formatter} renders an event as a sentence, and uses {@link Names} to print
+   * validator addresses.
+   */
   EventCodec(
       String manifest,
       Class<E> type,
@@ -50,8 +58,8 @@ public record EventCodec<E extends Canonical>(
   }
 
   /**
-   * Returns copies of the codecs that all use {@code subject} to find the proposal or join that an
-   * event belongs to.
+   * Returns copies of {@code codecs} that share one {@code subject} function. The function returns
+   * the proposal, upgrade or joining of a network that an event is about.
    */
   public static <F extends Canonical> List<EventCodec<?>> family(
       Function<F, Optional<Correlation>> subject, List<EventCodec<? extends F>> codecs) {
@@ -62,7 +70,10 @@ public record EventCodec<E extends Canonical>(
     return new EventCodec<>(manifest, type, codec, formatter, belongs::apply, current);
   }
 
-  /** Returns a read-only codec for an earlier layout of the same event. */
+  /**
+   * Returns a codec that reads an older version of this event, stored under the type name {@code
+   * before}. New events are never written with it.
+   */
   EventCodec<E> earlier(String before, Codec<E> layout) {
     return new EventCodec<>(before, type, layout, formatter, subject, false);
   }

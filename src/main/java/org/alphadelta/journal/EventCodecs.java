@@ -10,7 +10,10 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
-/** The event codecs of one build, indexed by manifest and by event type. */
+/**
+ * All codecs for journal events that this build of adn knows. Reading finds a codec by the type
+ * name stored in a record (its manifest), and writing finds it by the event's class.
+ */
 public final class EventCodecs {
   private final Map<String, EventCodec<?>> byManifest = new TreeMap<>();
   private final Map<String, EventCodec<?>> byType = new TreeMap<>();
@@ -37,20 +40,26 @@ public final class EventCodecs {
     return new EventCodecs(all, names);
   }
 
-  /** Returns codecs whose sentences show validator addresses with this network's prefix. */
+  /**
+   * Returns a copy of these codecs that uses this network's address prefix when it describes an
+   * event that mentions a validator.
+   */
   public EventCodecs on(NetworkId network) {
     return new EventCodecs(List.copyOf(byManifest.values()), names.on(network));
   }
 
   /**
-   * Returns codecs that print validator addresses in events of this chain pair with the prefix of
-   * the pair's network.
+   * Returns a copy of these codecs that knows which network a chain pair belongs to. When it
+   * describes an event of those chains, it prints validator addresses with that network's prefix.
    */
   public EventCodecs knowing(GenesisPairId pair) {
     return new EventCodecs(all(), names.knowing(pair));
   }
 
-  /** Returns the name that sentences use for a validator of an Alpha chain. */
+  /**
+   * Returns a validator's name for display: its address if the network is known, otherwise the
+   * first digits of its key. {@code chain} is an Alpha genesis hash and selects the network.
+   */
   public String name(Hash chain, PublicKey validator) {
     return names.on(chain).of(validator);
   }
@@ -84,8 +93,8 @@ public final class EventCodecs {
   }
 
   /**
-   * Returns the proposal or join that a record belongs to. Older records do not store this, so it
-   * is derived from their event.
+   * Returns the proposal, upgrade or joining of a network that a journal record is about. Records
+   * from older versions do not store this value, so it is derived from their event.
    */
   public Optional<Correlation> subject(JournalRecord record) {
     return record
@@ -97,7 +106,10 @@ public final class EventCodecs {
                     : Optional.empty());
   }
 
-  /** Returns the event's sentence, or a sentence that says why it cannot be read. */
+  /**
+   * Describes a record's event in one sentence for users. If the event cannot be decoded, the
+   * sentence says why.
+   */
   public String sentence(JournalRecord record) {
     return switch (read(record)) {
       case EventReading.Known known -> known.sentence();

@@ -21,6 +21,9 @@ public sealed interface EventReading {
    */
   record Unknown(String manifest) implements EventReading {}
 
-  /** The payload is not valid for its manifest. */
+  /**
+   * The record's payload cannot be decoded as the event type that the record names in {@code
+   * manifest}.
+   */
   record Malformed(String manifest, String why) implements EventReading {}
 }

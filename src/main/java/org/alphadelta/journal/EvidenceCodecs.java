@@ -12,8 +12,9 @@ import org.alphadelta.consensus.message.Evidence.DoubleVote;
 import org.alphadelta.consensus.message.Offence;
 
 /**
- * The codecs of the evidence streams. They do not verify signatures. Earlier versions used one
- * manifest per kind of evidence and did not record the chain.
+ * The codecs for journal events that record evidence of a validator's misbehavior, such as double
+ * signing. They do not verify signatures. They also read the older format, which had one event type
+ * per kind of evidence and did not name the chain.
  */
 final class EvidenceCodecs {
   private static final EventCodec<Offence> FOUND =

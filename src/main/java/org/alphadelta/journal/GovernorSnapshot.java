@@ -9,18 +9,19 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 
 /**
- * A snapshot of the governor actor's state after one record of its journal stream. It is valid only
- * for a journal in which that record has the same hash, because the hash depends on all earlier
- * events.
+ * A snapshot of the governor actor's state, which saves replaying its whole journal stream.
  *
- * @param newest the latest record of each recent proposal, which the proposal's next record cites
- *     as its cause
+ * @param position the sequence number and hash of the last record that the state includes; the
+ *     snapshot is valid only if the journal has this same record
+ * @param newest the latest record about each recent proposal; the next record about that proposal
+ *     names it as its cause
  */
 public record GovernorSnapshot(
     LinkChain position, List<JournalRecord> newest, GovernorState state) {
   /**
-   * The stream name of the records that encode the state. Change its number whenever the same
-   * events lead to a different state, so that old snapshots are discarded.
+   * A snapshot stores the governor's state as journal records of a made-up stream with this name.
+   * Increase the number in the name whenever a code change makes the same events produce a
+   * different state. Old snapshots are then discarded.
    */
   private static final LinkChain STATE = LinkChain.start("state-1");
 
@@ -30,7 +31,11 @@ public record GovernorSnapshot(
     newest = List.copyOf(newest);
   }
 
-  /** Encodes the position, the newest records, and then the state as a compacted list of events. */
+  /**
+   * Encodes the snapshot as a list of values. The first is the position in the journal stream,
+   * followed by the latest record of each recent proposal. The remaining values are a short list of
+   * events that rebuilds the state.
+   */
   public List<Bytes> encode() {
     List<Bytes> values = new ArrayList<>(List.of(position.canonical()));
     newest.forEach(record -> values.add(record.canonical()));

@@ -19,8 +19,8 @@ import org.alphadelta.core.codec.FieldType;
  * @param journal the journal's identity, which is the hash of the first record in the stream {@code
  *     node}; empty until that record exists
  * @param newest the newest known sequence number and hash of every stream, sorted by name
- * @param before the last positions of the previous journal, kept until the new journal has recorded
- *     them
+ * @param before if this journal replaces an older one, the last sequence number and hash of each
+ *     old stream; cleared once the new journal's first record contains them
  */
 public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List<LinkChain> before)
     implements Canonical {
@@ -43,16 +43,16 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
           JournalAnchor::new);
 
   public JournalAnchor {
-    Ascending.require("an anchor must list each stream once, in order", newest, LinkChain::stream);
-    Ascending.require(
-        "an anchor must list each earlier stream once, in order", before, LinkChain::stream);
+    Ascending.require("an anchor must list each stream once", newest, LinkChain::stream);
+    Ascending.require("an anchor must list each earlier stream once", before, LinkChain::stream);
     newest = List.copyOf(newest);
     before = List.copyOf(before);
   }
 
   /**
-   * Returns the initial anchor of a new, empty journal. {@code before} holds the last stream
-   * positions of the journal that it replaces.
+   * Returns the anchor of a new, empty journal, which has no record hashes yet. If the journal
+   * replaces an older one, {@code before} holds the last sequence number and record hash of each
+   * old stream.
    */
   public static JournalAnchor after(List<LinkChain> before) {
     return new JournalAnchor(Optional.empty(), List.of(), sorted(before));
@@ -71,11 +71,13 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
   }
 
   /**
-   * Checks that a stream still contains the record that {@code known} describes. Later records are
-   * valid, because a crash may have prevented the anchor's update.
+   * Checks that a journal stream still contains a record that was saved in the anchor file, and
+   * returns the mismatch if it does not. The stream may have later records, because a crash can
+   * prevent the anchor's update.
    *
+   * @param known the sequence number and hash from the anchor file
    * @param last the stream's last sequence number, or 0 if the stream does not exist
-   * @param anchored the hash of the stream's record at the sequence number of {@code known}, if
+   * @param anchored the hash that the journal now has at the sequence number of {@code known}, if
    *     that record exists
    */
   public static Optional<AnchorMismatch> judge(

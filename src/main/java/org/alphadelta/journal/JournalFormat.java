@@ -8,7 +8,10 @@ public final class JournalFormat {
   /** The id of the serializer that writes journal records. */
   public static final int SERIALIZER = 7301;
 
-  /** The manifest for version 1 of the record layout. */
+  /**
+   * The Akka serializer manifest (a type tag) that is stored with every journal record. It stands
+   * for version 1 of the record layout.
+   */
   public static final String MANIFEST = "r1";
 
   private JournalFormat() {}

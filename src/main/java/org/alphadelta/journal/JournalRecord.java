@@ -15,16 +15,16 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * One stored event, chained by hash to the previous record of its stream. A record's hash is called
- * its link. The constructor accepts a wrong link so that the inspector can report it; {@link
- * #expectedLink} computes the correct one.
+ * One event as stored in the journal. Each record contains the hash of the previous record of its
+ * stream. The constructor accepts a wrong hash, so that a damaged record can be read and reported.
+ * {@link #expectedLink} computes the correct hash.
  *
  * @param previous the hash of the previous record
  * @param timeMillis when the record was written, in Unix milliseconds; for information only
  * @param link this record's hash, over all other fields
- * @param correlation the proposal or join that the record belongs to; absent in records of earlier
- *     versions
- * @param cause the latest record with the same correlation at the time of writing
+ * @param correlation the proposal, upgrade or joining of a network that the record is about; absent
+ *     in records of earlier versions
+ * @param cause the preceding record about the same subject, if any
  */
 public record JournalRecord(
     String stream,
@@ -85,17 +85,17 @@ public record JournalRecord(
   }
 
   /**
-   * Returns whether this record can start a stream, either as its first record or as the marker of
-   * pruned records.
+   * Returns whether this record may be the first stored record of a stream. That is true for record
+   * number 1, and for the {@link StreamPruned} record that replaces the records deleted by pruning.
    */
   public boolean isBeginning() {
     return sequence == 1 ? previous.equals(NOTHING_BEFORE) : manifest.equals(StreamPruned.MANIFEST);
   }
 
   /**
-   * Returns the hash of the record with sequence number {@code number}, if this record contains it.
-   * A record contains its own hash. The first record of a pruned stream also supplies the hash of
-   * its deleted predecessor.
+   * Returns the hash of record number {@code number} of this stream, if this record can supply it.
+   * Every record knows its own hash. The first record of a pruned stream also knows the hash of the
+   * last deleted record.
    */
   public Optional<Hash> linkAt(long number) {
     if (number == sequence) {
@@ -119,15 +119,16 @@ public record JournalRecord(
   }
 
   /**
-   * Returns whether a text is a valid manifest: lower-case words separated by dots, then a version.
+   * Returns whether a text is a valid event type name (manifest), such as {@code
+   * governor.vote-cast.1}: lower-case words separated by dots, then a version number.
    */
   static boolean isManifest(String text) {
     return MANIFEST.matches(text);
   }
 
   /**
-   * Computes the record's hash from its fields. Correlation and cause are omitted from the hash if
-   * both are absent.
+   * Computes the hash that this record should have in {@code link}, from all its other fields. The
+   * optional fields {@code correlation} and {@code cause} are left out if both are absent.
    */
   public Hash expectedLink() {
     List<Bytes> parts = new ArrayList<>();

@@ -37,8 +37,9 @@ public record LinkChain(String stream, long sequence, Hash link) implements Cano
   }
 
   /**
-   * Like {@link #next(Canonical, EventCodecs, long)}. {@code causes} maps the event's subject to
-   * the record that led to it.
+   * Wraps an event as the next record of this stream, and notes which earlier record caused it.
+   * {@code causes} receives the id of the proposal or genesis that the event is about, and returns
+   * that earlier record.
    */
   public <E extends Canonical> Linked<E> next(
       E event, EventCodecs codecs, long timeMillis, Function<Hash, Optional<EventId>> causes) {

@@ -10,11 +10,11 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Formats validators in sentences: as an address if the network is known, otherwise as the first
- * digits of the key.
+ * Formats a validator's key for the description of a journal event: as an address if the network is
+ * known, otherwise as the first digits of the key.
  *
- * @param chains the network of each Alpha genesis hash, because a journal can span an upgrade to
- *     another network
+ * @param chains maps each Alpha genesis hash to its network, because a journal can span an upgrade
+ *     to another network
  */
 record Names(Optional<NetworkId> network, Map<Hash, NetworkId> chains) {
   static final Names WITHOUT_NETWORK = new Names(Optional.empty(), Map.of());

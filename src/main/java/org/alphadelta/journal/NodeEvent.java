@@ -11,20 +11,26 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The events of the stream {@code node}: starts and stops of the process, changes of the machine
- * that signs for a clustered validator, and the life cycle of signing states. Individual signatures
- * are not recorded. The stream's first record identifies the journal.
+ * The events of the journal stream {@code node}. They record when the process starts and stops, and
+ * when a key gains or loses permission to sign on a chain. For a validator that runs on several
+ * machines, they also record which machine signs. Individual signatures are not recorded.
  */
 public sealed interface NodeEvent extends Canonical {
-  /** The maximum length of a text in characters. Longer texts are truncated. */
+  /**
+   * The maximum length in characters of a free text in an event, such as the reason for a stop.
+   * Longer texts are truncated.
+   */
   int MAX_TEXT = 1_000;
 
-  /** The maximum number of crash recovery messages in one event. */
+  /**
+   * The maximum number of lines in {@link NodeStarted#recovered}, which lists the repairs that the
+   * node made to its files at startup.
+   */
   int MAX_LINES = 32;
 
   /**
-   * The maximum encoded size in bytes, enough for {@link #MAX_LINES} messages or the positions of
-   * all streams.
+   * The maximum encoded size of a node event in bytes. It allows for the two largest events, {@link
+   * NodeStarted} and {@link JournalBegan}.
    */
   int MAX_BYTES = 64 * Codec.SMALL_BYTES;
 
@@ -33,8 +39,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * The journal was created. {@code before} holds the last readable positions of the journal that
-   * it replaces, if any.
+   * The journal was created. If it replaces an older journal, {@code before} holds the sequence
+   * number and hash of the last readable record of each old stream.
    */
   record JournalBegan(List<LinkChain> before) implements NodeEvent {
     public static final Codec<JournalBegan> CODEC =
@@ -110,8 +116,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * This machine took the seat (the exclusive right to sign for a clustered validator). {@code
-   * reason} says why no other machine held it.
+   * This machine became the signer of a validator that runs on several machines. The exclusive
+   * right to sign is called the seat. {@code reason} says why the seat was free.
    */
   record SeatTaken(String machine, long epoch, String reason) implements NodeEvent {
     public static final Codec<SeatTaken> CODEC =
@@ -129,9 +135,10 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * This machine lost the seat (the exclusive right to sign for a clustered validator). The event
-   * goes into the validator's shared journal if that is still writable, and into the machine's own
-   * journal when it continues without signing.
+   * This machine stopped being the signer of a validator that runs on several machines. The
+   * exclusive right to sign is called the seat. The event is written to the validator's shared
+   * journal if that is still possible. It is also written to the machine's local journal if the
+   * machine keeps running as a standby.
    */
   record SeatLost(String machine, long epoch, String reason) implements NodeEvent {
     public static final Codec<SeatLost> CODEC =
@@ -148,7 +155,10 @@ public sealed interface NodeEvent extends Canonical {
     }
   }
 
-  /** The key has left the chain and will never sign above this height. */
+  /**
+   * This validator's key has left the chain in an upgrade, and will never sign on it above {@code
+   * lastHeight}.
+   */
   record SignStateEnded(ChainId chain, PublicKey key, long lastHeight) implements NodeEvent {
     public static final Codec<SignStateEnded> CODEC =
         Codec.of(

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The codecs of the events that every build has. A build adds its own with {@link EventCodecs#and}.
+ * The codecs for the journal events that all builds of adn have in common. A build that supports
+ * upgrades adds its further codecs with {@link EventCodecs#and}.
  */
 public final class NodeEvents {
   private NodeEvents() {}

@@ -2,7 +2,10 @@ package org.alphadelta.journal;
 
 import org.alphadelta.core.chain.GenesisPairId;
 
-/** An event after which the node runs a new chain pair instead of the one that it joined. */
+/**
+ * A journal event that records that an upgrade has started new Alpha and Delta chains. From then on
+ * the node runs those chains, {@link #target}, instead of the ones that it originally joined.
+ */
 public interface PairStarted {
   GenesisPairId target();
 }

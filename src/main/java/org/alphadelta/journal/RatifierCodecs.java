@@ -12,8 +12,9 @@ import org.alphadelta.governance.RatifierEvent.ProposalApproved;
 import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 
 /**
- * Codecs of stream {@code ratifier}. Version 1 of its events did not record the results of the
- * rules.
+ * The codecs for the journal stream {@code ratifier}, which records whether each upgrade proposal
+ * was approved or closed. They also read version 1 of these events, which did not record which
+ * approval rules were met.
  */
 final class RatifierCodecs {
   private static final EventCodec<ProposalApproved> APPROVED =

@@ -13,15 +13,15 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The first record of a pruned stream. It commits to the deleted records through their Merkle tree,
- * so that checkpoints remain verifiable. Copies of the records that are still needed follow it,
- * with their original times.
+ * The record that replaces all earlier records of a journal stream when the stream is pruned. It
+ * keeps a Merkle tree over the hashes of the deleted records, so that signed checkpoints of the
+ * stream can still be verified. Deleted records that the node still needs are copied back in after
+ * this record, with their original times.
  *
  * @param size the number of records that the stream had, so this record has number {@code size + 1}
  * @param kept the number of copied records that follow
  * @param first the hash of the stream's original first record
- * @param subtrees the Merkle tree over the hashes of the deleted records, see {@link
- *     MerkleTree.Growing#subtrees}
+ * @param subtrees the Merkle tree in compact form, see {@link MerkleTree.Growing#subtrees}
  * @param deletedAtMillis the time of pruning in Unix milliseconds; for information only
  */
 public record StreamPruned(
@@ -69,7 +69,10 @@ public record StreamPruned(
     return size == records && kept <= size && subtrees.size() == Long.bitCount(size);
   }
 
-  /** Returns the event in a valid pruning record, or empty for any other record. */
+  /**
+   * Decodes the {@link StreamPruned} event in a journal record. Returns empty if the record holds
+   * another event, or if the event does not fit the record's sequence number.
+   */
   public static Optional<StreamPruned> of(JournalRecord record) {
     return record.manifest().equals(MANIFEST)
         ? CODEC
@@ -79,7 +82,10 @@ public record StreamPruned(
         : Optional.empty();
   }
 
-  /** Returns the Merkle tree over the deleted records, ready for appending later ones. */
+  /**
+   * Returns the Merkle tree over the hashes of the records that pruning deleted. The caller can
+   * append the hashes of later records to it.
+   */
   public MerkleTree.Growing tree() {
     return MerkleTree.Growing.of(size, subtrees);
   }

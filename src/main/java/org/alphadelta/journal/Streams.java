@@ -10,7 +10,10 @@ public final class Streams {
   public static final String RATIFIER = "ratifier";
   public static final String GENESIS = "genesis";
 
-  /** The stream for the journal's creation, the node's starts and stops, and its signing states. */
+  /**
+   * The journal stream that records the journal's creation, each start and stop of the node, and
+   * changes to where the validator key may sign.
+   */
   public static final String NODE = "node";
 
   private Streams() {}

@@ -5,7 +5,8 @@ import java.util.OptionalLong;
 
 /**
  * Gives the Delta chain read access to the executed, final blocks of the Alpha chain. Reads may
- * block. Results never change, except that {@link #newest} and {@link #activation} advance.
+ * block. A block that was returned once never changes, but {@link #newest} and {@link #activation}
+ * change as Alpha grows.
  */
 public interface AlphaView {
   /** Returns the executed block at a height (the genesis at 0), or empty above {@link #newest}. */
@@ -19,6 +20,9 @@ public interface AlphaView {
    */
   AlphaView snapshot();
 
-  /** Returns the height at which Alpha activated its upgrade, once that block is executed. */
+  /**
+   * Returns the height of the Alpha block that activated an upgrade, or empty if no such block has
+   * been executed.
+   */
   OptionalLong activation();
 }

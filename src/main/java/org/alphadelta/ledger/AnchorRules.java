@@ -10,10 +10,11 @@ import org.alphadelta.core.chain.Header;
  * Checks and chooses the anchor of a Delta block, which is the Alpha block that it refers to.
  *
  * <ul>
- *   <li>The anchor height never decreases. It may repeat, and it need not be recent.
- *   <li>Block 1 is anchored at or above {@code delta_min_alpha_blocks}.
- *   <li>No anchor passes the activation height of an upgrade until a Delta block anchored exactly
- *       there is final.
+ *   <li>The anchor's height never decreases from one Delta block to the next. It may repeat, and it
+ *       need not be recent.
+ *   <li>The anchor of Delta's first block is at height {@code delta_min_alpha_blocks} or above.
+ *   <li>If Alpha activates an upgrade, one Delta block must refer to exactly the activation block
+ *       before any refers to a later Alpha block.
  * </ul>
  */
 final class AnchorRules {

@@ -13,8 +13,8 @@ public final class BlockBuilder {
   private BlockBuilder() {}
 
   /**
-   * Builds the next block from the valid candidates, in their order. The block's time is {@code
-   * nowMillis}, or one millisecond after its parent's if the clock is behind.
+   * Builds the next block from the candidate transactions that are valid, keeping their order. The
+   * block's timestamp is {@code nowMillis}, but at least one millisecond after its parent's.
    */
   public static BuiltBlock build(
       ChainHead head,

@@ -14,8 +14,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.codec.Decoded;
 
 /**
- * Builds and validates candidates for the next block. It caches their execution results, so the
- * decided block is not executed twice. The caller passes in the time.
+ * Builds and validates proposed blocks for the next height. It caches their execution results, so
+ * the block that consensus decides is not executed twice. It reads no clock; the caller passes in
+ * the time.
  */
 public final class BlockExecutor {
   /** The maximum amount by which a new block's timestamp may be ahead of the local clock. */
@@ -38,7 +39,11 @@ public final class BlockExecutor {
 
     record Invalid(Rejection reason) implements Verdict {}
 
-    /** The candidate cannot be validated yet. {@link #held} will return it for another attempt. */
+    /**
+     * The proposed block cannot be validated yet, because its timestamp is in the future or it
+     * refers to an Alpha block that is not executed yet. {@link #held} returns the block for
+     * another attempt.
+     */
     record Later() implements Verdict {}
   }
 
@@ -54,7 +59,7 @@ public final class BlockExecutor {
     this.verifier = verifier;
   }
 
-  /** Decodes and validates a candidate for the height after {@code head}. */
+  /** Decodes and validates a block proposed for the height after {@code head}. */
   public Verdict judge(Candidate candidate, ChainHead head, long nowMillis) {
     return switch (Block.CODEC.decode(candidate.body())) {
       case Decoded.Malformed<Block> malformed -> new Verdict.Invalid(malformed.rejection());
@@ -62,7 +67,7 @@ public final class BlockExecutor {
     };
   }
 
-  /** Validates a candidate whose body is already decoded as {@code block}. */
+  /** Validates a proposed block whose body is already decoded as {@code block}. */
   public Verdict judge(Candidate candidate, Block block, ChainHead head, long nowMillis) {
     waiting.removeIf(held -> held.id().equals(candidate.id()));
     long least = head.timeMillis() + 1; // always accepted, whatever the clock shows
@@ -97,7 +102,10 @@ public final class BlockExecutor {
     }
   }
 
-  /** Removes and returns the postponed candidates, so that they can be validated again. */
+  /**
+   * Removes and returns the proposed blocks whose validation was postponed, so that the caller can
+   * try them again.
+   */
   public List<Candidate> held() {
     List<Candidate> held = List.copyOf(waiting);
     waiting.clear();
@@ -114,13 +122,19 @@ public final class BlockExecutor {
     return result;
   }
 
-  /** Applies a decided block from the cache, or returns empty if its execution is not cached. */
+  /**
+   * Applies a block that consensus has decided, reusing the execution result that was cached when
+   * the block was built or validated. Returns empty if no result is cached.
+   */
   public Optional<LedgerStep.Applied> known(ChainHead head, CommitCertificate certificate) {
     return Optional.ofNullable(checked.get(certificate.value()))
         .map(c -> Ledger.applied(head, new CertifiedBlock(c.block(), certificate), c.executed()));
   }
 
-  /** Drops the cached results and the outdated candidates after a block becomes final. */
+  /**
+   * Drops the cached execution results after a block becomes final, along with any postponed blocks
+   * for past heights.
+   */
   public void advanced(ChainHead head) {
     checked.clear();
     waiting.removeIf(c -> c.height() < head.nextHeight());

@@ -6,7 +6,8 @@ package org.alphadelta.ledger;
  */
 public final class BlockLimits {
   /**
-   * The maximum size of a signed transaction. The largest is an upgrade proposal with 200 members.
+   * The maximum size of a signed transaction in bytes. The largest transaction is an upgrade
+   * proposal whose new committee has 200 validators.
    */
   public static final int MAX_TRANSACTION_BYTES = 36 * 1024;
 

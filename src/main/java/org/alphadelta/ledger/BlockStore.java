@@ -22,7 +22,7 @@ public interface BlockStore {
   /**
    * Stores the genesis state and committee. The call is durable, atomic and idempotent.
    *
-   * @return the same origin, with its state read lazily from this store
+   * @return a copy of {@code origin} that loads its state from this store on demand
    * @throws IllegalStateException if the store belongs to another genesis
    */
   ChainOrigin initialize(ChainOrigin origin);
@@ -91,8 +91,8 @@ public interface BlockStore {
   }
 
   /**
-   * Returns the proof of the block that changed the committee. It is empty before that block, or if
-   * the store keeps no proof.
+   * Returns the proof that an upgrade changed this chain's committee. Returns empty if the
+   * committee has not changed, or if the store keeps no such proof.
    */
   default Optional<SplitProof> split() {
     return Optional.empty();

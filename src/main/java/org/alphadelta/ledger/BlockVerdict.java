@@ -8,6 +8,9 @@ public sealed interface BlockVerdict {
 
   record Invalid(Rejection rejection) implements BlockVerdict {}
 
-  /** The Delta block cannot be validated until Alpha has executed this height. */
+  /**
+   * The Delta block refers to the Alpha block at {@code alphaHeight}, and cannot be validated until
+   * this node has executed that Alpha block.
+   */
   record Waits(long alphaHeight) implements BlockVerdict {}
 }

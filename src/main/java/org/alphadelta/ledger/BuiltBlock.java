@@ -7,7 +7,10 @@ public sealed interface BuiltBlock {
   /** The new block, with its execution result and the selected and rejected transactions. */
   record Built(Block block, Selection selection) implements BuiltBlock {}
 
-  /** Delta's first block cannot be built until Alpha has executed this height. */
+  /**
+   * The Delta chain's first block cannot be built until the Alpha chain has reached {@code
+   * alphaHeight}.
+   */
   record BeforeGate(long alphaHeight) implements BuiltBlock {}
 
   record Refused(Rejection rejection) implements BuiltBlock {}

@@ -21,10 +21,11 @@ import org.alphadelta.core.chain.Header;
  *
  * @param hash the hash of the latest block, or of the genesis header
  * @param timeMillis the timestamp of the latest block, or 0 at the genesis
- * @param committee the committee of the next height; empty if the chain has concluded
+ * @param committee the committee of the next height; empty if all validators have left in an
+ *     upgrade
  * @param anchor the Alpha block that the latest block refers to; present only for Delta
- * @param split the height of the source committee's last block before an upgrade, once that block
- *     is final; on Alpha this is the activation height
+ * @param split the height of the last block before an upgrade changed the committee, or empty if it
+ *     has not changed; on Alpha this is the upgrade's activation height
  */
 public record ChainHead(
     ChainOrigin origin,
@@ -48,7 +49,7 @@ public record ChainHead(
   }
 
   /**
-   * Restores the head from a block store.
+   * Loads the chain's latest block, state and committee from a block store.
    *
    * @throws IllegalArgumentException if the store is damaged: an entry cannot be decoded, the state
    *     does not match the latest header, or a committee is missing
@@ -76,7 +77,7 @@ public record ChainHead(
         StoredAlphaView.split(origin.founders().hash(), store, store.height()));
   }
 
-  /** Returns the head after a block that this node has validated and executed. */
+  /** Returns the new chain head after a block that this node has validated and executed. */
   public ChainHead after(Header header, Executed executed) {
     boolean splits = split.isEmpty() && !executed.nextCommittee().equals(origin.founders());
     return new ChainHead(
@@ -90,7 +91,10 @@ public record ChainHead(
         splits ? OptionalLong.of(header.height()) : split);
   }
 
-  /** Returns the same head with its state backed by the store. */
+  /**
+   * Returns a copy of this chain head that uses {@code stored}, the same state as loaded from the
+   * block store.
+   */
   ChainHead in(ChainState stored) {
     return new ChainHead(origin, height, hash, timeMillis, stored, committee, anchor, split);
   }
@@ -116,7 +120,10 @@ public record ChainHead(
     return committee.isEmpty();
   }
 
-  /** Returns the keys that left the committee in an upgrade. The set is empty before that. */
+  /**
+   * Returns the keys of the validators that left the committee in an upgrade, or an empty set if
+   * there has been no upgrade.
+   */
   public SortedSet<PublicKey> departed() {
     SortedSet<PublicKey> departed = new TreeSet<>(origin.founders().keys());
     departed.removeIf(key -> !departed(key));

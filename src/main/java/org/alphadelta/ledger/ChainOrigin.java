@@ -23,7 +23,10 @@ public record ChainOrigin(
     }
   }
 
-  /** Returns the same origin with its state backed by the store. */
+  /**
+   * Returns a copy of this genesis data that uses {@code stored}, the same state as loaded from the
+   * block store.
+   */
   public ChainOrigin in(ChainState stored) {
     return new ChainOrigin(genesis, parameters, founders, stored);
   }

@@ -24,9 +24,9 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * The immutable state of a chain, with one {@link StateTree} per mapping. {@link Execution} derives
- * new states from it. Governance data is also held in memory. Accounts are read from the store on
- * demand, so they need not fit in memory.
+ * The immutable state of a chain, with one {@link StateTree} per mapping (a key-value table, such
+ * as the accounts). {@link Execution} derives new states from it. Governance data is also held in
+ * memory. Accounts are read from the store on demand, so they need not fit in memory.
  */
 public final class ChainState {
   private final NetworkId network;
@@ -44,7 +44,10 @@ public final class ChainState {
     this.root = Mappings.root(Mappings.program(kind), roots());
   }
 
-  /** Returns the root hash of each tree, in the order of {@link Mappings#of}. */
+  /**
+   * Returns the root hash of the Merkle tree of each key-value table in this state, in the order of
+   * {@link Mappings#of}.
+   */
   List<Hash> roots() {
     return trees.stream().map(tree -> tree.root().hash()).toList();
   }
@@ -89,14 +92,20 @@ public final class ChainState {
     return new ChainState(network, kind, trees, reader.state());
   }
 
-  /** Returns the same state, backed by these stored trees. */
+  /**
+   * Returns a state with the same content that reads its entries from the given trees in the block
+   * store.
+   */
   public ChainState in(List<StateTree> stored) {
     ChainState same = new ChainState(network, kind, stored, governance);
     checkState(same.equals(this), "found %s in the store, expected %s", same, this);
     return same;
   }
 
-  /** Returns one tree per mapping, in the order of {@link Mappings#of}. */
+  /**
+   * Returns the Merkle tree of each key-value table in this state, in the order of {@link
+   * Mappings#of}.
+   */
   public List<StateTree> trees() {
     return trees;
   }
@@ -142,8 +151,8 @@ public final class ChainState {
   }
 
   /**
-   * Creates a proof of the value at a key, or of its absence. Returns empty if this chain has no
-   * such mapping.
+   * Creates a Merkle proof of the value at a key, or of its absence. Returns empty if the key names
+   * a table (mapping) that this chain does not have.
    */
   public Optional<StateProof> prove(StateKey at) {
     return tree(at).map(tree -> prove(at, tree));

@@ -10,9 +10,9 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 
 /**
- * Executes blocks, as pure functions. On Alpha, proposals that reach their activation height are
- * evaluated first. Then the transactions are applied in order. One invalid transaction makes the
- * whole block invalid.
+ * Executes blocks, as pure functions. On the Alpha chain, the upgrade proposals that are due at the
+ * block's height are first approved or rejected. Then the transactions are applied in order. One
+ * invalid transaction makes the whole block invalid.
  */
 public final class Execution {
   private Execution() {}

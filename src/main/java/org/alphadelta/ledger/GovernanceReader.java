@@ -25,7 +25,8 @@ final class GovernanceReader {
   }
 
   /**
-   * Decodes and adds one entry of a governance mapping.
+   * Decodes one entry of chain state (a proposal, vote, readiness report or closure) and adds it to
+   * the governance state being rebuilt.
    *
    * @throws IllegalArgumentException if the entry cannot be decoded
    */

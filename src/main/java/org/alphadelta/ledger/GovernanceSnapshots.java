@@ -11,7 +11,8 @@ public final class GovernanceSnapshots {
   private GovernanceSnapshots() {}
 
   /**
-   * Returns the snapshot at {@code head}. The {@code store} must hold the blocks up to that head.
+   * Returns an Alpha chain's governance data as of the block at {@code head}. The {@code store}
+   * must hold the blocks up to that one.
    */
   public static GovernanceSnapshot of(GenesisPairId pair, ChainHead head, BlockStore store) {
     SortedMap<Long, Hash> closing = new TreeMap<>();

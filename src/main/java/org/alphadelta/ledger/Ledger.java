@@ -26,8 +26,8 @@ public final class Ledger {
   }
 
   /**
-   * Applies a decided block that this node has already validated on this head. Nothing is checked
-   * again.
+   * Applies a decided block that this node has already validated and executed as the child of
+   * {@code head}. Nothing is checked again.
    */
   public static LedgerStep.Applied applied(
       ChainHead head, CertifiedBlock certified, Executed executed) {

@@ -117,8 +117,8 @@ public final class LedgerRejections {
   }
 
   /**
-   * Reports a newly proposed block from the future. This postpones the block but does not make it
-   * invalid.
+   * Reports that a newly proposed block's timestamp is too far ahead of the local clock. The block
+   * is not invalid; its validation is only postponed.
    */
   static Rejection timeAhead(long timeMillis, long latestMillis) {
     return Rejection.of(

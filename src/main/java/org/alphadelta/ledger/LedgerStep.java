@@ -4,19 +4,26 @@ import java.util.List;
 import org.alphadelta.consensus.message.Evidence.DepartedSignature;
 import org.alphadelta.core.Rejection;
 
-/** The result of applying a certified block. */
+/** The result of verifying a block with its commit certificate and applying it to the chain. */
 public sealed interface LedgerStep {
-  /** The block was applied. {@code head} is the head after it. */
+  /**
+   * The block was valid and has been executed. {@code head} is the chain's new head, which is not
+   * stored yet.
+   */
   record Applied(ChainHead head, CertifiedBlock block, Executed executed) implements LedgerStep {
-    /** Stores the block and returns the new head, whose state is backed by the store. */
+    /**
+     * Appends the block to the store and returns the new chain head, which reads its state from
+     * that store.
+     */
     public ChainHead storeIn(BlockStore store) {
       return head.in(store.append(block, executed.nextCommittee(), executed.state()));
     }
   }
 
   /**
-   * The block is not properly certified, so its sender is at fault. {@code evidence} holds any
-   * signatures of departed keys in its certificate.
+   * The block does not match its commit certificate, or the certificate is invalid, so the peer
+   * that sent it is at fault. {@code evidence} holds any signatures in the certificate from
+   * validators that had already left the chain in an upgrade.
    */
   record Refused(Rejection rejection, List<DepartedSignature> evidence) implements LedgerStep {
     public Refused {
@@ -24,7 +31,10 @@ public sealed interface LedgerStep {
     }
   }
 
-  /** The Delta block cannot be executed until Alpha has executed this height. */
+  /**
+   * The Delta block refers to the Alpha block at {@code alphaHeight}, and cannot be executed until
+   * this node has executed that Alpha block.
+   */
   record Waits(long alphaHeight) implements LedgerStep {}
 
   /**

@@ -17,19 +17,31 @@ import org.alphadelta.ledger.tree.StateKey;
 
 /** Defines the mappings (key-value tables) in a chain's state and the text form of their keys. */
 public final class Mappings {
-  /** Maps an address to its {@link Account}. */
+  /** The name of the state table that maps an address to its {@link Account}. */
   public static final String ACCOUNT = "account";
 
-  /** Maps a proposal id in hexadecimal to its {@link org.alphadelta.governance.Proposal}. */
+  /**
+   * The name of the state table that maps a proposal id in hexadecimal to its {@link
+   * org.alphadelta.governance.Proposal}.
+   */
   public static final String PROPOSALS = "network_upgrade_proposals";
 
-  /** Maps {@code proposal-id:address} to a {@link org.alphadelta.governance.CastBallot}. */
+  /**
+   * The name of the state table that maps {@code proposal-id:address} to a {@link
+   * org.alphadelta.governance.CastBallot}.
+   */
   public static final String VOTES = "upgrade_votes";
 
-  /** Maps {@code proposal-id:address} to a {@link org.alphadelta.governance.Readiness}. */
+  /**
+   * The name of the state table that maps {@code proposal-id:address} to a {@link
+   * org.alphadelta.governance.Readiness}.
+   */
   public static final String READINESS = "readiness_attestations";
 
-  /** Maps a proposal id to its {@link org.alphadelta.governance.Closure}. */
+  /**
+   * The name of the state table that maps a proposal id to its {@link
+   * org.alphadelta.governance.Closure}.
+   */
   public static final String CLOSURES = "upgrade_closures";
 
   private static final List<String> OF_ALPHA =
@@ -37,7 +49,10 @@ public final class Mappings {
 
   private Mappings() {}
 
-  /** Returns the mappings of a chain, in the order in which the state root commits to them. */
+  /**
+   * Returns the names of the key-value tables (mappings) in a chain's state, in the order in which
+   * the state root commits to them.
+   */
   public static List<String> of(ChainKind kind) {
     return switch (kind) {
       case ALPHA -> OF_ALPHA;
@@ -46,8 +61,9 @@ public final class Mappings {
   }
 
   /**
-   * Returns the mappings of a program such as {@code credits.alpha}, or an empty list if it is
-   * unknown.
+   * Returns the names of the key-value tables of a program, or an empty list if the program is
+   * unknown. A program is the namespace of one chain's state: {@code credits.alpha} or {@code
+   * credits.delta}.
    */
   static List<String> of(String program) {
     return Stream.of(ChainKind.values())
@@ -58,8 +74,8 @@ public final class Mappings {
   }
 
   /**
-   * Computes the state root: an RFC 6962 Merkle root with one leaf per mapping, which holds the
-   * mapping's name and its tree's root.
+   * Computes the state root: an RFC 6962 Merkle root with one leaf per key-value table. Each leaf
+   * holds the table's name and the root of the table's own Merkle tree.
    *
    * @param roots the tree roots, in the order of {@link #of(ChainKind)}
    */

@@ -8,7 +8,9 @@ import org.alphadelta.core.PublicKey;
 
 /** Finds this validator's signatures in the certificates of final blocks. */
 public final class OwnSignatures {
-  /** The number of recent blocks that {@link #newest} searches. */
+  /**
+   * The number of recent blocks that {@link #newest} searches for a signature of this validator.
+   */
   private static final int LOOKED_BACK = 50;
 
   private final Optional<PublicKey> self;

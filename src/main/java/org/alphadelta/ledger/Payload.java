@@ -107,8 +107,8 @@ public sealed interface Payload extends Canonical {
   }
 
   /**
-   * Attests readiness for an upgrade, with the genesis hashes that the sender computed from its
-   * parameter files.
+   * Reports that the sender is ready for an upgrade. {@code alpha} and {@code delta} are the new
+   * genesis hashes, which the sender computed from the proposal's parameter files.
    */
   record AttestReadiness(Hash proposal, Hash alpha, Hash delta) implements Payload {
     public static final Codec<AttestReadiness> CODEC =

@@ -17,9 +17,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Proves that an upgrade changed a chain's committee, for nodes that start from a later snapshot.
- * It holds the header and certificate of the first committee's last block, the remaining
- * validators, and the state tree roots after that block.
+ * Proves that an upgrade changed a chain's committee, for nodes that start from a later state
+ * snapshot. The proof holds the header and commit certificate of the last block before the change,
+ * the state tree roots after that block, and the validators that remain.
  */
 public record SplitProof(
     Header header, CommitCertificate certificate, Committee stayers, List<Hash> trees)
@@ -50,8 +50,9 @@ public record SplitProof(
   }
 
   /**
-   * Verifies that {@code founders} certified this block and that it passes the chain to the
-   * remaining validators. Returns empty on success.
+   * Verifies that the genesis committee ({@code founders}) certified the proof's block, and that
+   * the block names the remaining validators ({@code stayers}) as the next committee. Returns empty
+   * on success.
    */
   Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
     return header.nextCommittee().equals(stayers.hash()) && !stayers.equals(founders)
@@ -62,9 +63,9 @@ public record SplitProof(
   }
 
   /**
-   * Returns whether the state with the tree roots {@code later} has the same governance data as
-   * this proof. Governance ends when an upgrade splits the committee, so this check keeps the
-   * remaining validators from forging votes or results.
+   * Returns whether a later state, given by its tree roots, has the same governance data as the
+   * state in this proof. Proposals and votes cannot change after an upgrade, so this check keeps
+   * the validators that stay on the chain from forging them in a snapshot.
    */
   boolean hasGovernanceOf(List<Hash> later) {
     return later.size() == trees.size()

@@ -18,7 +18,8 @@ import org.alphadelta.ledger.tree.StateTree;
 /**
  * A Merkle proof that a state key has a given value, or no value, under a block's state root.
  *
- * @param end the node at which the key's path ends in its mapping's tree
+ * @param end the node at which the key's path ends in the Merkle tree of its mapping (key-value
+ *     table)
  * @param siblings the sibling hashes along that path, from the root down
  * @param mappings the tree roots of all mappings, in the order of {@link Mappings#of}
  */
@@ -27,7 +28,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
   private static final int MOST_SIBLINGS = Hash.LENGTH * Byte.SIZE;
   private static final int MOST_MAPPINGS = 16;
 
-  /** The size limit of a proof without its value, in bytes. */
+  /** The size limit of a state proof in bytes, not counting the value that it proves. */
   private static final int PATH_BYTES = 16 * Codec.SMALL_BYTES;
 
   public static final Codec<StateProof> CODEC =
@@ -43,7 +44,10 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
           (program, mapping, key, end, siblings, mappings) ->
               new StateProof(new StateKey(program, mapping, key), end, siblings, mappings));
 
-  /** The node at which a key's path ends. */
+  /**
+   * The node at which the search for a key ends in the Merkle tree: the key's own leaf, another
+   * key's leaf, or an empty node.
+   */
   public sealed interface End extends Canonical {
     Family<End> FAMILY =
         Family.of(End.class)
@@ -53,7 +57,10 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
             .complete();
   }
 
-  /** The path ends at the key's own leaf. {@code value} is the canonical encoding of its value. */
+  /**
+   * The search through the Merkle tree ends at the requested key's own leaf. {@code value} is the
+   * canonical encoding of the key's value.
+   */
   public record Entry(Bytes value) implements End {
     static final Codec<Entry> CODEC =
         Codec.of(
@@ -69,8 +76,8 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
   }
 
   /**
-   * The path ends at another key's leaf, so the key has no value. The leaf is given as the hashes
-   * of its key and value.
+   * The search through the Merkle tree ends at another key's leaf, which proves that the requested
+   * key has no value. {@code key} and {@code value} are the hashes of that leaf's key and value.
    */
   public record Other(Hash key, Hash value) implements End {
     static final Codec<Other> CODEC =
@@ -87,7 +94,10 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
     }
   }
 
-  /** The path ends at an empty node, so the key has no value. */
+  /**
+   * The search through the Merkle tree ends at an empty node, which proves that the requested key
+   * has no value.
+   */
   public record Nothing() implements End {
     static final Codec<Nothing> CODEC =
         Codec.of("state proof nothing", Codec.SMALL_BYTES, Nothing::new);
@@ -124,12 +134,18 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
         && Mappings.root(at.program(), mappings).equals(stateRoot);
   }
 
-  /** Rejects a proof of absence that presents the key's own leaf as another key's leaf. */
+  /**
+   * Returns false for a forged proof of absence, which presents the requested key's own leaf as
+   * another key's leaf.
+   */
   private boolean isPossible(Hash path) {
     return !(end instanceof Other other) || !other.key().equals(path);
   }
 
-  /** Recomputes the root of the mapping's tree from the end node and the siblings. */
+  /**
+   * Recomputes the root of the Merkle tree that holds the key, hashing upwards from the proof's end
+   * node with its sibling hashes.
+   */
   private Hash root(Hash path) {
     Hash hash =
         switch (end) {

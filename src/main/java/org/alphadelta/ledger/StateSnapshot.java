@@ -20,8 +20,8 @@ import org.alphadelta.core.codec.FieldType;
 
 /**
  * A certified block and the state tree roots after it, from which a node can start without the
- * earlier blocks. The roots are in the order of {@link Mappings#of}. After an upgrade, {@code
- * split} proves which committee's signatures count.
+ * earlier blocks. The roots are in the order of {@link Mappings#of}. If an upgrade has changed the
+ * chain's committee, {@code split} proves that change.
  */
 public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<SplitProof> split)
     implements Canonical {
@@ -53,9 +53,9 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
   }
 
   /**
-   * Verifies the snapshot, and returns empty if a node may start from it. A chain's committee
-   * changes at most once, so only the genesis committee and the split proof are needed, not the
-   * blocks in between.
+   * Verifies the snapshot, and returns empty if a node may start from it. No earlier blocks are
+   * needed, because a chain's committee changes at most once. The genesis committee ({@code
+   * founders}) and the snapshot's proof of that change suffice.
    */
   public Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
     Header header = header();

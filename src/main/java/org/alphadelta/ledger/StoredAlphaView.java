@@ -91,7 +91,8 @@ public final class StoredAlphaView implements AlphaView {
 
   /**
    * Returns whether the genesis committee is still the committee at {@code height + 1}. It also
-   * returns true for heights below the store's initial snapshot, whose headers are missing.
+   * returns true if the header at {@code height} is missing because the node started from a later
+   * state snapshot.
    */
   private static boolean stays(Hash founders, BlockStore store, long height) {
     return store.header(height).map(Header::nextCommittee).orElse(founders).equals(founders);

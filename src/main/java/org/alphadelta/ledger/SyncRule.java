@@ -49,8 +49,8 @@ public final class SyncRule {
   }
 
   /**
-   * Returns the evidence in a certificate: valid signatures from keys that left the chain before
-   * that height.
+   * Returns evidence of misbehaviour found in a commit certificate: valid signatures from
+   * validators that had already left the chain in an upgrade.
    */
   public static List<DepartedSignature> evidence(
       ChainHead head, CommitCertificate certificate, SignatureVerifier verifier) {
@@ -61,8 +61,8 @@ public final class SyncRule {
   }
 
   /**
-   * Returns evidence if this is a valid vote from a key that left the chain before the vote's
-   * height.
+   * Returns evidence of misbehaviour if the vote is validly signed by a validator that left the
+   * chain in an upgrade before the vote's height.
    */
   public static Optional<DepartedSignature> evidence(
       ChainHead head, SignedVote signed, SignatureVerifier verifier) {

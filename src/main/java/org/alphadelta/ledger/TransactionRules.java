@@ -14,7 +14,10 @@ import org.alphadelta.governance.GovernanceState;
 public final class TransactionRules {
   private TransactionRules() {}
 
-  /** Checks a transaction's chain id, size and sequence number against its sender's account. */
+  /**
+   * Checks that a transaction is for this chain, is within the size limit, and carries the next
+   * sequence number of its sender's account.
+   */
   public static Optional<Rejection> checkForm(
       SignedTransaction signed, int size, ChainId chain, Account sender) {
     Transaction transaction = signed.transaction();
@@ -49,7 +52,10 @@ public final class TransactionRules {
         : Optional.empty();
   }
 
-  /** Returns the governance state at the start of the next block, before its first transaction. */
+  /**
+   * Returns the governance state that the next block's first transaction will see. In that state,
+   * the upgrade proposals that are due at the block's height are already approved or rejected.
+   */
   public static GovernanceState opening(BlockContext context, GovernanceState state) {
     return context.chain().kind() == ChainKind.ALPHA
         ? Governance.closeAt(context.governance(), state).state()

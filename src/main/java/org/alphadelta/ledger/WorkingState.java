@@ -47,7 +47,10 @@ final class WorkingState {
     this.nextCommittee = start.nextCommittee();
   }
 
-  /** The state before the first transaction. */
+  /**
+   * The values that are fixed before a block's first transaction runs: the initial governance
+   * state, the upgrade approved at this height, and the next committee.
+   */
   private record Start(
       GovernanceState governance, Optional<Hash> upgrade, Committee nextCommittee) {}
 

@@ -6,8 +6,8 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 
 /**
- * Converts actor references to text and back. A reference is valid only within the operator's
- * cluster and is never stored.
+ * Converts actor references to text and back, for messages between the machines of a clustered
+ * validator. The text is valid only among those machines and is never stored.
  */
 public final class ActorRefs {
   private final ActorRefResolver resolver;

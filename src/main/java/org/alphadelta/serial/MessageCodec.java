@@ -7,7 +7,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Converts one type of message between a validator's machines to protobuf and back.
+ * Converts one message type to protobuf and back. The messages travel between the machines of a
+ * clustered validator.
  *
  * @param manifest a short, versioned name such as {@code machine.vote.1}
  * @param reader throws {@link IllegalArgumentException} if the fields are invalid

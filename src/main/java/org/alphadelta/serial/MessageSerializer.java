@@ -64,8 +64,8 @@ public final class MessageSerializer extends SerializerWithStringManifest {
   }
 
   /**
-   * Creates the resolver on each use, because the typed actor system does not exist yet when this
-   * serializer is created.
+   * Returns a new converter of actor references. It cannot be created in the constructor, because
+   * Akka creates this serializer before the typed actor system exists.
    */
   private ActorRefs refs() {
     return new ActorRefs(Adapter.toTyped(system));

@@ -25,7 +25,7 @@ public final class ProtoFields {
     return new Hash(bytes(field));
   }
 
-  /** Decodes a field of canonical bytes. */
+  /** Decodes a protobuf field that holds a value in adn's canonical encoding. */
   public static <T> T value(Codec<T> codec, ByteString field) {
     return codec.decode(bytes(field)).orThrow();
   }

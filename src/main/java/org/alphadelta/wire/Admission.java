@@ -4,25 +4,28 @@ import java.util.Optional;
 
 /**
  * Decides whether the listening side accepts an incoming connection. It is called once per
- * connection, before the dialer has proven its keys. It must return immediately, from memory, and
+ * connection, before the dialer has proven its keys. It must return immediately, without I/O, and
  * never throw.
  *
- * <p>A dialer that names a genesis pair can get {@link Scope#FULL} or {@link Scope#READ_ONLY}. A
- * dialer that does not know its genesis can get {@link Scope#BOOTSTRAP}.
+ * <p>A dialer that asks for specific chains can be granted {@link Scope#FULL} or {@link
+ * Scope#READ_ONLY}. A dialer that does not know its genesis can be granted {@link Scope#BOOTSTRAP}.
  */
 @FunctionalInterface
 public interface Admission {
   Decision admit(Hello dialer);
 
   /**
-   * Returns the activation height of an upgrade that is certain on the given chain, which the hello
-   * announces.
+   * Returns the height at which an upgrade will take effect on the given chain, or empty if no
+   * upgrade is certain. This node announces the height in its first handshake message.
    */
   default Optional<Long> activation(Wanted chain) {
     return Optional.empty();
   }
 
-  /** The decision: a scope that takes effect once the dialer has proven its keys, or a refusal. */
+  /**
+   * The decision on an incoming connection. It either refuses the dialer, or grants the set of
+   * messages that the dialer may send once it has proven its keys.
+   */
   sealed interface Decision {
     record Granted(Scope scope) implements Decision {}
 

@@ -3,42 +3,51 @@ package org.alphadelta.wire;
 import java.time.Duration;
 
 /**
- * The worst-case work that one message causes, counted in signature checks, disk reads and synced
- * disk writes. The time estimates are for a slow machine, so peer budgets never underestimate the
- * load.
+ * The worst-case work that one peer message causes, counted in signature checks, disk reads and
+ * synced disk writes. It is converted to CPU time and charged to the sender's budget. The
+ * conversion assumes a slow machine, so that the load is never underestimated.
  */
 public record Cost(int checks, int reads, int writes) {
-  /** The fixed cost of a frame: decoding, dispatching and one actor step. */
+  /**
+   * The estimated CPU time that every received frame takes, whatever its content: decoding,
+   * dispatching and handling one actor message.
+   */
   public static final Duration FRAME = Duration.ofNanos(100_000);
 
   public static final Duration CHECK = Duration.ofNanos(80_000);
   public static final Duration READ = Duration.ofNanos(80_000);
   public static final Duration WRITE = Duration.ofNanos(900_000);
 
-  /** The cost of one received byte, which is decrypted, decoded, hashed and possibly logged. */
+  /**
+   * The estimated CPU time per received byte, for decrypting, decoding, hashing and possibly
+   * logging it.
+   */
   public static final Duration BYTE = Duration.ofNanos(100);
 
-  /** The cost of one byte of a response, which is read, encoded and encrypted. */
+  /**
+   * The estimated CPU time per byte of a response that this node sends, for reading, encoding and
+   * encrypting it.
+   */
   public static final Duration BYTE_OF_ANSWER = Duration.ofNanos(25);
 
   /**
-   * The cost of a handshake, including TLS and the signatures of the certificate and the
-   * transcript.
+   * The estimated CPU time for setting up one peer connection: the TLS handshake, and the
+   * signatures of adn's own handshake.
    */
   public static final Duration HANDSHAKE = Duration.ofMillis(8);
 
   /** The maximum content size of a TLS record (RFC 8446, 5.1). */
   private static final int FULL_RECORD = 1 << 14;
 
-  /** The fixed cost of decrypting and dispatching one TLS record. */
+  /** The estimated CPU time for decrypting and dispatching one TLS record, whatever its size. */
   private static final Duration RECORD = Duration.ofNanos(150_000);
 
   static final Cost NOTHING = new Cost(0, 0, 0);
 
   /**
-   * Returns the CPU time charged for a TLS record on top of its content. Full records are free.
-   * Shorter records cost more, so a peer cannot flood the node with tiny records, empty records or
-   * key updates.
+   * Returns the CPU time to charge to a peer for a TLS record, in addition to the charge per byte.
+   * The extra charge is zero for a full-size record and grows as the record gets shorter. This
+   * keeps a peer from flooding the node with tiny records, empty records or key updates.
    */
   public static long recordNanos(int length) {
     return RECORD.toNanos() * Math.max(0, FULL_RECORD - length) / FULL_RECORD;
@@ -52,12 +61,18 @@ public record Cost(int checks, int reads, int writes) {
     return new Cost(0, reads, 0);
   }
 
-  /** Returns the cost of a message that is verified and then appended to the consensus log. */
+  /**
+   * Returns the work for a message that needs {@code checks} signature checks and one synced write
+   * to the consensus log.
+   */
   static Cost logged(int checks) {
     return new Cost(checks, 0, 1);
   }
 
-  /** Returns the CPU time for a message with this many items. */
+  /**
+   * Returns the estimated CPU time for a message that has {@code items} items, such as
+   * transactions, each of which causes this amount of work.
+   */
   long nanos(int items) {
     return FRAME.toNanos()
         + items * (checks * CHECK.toNanos() + reads * READ.toNanos() + writes * WRITE.toNanos());

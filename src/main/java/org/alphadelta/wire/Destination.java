@@ -2,7 +2,10 @@ package org.alphadelta.wire;
 
 /** The components that receive peer messages. */
 public enum Destination {
-  /** The connection itself. */
+  /**
+   * The actor that runs the connection. It handles handshake and control messages, such as pings,
+   * itself.
+   */
   CONNECTION,
   /** The address book. */
   ADDRESSES,
@@ -12,9 +15,11 @@ public enum Destination {
   BLOCK_FETCHER,
   /** The block sync server of the chain that the message names. */
   BLOCK_SERVER,
-  /** The mempools of the connection's chain pair. */
+  /** The Alpha and Delta mempools of the chains that the connection is for. */
   MEMPOOL,
   GENESIS_STORE,
-  /** The search for a genesis, which runs only until the node has one. */
+  /**
+   * The actor that searches for a genesis. It runs only on a joining node that has no genesis yet.
+   */
   GENESIS_SEARCH
 }

@@ -12,9 +12,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A validator's announcement of its node key and address. It is signed for the whole network
- * instead of one chain, so it stays valid across upgrades. An announcement with a higher serial
- * replaces an earlier one.
+ * A validator's announcement of its node key and address. Its signature is bound to the network and
+ * not to one chain, so the announcement stays valid across upgrades. An announcement replaces any
+ * announcement of the same validator with a lower {@code serial}.
  */
 public record Endpoint(
     NetworkId network, PublicKey validator, PublicKey nodeKey, ListenAddress address, long serial)

@@ -6,12 +6,14 @@ import java.util.Optional;
 import org.alphadelta.core.Rejection;
 
 /**
- * Decides which frames one peer may send. This depends on the connection's phase, the peer's class
- * and this node's unanswered requests. Memory limits are enforced elsewhere.
+ * Decides which frames one peer may send. The decision depends on the connection's {@link Phase},
+ * on how far the peer is trusted, and on which of this node's requests are still unanswered. Memory
+ * limits are enforced elsewhere.
  */
 public final class ExpectedFrames {
   /**
-   * The maximum number of outstanding responses counted per kind, because a peer may never respond.
+   * The maximum number of responses of one kind that this node expects from a peer. Without a
+   * limit, the count would grow forever if the peer never responded.
    */
   static final int MAX_MISSING = 1_000;
 
@@ -36,7 +38,11 @@ public final class ExpectedFrames {
     return missing.containsKey(kind);
   }
 
-  /** Returns a rejection if a peer of this class may not send this frame in this phase. */
+  /**
+   * Checks whether the peer may send a frame of this kind and length now. Returns a rejection if
+   * the connection's phase does not allow the kind, or if the frame is too long or needed a request
+   * that this node did not send.
+   */
   public Optional<Rejection> refuse(Phase phase, PeerClass sender, FrameKind kind, long length) {
     int unasked = kind.unasked(sender);
     return phase

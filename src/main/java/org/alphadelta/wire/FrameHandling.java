@@ -46,9 +46,9 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The policy table for frames, with one row per kind. The columns are the family (the phases in
- * which it is accepted), the lane (sending priority), the size limits, the cost for the receiver,
- * and the destinations.
+ * The rules for each kind of frame, as a table with one constant per kind. The arguments are, in
+ * order: the connection phases that accept the frame, its sending priority, its size limits, the
+ * work that it causes the receiver, and the components that receive it.
  */
 enum FrameHandling {
   HELLO(HANDSHAKE, URGENT, unasked(SMALL_BYTES), checks(2), CONNECTION),
@@ -117,7 +117,10 @@ enum FrameHandling {
     HANDSHAKE(Phase.DIALING, Phase.ACCEPTING),
     /** The last message of a handshake, sent by the listener. */
     WELCOMING(Phase.DIALING),
-    /** Proposals, votes and transactions, which need the full scope. */
+    /**
+     * Proposals, votes and transactions. They are accepted only on connections with full access to
+     * a running chain.
+     */
     AGREEMENT(Phase.FULL),
     /** Blocks and chain status, which any peer that follows the chain may exchange. */
     CHAIN(Phase.FULL, Phase.READ_ONLY),
@@ -171,7 +174,10 @@ enum FrameHandling {
     return size;
   }
 
-  /** Returns the cost per item of the message; see {@link WireMessage#items}. */
+  /**
+   * Returns the work that the receiver does for each item of a message, such as each transaction;
+   * see {@link WireMessage#items}.
+   */
   Cost cost() {
     return cost;
   }

@@ -121,7 +121,10 @@ public enum FrameKind {
   SNAPSHOT_RESPONSE(
       34, FrameHandling.SNAPSHOT_RESPONSE, SnapshotResponse.CODEC, SnapshotResponse.class);
 
-  /** An index by field number, because every received frame needs this lookup. */
+  /**
+   * The frame kinds by their protobuf field number. The map avoids a linear search for every
+   * received frame.
+   */
   private static final Map<Long, FrameKind> BY_NUMBER = new HashMap<>();
 
   private static final Map<Class<?>, FrameKind> BY_TYPE = new HashMap<>();
@@ -185,7 +188,10 @@ public enum FrameKind {
     return handling.size().cap();
   }
 
-  /** Returns the maximum size in bytes that a peer of this class may send without a request. */
+  /**
+   * Returns the maximum size in bytes of a frame of this kind that the sender may send without
+   * being asked. Committee members have a higher limit for some kinds.
+   */
   int unasked(PeerClass sender) {
     return sender == PeerClass.MEMBER ? handling.size().member() : handling.size().unasked();
   }
@@ -229,7 +235,10 @@ public enum FrameKind {
     return envelope;
   }
 
-  /** Looks up a kind by message class. A consensus frame has several kinds and chooses its own. */
+  /**
+   * Returns the kind of frame that carries this message, based on the message's class. Do not use
+   * it for {@link PeerMessage.ConsensusFrame}, whose kind depends on the consensus message inside.
+   */
   static FrameKind carrying(WireMessage message) {
     return Objects.requireNonNull(BY_TYPE.get(message.getClass()), "no frame kind is declared");
   }

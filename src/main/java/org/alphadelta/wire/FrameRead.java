@@ -11,6 +11,9 @@ public sealed interface FrameRead {
   /** The next frame is incomplete, or no memory is available for it yet. */
   record NeedsMore() implements FrameRead {}
 
-  /** The stream is invalid. Every later call returns the same result. */
+  /**
+   * The incoming bytes violate the protocol. Every later call of {@link FrameReader#next} returns
+   * the same result.
+   */
   record Broken(Rejection rejection) implements FrameRead {}
 }

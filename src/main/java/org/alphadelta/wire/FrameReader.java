@@ -6,15 +6,16 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Rejection;
 
 /**
- * Splits a byte stream into frames, without decoding their content. Feed it the received bytes,
- * then call {@link #next} until it needs more. Each call takes a {@link FrameGate} that says which
- * frames are allowed, because this can change after any frame.
+ * Splits a byte stream into frames, without decoding their content. Pass received bytes to {@link
+ * #feed}, then call {@link #next} until it returns {@link FrameRead.NeedsMore}. Each call of {@code
+ * next} takes a {@link FrameGate}, because the set of allowed frames can change after any frame.
  *
- * <p>A frame's kind and length are checked on its first bytes. The buffer grows with the bytes
- * received, not with the declared length. After a rejection the reader ignores all input.
+ * <p>A frame's kind and length are checked as soon as its first bytes arrive. The buffer grows with
+ * the bytes received, not with the declared length. After a rejection, the reader ignores all
+ * input.
  */
 public final class FrameReader {
-  /** The smallest possible envelope: one tag byte and one length byte. */
+  /** The minimum length of a frame's content in bytes: a protobuf tag byte and a length byte. */
   static final int LEAST_CONTENT = 2;
 
   /**
@@ -117,8 +118,8 @@ public final class FrameReader {
   }
 
   /**
-   * Returns the length of the tag, or 0 if it has not fully arrived. No kind needs more than two
-   * bytes.
+   * Returns the length in bytes (1 or 2) of the protobuf tag that starts the frame's content, or 0
+   * if the tag has not fully arrived.
    */
   private int tagBytes(int available) {
     int at = start + Frames.LENGTH_BYTES;
@@ -129,8 +130,8 @@ public final class FrameReader {
   }
 
   /**
-   * Returns the field number in the tag. Returns 0, which is no kind, if the tag is not canonical
-   * or not length-delimited.
+   * Returns the frame's kind number, which is the field number in its leading protobuf tag. If the
+   * tag is not canonical or not length-delimited, returns 0, which matches no kind.
    */
   private int declaredKind(int tagBytes) {
     int at = start + Frames.LENGTH_BYTES;

@@ -4,11 +4,14 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import org.alphadelta.core.Rejection;
 
-/** Creates the rejections of frames. After any of them, the rest of the stream is not read. */
+/**
+ * Creates the rejections for invalid incoming frames. After a frame is rejected, nothing more is
+ * read from that connection.
+ */
 final class FrameRejections {
   private FrameRejections() {}
 
-  /** Rejects a frame that is too short to hold an envelope. */
+  /** Rejects a frame that is too short to hold any message. */
   static Rejection tooShort(long length) {
     return Rejection.of(
         "frame-too-short",
@@ -16,7 +19,10 @@ final class FrameRejections {
         "at least " + FrameReader.LEAST_CONTENT + " bytes");
   }
 
-  /** Rejects a frame that does not start with the canonical tag of a known kind. */
+  /**
+   * Rejects a frame whose content does not start with the protobuf tag of a known frame kind, in
+   * canonical encoding.
+   */
   static Rejection unknownKind(String tag) {
     return Rejection.of("frame-kind-unknown", "frame tag " + tag, "the tag of a known frame kind");
   }

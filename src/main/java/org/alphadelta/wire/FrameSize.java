@@ -29,8 +29,10 @@ record FrameSize(
   }
 
   /**
-   * Returns the limits for a frame that only members may send at full size. They need no request,
-   * because a response may arrive on a newer connection than the request.
+   * Returns the size limits for a frame that committee members may send with up to {@code most}
+   * bytes. Other peers are held to {@link Limits#UNASKED_BYTES}. A member needs no prior request,
+   * because its response may arrive on a different connection than the one that carried the
+   * request.
    */
   static FrameSize ofMembers(int most) {
     return new FrameSize(Math.min(most, Limits.UNASKED_BYTES), most, 0, Optional.empty(), 0);
@@ -42,15 +44,19 @@ record FrameSize(
   }
 
   /**
-   * Returns the limits for a frame that may be unsolicited if small, and large only as one of the
-   * responses to a request.
+   * Returns the size limits for a frame that any peer may send unsolicited, with up to {@link
+   * Limits#UNASKED_BYTES}. In response to a {@code question} request, the peer may send {@code
+   * answers} such frames with up to {@code most} bytes each.
    */
   static FrameSize smallOrAnswers(FrameHandling question, int answers, int most) {
     int small = Math.min(most, Limits.UNASKED_BYTES);
     return new FrameSize(small, small, most, Optional.of(question), answers);
   }
 
-  /** Returns the largest of the limits, which the codec enforces. */
+  /**
+   * Returns the largest size in bytes that a frame of this kind may have, from any sender. The
+   * frame's codec enforces this size.
+   */
   int cap() {
     return Math.max(member, answer);
   }

@@ -51,7 +51,10 @@ public sealed interface GenesisMessage extends PeerMessage
     }
   }
 
-  /** Carries the sender's own attestation and those that it has collected. */
+  /**
+   * Carries attestations, which are validators' signatures over the genesis hashes. The sender
+   * includes its own attestation and those that it has collected from others.
+   */
   record Attestations(List<SignedAttestation> attestations) implements GenesisMessage {
     public static final Codec<Attestations> CODEC =
         Codec.of(
@@ -101,8 +104,8 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /**
-   * Carries one chunk of the genesis pair with this Alpha hash. Empty content means that the sender
-   * does not have it.
+   * Carries one chunk of an Alpha or Delta genesis. {@code alpha} is the Alpha genesis hash, which
+   * identifies both chains. Empty {@code content} means that the sender does not have the chunk.
    */
   record GenesisChunk(Hash alpha, ChainKind chain, int index, Bytes content)
       implements GenesisMessage {
@@ -132,8 +135,9 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /**
-   * Carries a parameter file. Empty content means that the sender does not have it. The receiver
-   * verifies the content id before decoding.
+   * Carries a parameter file, from which a genesis is generated. Empty {@code content} means that
+   * the sender does not have the file. Before decoding the file, the receiver checks that it hashes
+   * to {@code cid}.
    */
   record ParametersResponse(Cid cid, Bytes content) implements GenesisMessage {
     public static final Codec<ParametersResponse> CODEC =
@@ -151,8 +155,9 @@ public sealed interface GenesisMessage extends PeerMessage
   }
 
   /**
-   * Requests the upgrade certificates from this generation on. It names no genesis hash, because a
-   * joining node knows only the governors.
+   * Requests the certificates of all upgrades of a network, starting from the given generation (the
+   * number of times that the network has received a new genesis). The request contains no genesis
+   * hash, because a joining node does not know any yet.
    */
   record CertificatesRequest(NetworkId network, int generation) implements Request {
     public static final Codec<CertificatesRequest> CODEC =

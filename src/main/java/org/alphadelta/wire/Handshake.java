@@ -106,8 +106,8 @@ public record Handshake(
   }
 
   /**
-   * Returns this node's hello for the peer. A listener's hello repeats the chains that the dialer
-   * asked for.
+   * Returns the hello message that this node sends to the peer. If this node is the listener, its
+   * hello names the same chains that the dialer asked for.
    */
   private Hello own(Hello peer) {
     return switch (side) {

@@ -22,8 +22,9 @@ public sealed interface HandshakeMessage extends WireMessage
     permits Hello, HandshakeMessage.Proof, HandshakeMessage.Welcome, HandshakeMessage.Refusal {
 
   /**
-   * Proves the sender's keys. The node key signs the transcript, and so does the validator key if
-   * the hello names one.
+   * Proves that the sender has the keys that its hello message names. It holds the node key's
+   * signature over both sides' hello messages. If the sender's hello names a validator key, it also
+   * holds that key's signature.
    */
   record Proof(Signature node, Optional<Signature> validator) implements HandshakeMessage {
     public static final Codec<Proof> CODEC =
@@ -35,7 +36,10 @@ public sealed interface HandshakeMessage extends WireMessage
             Proof::new);
   }
 
-  /** The listener has verified the dialer and grants this scope. */
+  /**
+   * The last message of a successful handshake. The listener has verified the dialer's keys, and
+   * {@code scope} says which messages the connection may carry.
+   */
   record Welcome(Scope scope) implements HandshakeMessage {
     public static final Codec<Welcome> CODEC =
         Codec.of(
@@ -46,9 +50,11 @@ public sealed interface HandshakeMessage extends WireMessage
   }
 
   /**
-   * Refuses the connection. {@code held} is the genesis pair that the sender has instead of the
-   * requested pair, and the upgrade certificates may explain the difference. The refusal is not
-   * signed, but the certificates can be verified on their own.
+   * Refuses a connection during the handshake. The refusal is not signed, but its certificates can
+   * be verified on their own.
+   *
+   * @param held the chains that the sender runs, if it does not have the requested chains
+   * @param certificates upgrade certificates that may show how the requested chains were replaced
    */
   record Refusal(
       RefusalCode code,
@@ -84,7 +90,10 @@ public sealed interface HandshakeMessage extends WireMessage
       certificates = List.copyOf(certificates);
     }
 
-    /** Creates a refusal without a genesis pair or certificates. */
+    /**
+     * Creates a handshake refusal that has only a code and an explanation, with no chain ids or
+     * upgrade certificates.
+     */
     public static Refusal of(RefusalCode code, String found, String expected) {
       return new Refusal(
           code, Text.sentence(found), Text.sentence(expected), Optional.empty(), List.of());
@@ -99,8 +108,9 @@ public sealed interface HandshakeMessage extends WireMessage
     }
 
     /**
-     * Creates the refusal for a genesis pair that this node does not have. It names both pairs and
-     * includes as many of the certificates as fit.
+     * Creates the refusal for a dialer that asked for chains that this node does not have. The
+     * refusal names the requested chains and this node's own chains ({@code held}). It includes as
+     * many of the upgrade certificates as fit.
      */
     public static Refusal wrongGenesis(
         Wanted wanted, Optional<GenesisPairId> held, List<UpgradeCertificate> certificates) {

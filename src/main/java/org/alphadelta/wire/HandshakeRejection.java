@@ -30,7 +30,10 @@ public sealed interface HandshakeRejection extends Rejection {
     }
   }
 
-  /** The peer refused this node. Only the certificates in its refusal can be verified. */
+  /**
+   * The peer refused this node's handshake. The refusal is not signed, so only the upgrade
+   * certificates in it can be verified.
+   */
   record RefusedByPeer(HandshakeMessage.Refusal refusal) implements HandshakeRejection {
     @Override
     public String code() {
@@ -73,8 +76,8 @@ public sealed interface HandshakeRejection extends Rejection {
   }
 
   /**
-   * Rejects a proof whose signature is invalid, missing, or present for a key that the hello does
-   * not name.
+   * Rejects the peer's proof of its keys. A signature in the proof is invalid or missing, or the
+   * proof has a validator signature although the peer's hello names no validator key.
    */
   static Fault badProof(String key, String found) {
     return fault(

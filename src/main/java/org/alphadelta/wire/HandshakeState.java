@@ -13,7 +13,10 @@ public sealed interface HandshakeState {
     }
   }
 
-  /** The dialer has accepted the listener's hello and waits for its proof. */
+  /**
+   * The dialer has accepted the listener's hello message and waits for the listener to prove its
+   * keys.
+   */
   record DialerAwaitsProof(Hello listener) implements HandshakeState {
     @Override
     public FrameKind awaited() {
@@ -21,7 +24,10 @@ public sealed interface HandshakeState {
     }
   }
 
-  /** The dialer has verified the listener and sent its own proof. */
+  /**
+   * The dialer has verified the listener's keys and has sent the proof of its own keys. It waits
+   * for the listener's welcome message.
+   */
   record DialerAwaitsWelcome(Hello listener) implements HandshakeState {
     @Override
     public FrameKind awaited() {
@@ -29,7 +35,10 @@ public sealed interface HandshakeState {
     }
   }
 
-  /** The listener has admitted the dialer and sent its own hello and proof. */
+  /**
+   * The listener has accepted the dialer's hello message, and has sent its own hello and the proof
+   * of its keys. It waits for the dialer to prove its keys.
+   */
   record ListenerAwaitsProof(Hello dialer, Scope granted) implements HandshakeState {
     @Override
     public FrameKind awaited() {

@@ -10,13 +10,14 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The first message that each side sends in a handshake. Its claims are unproven until the proof
- * arrives.
+ * The first message that each side sends in a handshake. The keys in it are unproven until the
+ * sender's {@link HandshakeMessage.Proof} arrives.
  *
- * @param wanted the chains that the dialer asks for; the listener repeats them, because it may
- *     serve several networks
+ * @param wanted the chains that the dialer asks for; the listener may serve several chains, so its
+ *     hello repeats the dialer's choice
  * @param nonce random bytes, new for every connection
- * @param activation the activation height of an upgrade that is certain on the wanted chain
+ * @param activation the height at which an upgrade of the requested chains will take effect, if an
+ *     upgrade is certain
  * @param software the sender's software version, for display
  */
 public record Hello(
@@ -69,7 +70,10 @@ public record Hello(
     Text.require("software label", software, Text.MAX_LABEL);
   }
 
-  /** Returns this listener's hello, adapted to the chains that the dialer asked for. */
+  /**
+   * Returns a copy of the listener's hello that names the chains that the dialer asked for. {@code
+   * scheduled} is the activation height of an upgrade of those chains, if any.
+   */
   Hello answering(Wanted dialed, Optional<Long> scheduled) {
     return new Hello(
         protocolMin,

@@ -17,8 +17,8 @@ public enum Lane {
   }
 
   /**
-   * Returns the maximum number of bytes queued in this lane per peer. A peer that falls further
-   * behind is disconnected.
+   * Returns the maximum number of bytes that may be queued for one peer at this priority. A peer
+   * that reads so slowly that the queue overflows is disconnected.
    */
   public int capBytes() {
     return capBytes;

@@ -26,70 +26,88 @@ public final class Limits {
   private static final int MIB = 1024 * KIB;
 
   /**
-   * The limit for an unsolicited frame. Only committee members may exceed it, with consensus
-   * messages.
+   * The maximum size of a frame that a peer may send without a request. Only consensus messages
+   * from committee members may be larger.
    */
   public static final int UNASKED_BYTES = 64 * KIB;
 
-  /** The limit for a value without lists, such as a header, a vote or a transfer. */
+  /** The maximum encoded size of a value without lists, such as a header, a vote or a transfer. */
   public static final int SMALL_BYTES = Codec.SMALL_BYTES;
 
-  /** The limit for a committee, or for a value that contains up to two committees. */
+  /**
+   * The maximum encoded size of a committee (validator set), or of a value that contains up to two
+   * committees.
+   */
   public static final int COMMITTEE_BYTES = Committee.MAX_BYTES;
 
-  /** The limit for a certificate, enough for a signature from every member. */
+  /**
+   * The maximum encoded size of a certificate of consensus votes. It is enough for a signature from
+   * every committee member.
+   */
   public static final int CERTIFICATE_BYTES = Certificates.MAX_BYTES;
 
-  /** The limit for a transaction. The largest transaction submits an upgrade proposal. */
+  /**
+   * The maximum encoded size of a transaction. It is chosen to fit the largest kind, which submits
+   * an upgrade proposal.
+   */
   public static final int TRANSACTION_BYTES = BlockLimits.MAX_TRANSACTION_BYTES;
 
-  /** The limit for evidence, enough for two signed proposals with polka certificates. */
+  /**
+   * The maximum encoded size of evidence of misbehaviour. It is enough for two signed proposals
+   * with their polka certificates.
+   */
   public static final int EVIDENCE_BYTES = Evidence.MAX_BYTES;
 
   public static final int BLOCK_BYTES = Block.MAX_BYTES;
   public static final int CERTIFIED_BLOCK_BYTES = CertifiedBlock.MAX_BYTES;
 
   /**
-   * The limit for an attestation, enough for the manifests of two genesis files of maximum size.
+   * The maximum encoded size of an attestation, which is a validator's signed description of the
+   * Alpha and Delta genesis. It is enough for the chunk hashes of two genesis files of maximum
+   * size.
    */
   public static final int ATTESTATION_BYTES = Attestation.MAX_BYTES;
 
-  /** The limit for one upgrade certificate. */
+  /** The maximum encoded size of one upgrade certificate. */
   public static final int UPGRADE_CERTIFICATE_BYTES = UpgradeCertificate.MAX_BYTES;
 
   public static final int PARAMETERS_BYTES = 8 * MIB;
 
-  /** The limit for a proposal with its block body and polka certificate. */
+  /** The maximum encoded size of a consensus proposal with its block body and polka certificate. */
   public static final int PROPOSAL_MESSAGE_BYTES = ConsensusMessage.MAX_PROPOSAL_BYTES;
 
   public static final int GENESIS_CHUNK_BYTES = Manifest.CHUNK_BYTES + KIB;
 
-  /** The limit for a response with the outline of the largest state tree. */
+  /**
+   * The maximum size of a response that carries a {@link StateOutline}, which lists the chunks of a
+   * state tree.
+   */
   public static final int STATE_OUTLINE_BYTES = StateOutline.MAX_BYTES + KIB;
 
-  /** The limit for a response with the snapshots of both chains of a chain pair. */
+  /** The maximum size of a response that describes a snapshot of both Alpha and Delta. */
   public static final int SNAPSHOT_BYTES = PairSnapshot.MAX_BYTES + KIB;
 
-  /** The limit for a response with one chunk of a state tree. */
+  /** The maximum size of a response with one chunk of a state tree. */
   public static final int STATE_CHUNK_BYTES = StateChunk.MAX_BYTES + KIB;
 
   public static final int HEIGHT_ANSWER_BYTES = ConsensusMessage.MAX_ANSWER_BYTES;
 
   /**
-   * The limit for a block sync response: blocks up to the target size, plus the block that crosses
-   * it.
+   * The maximum size of a block sync response. A server adds blocks until the response reaches
+   * {@link BlockStore#RESPONSE_BYTES}, so this limit allows for one more block of maximum size.
    */
   public static final int BLOCKS_RESPONSE_BYTES =
       BlockStore.RESPONSE_BYTES + CERTIFIED_BLOCK_BYTES + SMALL_BYTES;
 
   /**
-   * The limit for one frame of attestations. It is small enough for gossip, so a long list takes
-   * several frames.
+   * The maximum size of a frame of genesis attestations. It is small enough that peers may send the
+   * frame without a request. A long list of attestations is split over several frames.
    */
   public static final int ATTESTATIONS_BYTES = UNASKED_BYTES;
 
   /**
-   * The limit for a response with upgrade certificates, enough for one certificate of maximum size.
+   * The maximum size of a response with upgrade certificates. It is enough for one certificate of
+   * maximum size.
    */
   public static final int UPGRADE_CERTIFICATES_BYTES = UPGRADE_CERTIFICATE_BYTES + 2 * SMALL_BYTES;
 
@@ -97,8 +115,9 @@ public final class Limits {
   public static final int ENDPOINTS_BYTES = UNASKED_BYTES;
 
   /**
-   * The limit for the upgrade certificates in a refusal. It is low because the dialer is not
-   * authenticated yet. Larger certificates must be requested on an established connection.
+   * The maximum total size of the upgrade certificates in a handshake refusal. It is low because
+   * the dialer is not authenticated yet. Larger certificates must be requested on an established
+   * connection.
    */
   public static final int REFUSED_CERTIFICATES_BYTES = 512 * KIB;
 

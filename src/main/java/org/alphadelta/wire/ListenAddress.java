@@ -51,8 +51,9 @@ public record ListenAddress(String host, int port) implements Canonical {
   private static final Pattern NUMBER_AT_END = Pattern.compile("(?:.*\\.)?(?:[0-9]+|0x[0-9a-f]*)");
 
   /**
-   * Filters input for Guava, which would otherwise accept non-ASCII digits and look up the network
-   * interface of a zone id.
+   * The characters that an IP literal may contain. Text is checked against this pattern before
+   * Guava parses it. Guava would otherwise accept non-ASCII digits, and would look up a network
+   * interface for an IPv6 zone id.
    */
   private static final Pattern IP_CHARACTERS = Pattern.compile("[0-9a-fA-F:.]+");
 

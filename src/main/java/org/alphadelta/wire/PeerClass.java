@@ -6,6 +6,9 @@ public enum PeerClass {
   STRANGER,
   /** A peer whose address the operator configured. */
   PINNED,
-  /** A peer that proved the validator key of a member of a committee that this node serves. */
+  /**
+   * A committee member. The peer has proven a validator key that is in the committee of a chain
+   * that this node serves.
+   */
   MEMBER
 }

@@ -26,7 +26,7 @@ public sealed interface PeerMessage extends WireMessage
         PeerMessage.Goodbye,
         PeerMessage.UpgradeScheduled,
         GenesisMessage {
-  /** A message about one chain of the connection's chain pair. */
+  /** A message that concerns only Alpha or only Delta. {@link #chain} says which. */
   sealed interface OfChain extends PeerMessage {
     ChainKind chain();
   }
@@ -45,8 +45,9 @@ public sealed interface PeerMessage extends WireMessage
     }
 
     /**
-     * Wraps a message so that it fits in one frame. The lists of a response to a height query can
-     * be too long, and are cut to their last elements.
+     * Wraps a consensus message for sending, and shortens it if it would not fit in one frame. Only
+     * a {@link ConsensusMessage.HeightAnswer} can be too long. Its lists of proposals, votes and
+     * polkas are cut to their last elements.
      */
     public static ConsensusFrame fitting(ChainKind chain, ConsensusMessage message) {
       return message instanceof ConsensusMessage.HeightAnswer answer
@@ -155,8 +156,8 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /**
-   * Announces that the sender's Alpha chain will activate an upgrade at this height. New
-   * connections learn this from the hello instead.
+   * Announces that the sender's Alpha chain will activate an upgrade at this height. It is needed
+   * for connections that are already open; the handshake of a new connection includes the height.
    */
   record UpgradeScheduled(long activation) implements PeerMessage {
     public static final Codec<UpgradeScheduled> CODEC =

@@ -4,14 +4,15 @@ import java.util.Optional;
 import org.alphadelta.core.Rejection;
 
 /**
- * The phase of a connection, which determines the kinds of frame that are accepted. As a {@link
- * FrameGate}, it accepts each allowed kind up to its size limit from any sender.
+ * The phase of a connection, which determines the kinds of frame that are accepted. When used as a
+ * {@link FrameGate}, a phase checks only a frame's kind and maximum size, and ignores who sent the
+ * frame.
  *
  * <p>A connection starts in DIALING or ACCEPTING. A successful handshake moves it to FULL,
  * READ_ONLY or BOOTSTRAP, according to the granted {@link Scope}.
  */
 public enum Phase implements FrameGate {
-  /** This node dialed and has not received the listener's welcome yet. */
+  /** This node dialed the connection, and the handshake is not complete yet. */
   DIALING,
   /** This node accepted the connection, and the dialer has not proven its keys yet. */
   ACCEPTING,

@@ -8,7 +8,10 @@ import org.alphadelta.core.codec.Numbered;
 public enum RefusalCode implements Numbered, Labeled {
   WRONG_NETWORK,
   WRONG_PROTOCOL,
-  /** The node does not have the requested genesis pair. The refusal names the pair that it has. */
+  /**
+   * The refusing node does not have the chains that the dialer asked for. The refusal names the
+   * chains that it runs instead.
+   */
   WRONG_GENESIS,
   WRONG_NODE_KEY,
   SELF_CONNECTION,

@@ -4,15 +4,21 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
-/** The set of messages that a listener allows on a connection. */
+/**
+ * The set of messages that a connection may carry. The listening node chooses it during the
+ * handshake.
+ */
 public enum Scope implements Numbered, Labeled {
-  /** All messages. Granted for a running chain. */
+  /** The connection may carry all messages. Granted if the listener runs the requested chains. */
   FULL(1, Phase.FULL),
-  /** Only blocks, certificates and genesis data. Granted for an archived chain. */
+  /**
+   * The connection may carry only blocks, certificates and genesis data. Granted if the listener
+   * has left the requested chains through an upgrade and only serves their history.
+   */
   READ_ONLY(2, Phase.READ_ONLY),
   /**
-   * Only attestations, genesis data, parameter files and certificates. Granted to a node that does
-   * not know its genesis yet.
+   * The connection may carry only the data that a node needs to obtain and verify a genesis.
+   * Granted to a dialer that does not know its genesis yet.
    */
   BOOTSTRAP(3, Phase.BOOTSTRAP);
 
@@ -32,7 +38,10 @@ public enum Scope implements Numbered, Labeled {
     return number;
   }
 
-  /** Returns the phase that both sides enter when this scope is granted. */
+  /**
+   * Returns the connection phase that both nodes enter after a handshake that grants this scope.
+   * The phase determines which frames they accept.
+   */
   public Phase phase() {
     return phase;
   }

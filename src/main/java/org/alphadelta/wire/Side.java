@@ -1,8 +1,8 @@
 package org.alphadelta.wire;
 
 /**
- * The two sides of a connection. A handshake proof signs its side, so it cannot be reflected back
- * to its signer.
+ * The two sides of a connection. The handshake signatures cover the signer's side, so an attacker
+ * cannot send a node's own signature back to it as the other side's.
  */
 public enum Side {
   DIALER(1),

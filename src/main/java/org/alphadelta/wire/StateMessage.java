@@ -41,7 +41,10 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** Requests the chunk of entries for the tree part with this hash. */
+  /**
+   * Requests one chunk of a state tree. {@code tree} is the tree's root hash. {@code part} is the
+   * hash of the part whose entries are wanted, as listed in the tree's {@link StateOutline}.
+   */
   record ChunkRequest(Hash tree, Hash part) implements StateMessage, Request {
     public static final Codec<ChunkRequest> CODEC =
         Codec.of(
@@ -68,7 +71,9 @@ public sealed interface StateMessage extends GenesisMessage {
     }
   }
 
-  /** Requests the newest snapshot of a chain pair. */
+  /**
+   * Requests the newest state snapshot of the Alpha and Delta chains that {@code pair} identifies.
+   */
   record SnapshotRequest(GenesisPairId pair) implements StateMessage, Request {
     public static final Codec<SnapshotRequest> CODEC =
         Codec.of(

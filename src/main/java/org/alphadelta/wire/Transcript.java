@@ -5,12 +5,12 @@ import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
- * The two hellos of a connection, which the handshake proofs sign. The signed bytes also include
- * the signer's side, the kind of key and the requested chain, so a proof cannot be reused anywhere
- * else.
+ * The hello messages of both sides of a handshake. Each side signs them to prove its keys. The
+ * signed bytes also include the signer's side, the kind of key and the requested chain, so a
+ * signature cannot be reused anywhere else.
  */
 record Transcript(Hello dialer, Hello listener) {
-  /** The kind of key that signs a proof. */
+  /** The key with which a node signs the handshake: its node key or its validator key. */
   enum Key {
     NODE(1),
     VALIDATOR(2);
@@ -23,7 +23,8 @@ record Transcript(Hello dialer, Hello listener) {
   }
 
   /**
-   * Builds the transcript from one side's own and received hello. Both sides get the same result.
+   * Builds the transcript from this node's hello and the peer's hello. The dialer's hello always
+   * comes first, so both sides get the same result.
    */
   static Transcript of(Side ownSide, Hello own, Hello peer) {
     return switch (ownSide) {

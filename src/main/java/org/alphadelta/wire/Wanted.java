@@ -15,8 +15,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * What a dialer asks for: the chains of a known genesis pair, or help in finding the genesis of a
- * network and generation.
+ * What a dialer asks for in the handshake. A {@link Pair} names specific Alpha and Delta chains by
+ * their genesis hashes. {@link Unknown} asks for help in finding a network's genesis.
  */
 public sealed interface Wanted extends Canonical {
   /** Encodes a {@link Pair} with both genesis hashes, and {@link Unknown} with neither. */
@@ -81,9 +81,16 @@ public sealed interface Wanted extends Canonical {
     }
   }
 
-  /** The dialer does not know its genesis yet. {@code generation} comes from its pin file. */
+  /**
+   * The request of a dialer that does not know its genesis yet. It names only the network and the
+   * generation (the number of times that the network has received a new genesis), as the operator
+   * configured them.
+   */
   record Unknown(NetworkId network, int generation) implements Wanted {
-    /** A placeholder for the genesis hash. No real header is known to hash to all zeros. */
+    /**
+     * Stands in for the genesis hash while the genesis is unknown. It is all zeros, so it matches
+     * no real genesis.
+     */
     private static final Hash NO_GENESIS = new Hash(Bytes.of(new byte[Hash.LENGTH]));
 
     public Unknown {

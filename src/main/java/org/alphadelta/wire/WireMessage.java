@@ -10,7 +10,10 @@ public sealed interface WireMessage extends Canonical permits HandshakeMessage, 
     return FrameKind.carrying(this);
   }
 
-  /** Returns the number of items that the receiver must verify, read or store for this message. */
+  /**
+   * Returns the number of items, such as transactions or requested blocks, that the receiver must
+   * verify, read or store for this message.
+   */
   default int items() {
     return 1;
   }

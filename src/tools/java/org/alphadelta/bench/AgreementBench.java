@@ -14,8 +14,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code adn bench agreement} command. It measures a network of real validators under load and
- * compares it with the {@link Floor} baseline.
+ * The {@code adn bench agreement} command. It measures the throughput and latency of real
+ * validators under load. For comparison, it also measures a minimal consensus protocol on the same
+ * machine ({@link Floor}).
  */
 @Command(
     name = "agreement",
@@ -83,8 +84,9 @@ final class AgreementBench extends Benchmark {
   private int floorSeconds = LoadOptions.MOST_SECONDS;
 
   /**
-   * The results for one load. The first load's report also holds the reports of the later loads
-   * ({@code then}) and of the overload test.
+   * The benchmark's results for one load of transfers. One run can measure several loads. The
+   * report of the first load also contains the reports of the later loads ({@code then}) and the
+   * result of the overload test.
    */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Report(

@@ -35,8 +35,8 @@ import org.alphadelta.ledger.Transaction;
 /** Builds an in-process Alpha chain with one validator, and transfers between its accounts. */
 final class BenchChain {
   /**
-   * Accepts every signature. Benchmarks use it to leave out verification, whose cost does not
-   * depend on the state.
+   * A verifier that accepts every signature. Benchmarks of the ledger state use it, because the
+   * time to verify a signature does not depend on the size of the state.
    */
   static final SignatureVerifier TRUSTING = (key, message, signature) -> true;
 
@@ -46,7 +46,10 @@ final class BenchChain {
 
   private BenchChain() {}
 
-  /** Returns the public key of a numbered account. It has no private key. */
+  /**
+   * Returns a made-up public key for the account with this number. No private key exists for it, so
+   * the account cannot sign.
+   */
   static PublicKey key(int number) {
     return new PublicKey(Sha256.plain(Bytes.utf8("account " + number)).bytes());
   }
@@ -55,7 +58,10 @@ final class BenchChain {
     return origin(accounts, 0);
   }
 
-  /** Returns a genesis state with this many funded accounts and rejected proposals. */
+  /**
+   * Returns an Alpha genesis whose state holds the given numbers of funded accounts and of rejected
+   * upgrade proposals.
+   */
   static ChainOrigin origin(int accounts, int proposals) {
     SortedMap<PublicKey, Account> all = new TreeMap<>();
     for (int i = 0; i < accounts; i++) {

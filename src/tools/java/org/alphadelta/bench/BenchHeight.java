@@ -60,7 +60,7 @@ record BenchHeight(Committee committee) {
     return votes(VoteType.PREVOTE);
   }
 
-  /** Returns exactly a quorum of votes. */
+  /** Returns votes of this type from just enough validators to form a quorum. */
   private List<SignedVote> votes(VoteType type) {
     return committee.keys().stream()
         .limit(Quorum.agreementNeeded(committee.size()))

@@ -11,8 +11,8 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.wire.PeerMessage.ChainStatus;
 
 /**
- * Follows the Alpha chain of one node. It learns of new blocks over a peer connection and fetches
- * them over HTTP.
+ * Follows the Alpha chain of one node. The node announces its new heights over a peer connection,
+ * and this class then fetches the blocks over HTTP.
  */
 final class BlockWatch implements AutoCloseable {
   private final WireClient peer;

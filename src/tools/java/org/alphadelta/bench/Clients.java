@@ -17,18 +17,21 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Generates the transfer load for a benchmark.
+ * Generates the transfer load for a benchmark, in one of two modes.
  *
- * <p>In a closed loop, a new transfer is sent whenever an earlier one is in a durable block, and
- * refused or lost transfers are sent again. In an open loop, transfers are sent at a fixed rate
- * regardless of the outcome.
+ * <p>In closed-loop mode, a new transfer is sent whenever an earlier transfer has been committed.
+ * Refused or lost transfers are sent again. In open-loop mode, transfers are sent at a fixed rate,
+ * whether or not the nodes accept them.
  */
 final class Clients implements AutoCloseable {
   private static final long RETRY_MILLIS = 100;
   private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long OFFER_MILLIS = 10;
 
-  /** The maximum number of open-loop transfers that may wait for a connection to one node. */
+  /**
+   * The maximum length of one node's send queue when transfers are sent at a fixed rate. While the
+   * queue is full, new transfers for that node are skipped.
+   */
   private static final int MOST_QUEUED = 100;
 
   private enum Loop {
@@ -58,8 +61,11 @@ final class Clients implements AutoCloseable {
   private record Outstanding(Senders.Transfer transfer, long begun) {}
 
   /**
-   * The counts since the last {@link #take}. {@code unsent} counts transfers for which no
-   * connection or account was free.
+   * The transfer counts and latencies since the last call of {@link #take}.
+   *
+   * @param done the number of transfers that were committed
+   * @param unsent the number of transfers that were skipped because the send queue was full or no
+   *     sending account was free
    */
   record Progress(
       long done, long doneBytes, long refused, long unsent, double p50Millis, double p99Millis) {}
@@ -83,7 +89,10 @@ final class Clients implements AutoCloseable {
     }
   }
 
-  /** Starts a closed loop with {@code window} transfers in flight. */
+  /**
+   * Sends {@code window} transfers, and from then on sends a new transfer whenever an earlier
+   * transfer is committed.
+   */
   synchronized void keep(int window) {
     loop = Loop.CLOSED;
     for (int i = 0; i < window; i++) {
@@ -92,7 +101,7 @@ final class Clients implements AutoCloseable {
     later.scheduleWithFixedDelay(this::findLost, LOST_NANOS, LOST_NANOS, TimeUnit.NANOSECONDS);
   }
 
-  /** Starts an open loop at this many transfers per second. */
+  /** Starts sending this many transfers per second, whether or not the nodes accept them. */
   synchronized void offer(double perSecond) {
     loop = Loop.OPEN;
     later.scheduleAtFixedRate(
@@ -105,7 +114,7 @@ final class Clients implements AutoCloseable {
     }
   }
 
-  /** Stops creating transfers, and returns whether all earlier ones are in blocks. */
+  /** Stops creating transfers. Returns true if every transfer created so far has been committed. */
   synchronized boolean drain() {
     loop = Loop.ENDING;
     return outstanding.isEmpty();
@@ -161,8 +170,8 @@ final class Clients implements AutoCloseable {
   }
 
   /**
-   * Resends transfers that have been pending too long. Gossip has no responses, so this is the only
-   * sign that one was dropped.
+   * Resends transfers that have been pending for too long. A node does not respond to gossiped
+   * transfers, so a timeout is the only sign that it has dropped a transfer.
    */
   private synchronized void findLost() {
     long now = clock.nanos();

@@ -21,7 +21,8 @@ final class Floor {
   private Floor() {}
 
   /**
-   * Runs the baseline and returns the mean over all validators.
+   * Runs the baseline benchmark (a minimal consensus protocol) and returns the mean of all
+   * validators' measurements.
    *
    * @param transactions the number of transactions in each block
    * @param transactionBytes the size of each transaction, including key and signature

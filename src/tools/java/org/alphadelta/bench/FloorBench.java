@@ -10,8 +10,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code adn bench floor} command, which measures the {@link Floor} baseline and the speed of
- * its building blocks.
+ * The {@code adn bench floor} command. It measures a minimal consensus protocol ({@link Floor}) as
+ * a baseline for other benchmarks. It also times signing, hashing, disk syncs and TLS separately.
  */
 @Command(
     name = "floor",

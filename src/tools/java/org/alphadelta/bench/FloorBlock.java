@@ -9,8 +9,8 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.KeyPair;
 
 /**
- * Creates and verifies the blocks of the {@link Floor} baseline, which consist of signed random
- * messages of equal size.
+ * Creates and verifies the blocks of the baseline benchmark ({@link Floor}). The transactions in
+ * these blocks are signed random messages of equal size.
  */
 final class FloorBlock {
   /** The size of a transaction's key and signature. */

@@ -20,8 +20,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 
 /**
- * A baseline validator's connections to all the others. They use TLS 1.3 over loopback, as real
- * nodes do.
+ * The connections from one validator to all other validators in the baseline benchmark ({@link
+ * Floor}). They use TLS 1.3, as real nodes do, and run over loopback.
  */
 final class FloorLinks {
   private static final int BUFFER = 64 * 1024;
@@ -33,8 +33,8 @@ final class FloorLinks {
   private FloorLinks() {}
 
   /**
-   * Listens on this validator's port and connects to all the others. Received messages are added to
-   * {@code inbox}.
+   * Listens on the port of validator {@code self} and connects to all other validators. Received
+   * messages are added to {@code inbox}.
    */
   static FloorLinks connect(
       int self, List<Integer> ports, KeyPair key, BlockingQueue<FloorMessage> inbox)

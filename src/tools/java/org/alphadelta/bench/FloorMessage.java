@@ -12,7 +12,8 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 
 /**
- * A signed proposal or vote of the {@link Floor} baseline.
+ * A signed proposal or vote in the minimal consensus protocol of the baseline benchmark ({@link
+ * Floor}).
  *
  * @param sender the validator's index
  * @param value the block's hash

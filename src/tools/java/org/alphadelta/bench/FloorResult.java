@@ -4,7 +4,8 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * The measurements of one baseline validator, or the mean over all of them.
+ * The measurements of one validator in the baseline benchmark ({@link Floor}), or the mean over all
+ * validators.
  *
  * @param cpuMicros one validator's CPU time per block
  * @param syncs one validator's disk syncs per block

@@ -19,12 +19,12 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.store.disk.DiskFile;
 
 /**
- * A minimal consensus protocol that does only the unavoidable work: propose, prevote, precommit and
- * store the block.
+ * A minimal consensus protocol that serves as a benchmark baseline. It does only the unavoidable
+ * work: propose, prevote, precommit and store the block.
  *
  * <p>Each vote is signed and synced before it is sent. Votes are verified until there is a quorum,
- * and each transaction is verified once. There are no timeouts, no state and no mempool, so one
- * failed validator stalls all.
+ * and each transaction is verified once. There are no timeouts, no ledger state and no mempool. If
+ * one validator fails, all validators stall.
  */
 final class FloorRound {
   private static final int VOTE_BYTES = 64;
@@ -105,7 +105,10 @@ final class FloorRound {
     }
   }
 
-  /** Returns whether the message is still needed. Votes beyond a quorum are not. */
+  /**
+   * Returns whether consensus still needs the message. A second proposal is not needed, and neither
+   * is a vote for a step that already has a quorum.
+   */
   private boolean isWanted(FloorMessage message) {
     return message.step() == Step.PROPOSE
         ? proposal.isEmpty()

@@ -17,9 +17,9 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * The process of one validator in the baseline benchmark ({@link Floor}). It prints its {@link
- * FloorResult} when the measurement is over. It then keeps running until it is killed, because the
- * others may still need its votes.
+ * The process of one validator in the baseline benchmark ({@link Floor}). The process prints its
+ * {@link FloorResult} when its measurement is over. It keeps running until it is killed, because
+ * the other validators may still need its votes.
  */
 final class FloorValidator {
   private static final long POLL_MILLIS = 100;
@@ -97,8 +97,8 @@ final class FloorValidator {
   }
 
   /**
-   * Runs consensus for the given time and for at least one block, because many validators on few
-   * cores start slowly.
+   * Runs consensus for the given time, or longer if no block has been decided by then. The first
+   * block can be slow when many validators share few cores.
    */
   private void runConsensus(int seconds) throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();

@@ -37,7 +37,10 @@ final class GenesisBench extends Benchmark {
   private static final int MOST_VALIDATORS = 16;
   private static final int MOST_ACCOUNTS = 5_000_000;
 
-  /** The block interval. It is long so that the validators leave CPU time for the joining node. */
+  /**
+   * The block interval of the benchmark's network. It is long so that the validators leave CPU time
+   * for the new node that downloads the genesis from them.
+   */
   private static final long BLOCK_INTERVAL_MILLIS = 1_000;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -68,7 +71,8 @@ final class GenesisBench extends Benchmark {
   }
 
   /**
-   * The result for one account count. Fields whose names end in {@code S} are durations in seconds.
+   * The startup measurements for a genesis with {@code accounts} accounts. Fields whose names end
+   * in {@code S} are durations in seconds.
    */
   record Report(
       int accounts,

@@ -24,8 +24,8 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 
 /**
- * An actor that writes given events to the governor's journal stream, as a real governor does for
- * proposals on its chain.
+ * An actor that stands in for the node's governance actor in the journal benchmark. It writes the
+ * events that it is given to the same journal stream as the real actor.
  */
 final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
 
@@ -35,7 +35,10 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
   /** Holds the future that completes when recovery has finished. */
   record Recovery(CompletableFuture<Recovered> end) {}
 
-  /** The result of a recovery: the state, the number of records read, and the time taken. */
+  /**
+   * The result of recovering the actor from its journal: the recovered state, the number of records
+   * read, and the time taken.
+   */
   record Recovered(Journaled<?, ?> journal, long records, long nanos) {
     Hash state() {
       return StateJson.hash(journal.chain(), journal.state());

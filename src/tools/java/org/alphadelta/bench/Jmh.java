@@ -15,15 +15,19 @@ import org.openjdk.jmh.generators.core.FileSystemDestination;
 import org.openjdk.jmh.generators.reflection.RFGeneratorSource;
 
 /**
- * Generates the JMH harness for {@link TimedPart} in a temporary directory and runs it. This way
- * the build needs no annotation processor, and no jar contains generated code.
+ * Generates the JMH harness for {@link TimedPart} in a temporary directory and runs it. Because the
+ * harness is generated at run time, the build needs no annotation processor and no jar contains
+ * generated code.
  */
 final class Jmh {
   private static final int ITERATIONS = 5;
 
   private Jmh() {}
 
-  /** Runs JMH and returns its JSON results, one per part, in nanoseconds per call. */
+  /**
+   * Runs JMH and returns its JSON results. There is one result for each {@link MicroPart}, in
+   * nanoseconds per call.
+   */
   static JsonNode run(int millis, int forks) throws IOException {
     try (TemporaryFolder temporary = TemporaryFolder.create()) {
       Path folder = temporary.path();

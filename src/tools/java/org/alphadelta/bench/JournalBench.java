@@ -22,11 +22,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code adn bench journal} command. It writes proposals and votes to a governor's journal with
- * a node's real settings.
+ * The {@code adn bench journal} command. It writes upgrade proposals and votes to an event journal,
+ * using the settings of a real node.
  *
- * <p>It then times a raw LevelDB scan, the integrity check that runs at startup, and the recovery
- * of the governor's state, both from all events and from a snapshot.
+ * <p>It then times a raw LevelDB scan and the integrity check that a node runs at startup. Finally
+ * it times the recovery of the governance state, once from all events and once from a snapshot.
  */
 @Command(
     name = "journal",
@@ -116,7 +116,8 @@ final class JournalBench extends Benchmark {
   }
 
   /**
-   * Writes the proposals and returns the seconds until the last is durable, including snapshots.
+   * Writes the events of this many upgrade proposals to the journal. Returns the seconds until all
+   * events are durable, including the time spent on snapshots.
    */
   private double written(HomeLayout home, int proposals) {
     try (RecorderRun run = new RecorderRun(home.journal(), home.snapshots(), SNAPSHOT_EVENTS)) {
@@ -146,7 +147,10 @@ final class JournalBench extends Benchmark {
     return seconds(begin);
   }
 
-  /** Starts the actor and measures the time until its state is recovered. */
+  /**
+   * Starts a {@link GovernorRecorder} on the home's journal and measures the time until it has
+   * recovered its state.
+   */
   private static Recovery recovered(HomeLayout home, Path snapshots, int proposals) {
     try (RecorderRun run = new RecorderRun(home.journal(), snapshots, 0)) {
       GovernorRecorder.Recovered done = run.recovered();

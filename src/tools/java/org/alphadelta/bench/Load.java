@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.alphadelta.core.Digits;
 
 /**
- * A closed-loop load: {@code window} transfers of {@code bytes} each are in flight, submitted over
- * {@code via}.
+ * A benchmark load that keeps {@code window} transfers in flight at all times. Each transfer is
+ * {@code bytes} long and is submitted over the protocol {@code via}.
  */
 record Load(int window, Via via, int bytes) {
   private static final int MOST_WINDOW = 50_000;

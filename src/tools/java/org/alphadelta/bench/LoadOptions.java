@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The command-line options that the network benchmark and its baseline share. */
+/** The command-line options that {@code adn bench agreement} and {@code adn bench floor} share. */
 final class LoadOptions {
   private static final int MOST_VALIDATORS = 100;
   static final int MOST_SECONDS = 3_600;

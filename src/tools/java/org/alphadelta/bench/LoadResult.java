@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json.Numeric;
 
 /**
- * The throughput, latency and cost of a network under load, between two samples.
+ * The throughput, latency and resource use of a network under load, over one measurement period.
  *
  * @param checksPerTx the signatures that each validator verified per transfer
  * @param othersBusy the fraction of the machine's CPU that unrelated processes used, if known

@@ -25,15 +25,18 @@ import org.alphadelta.harness.Memory;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 
-/** A running network of validators on which loads are measured one after another. */
+/**
+ * A running network of validators. The benchmark applies one transfer load after another to it and
+ * measures each load.
+ */
 record LoadedNetwork(LiveNetwork network, Senders senders) {
   static final long BLOCK_INTERVAL_MILLIS = 100;
   private static final int MOST_CONNECTIONS = 16;
   private static final int MOST_DIALS = 10;
 
   /**
-   * The number of HTTP connections for the overload test, just below a node's limit per client
-   * address.
+   * The number of HTTP connections that the overload test opens to each node. It is just below a
+   * node's connection limit for one client address.
    */
   private static final int OVERLOAD_CONNECTIONS = 60;
 
@@ -41,7 +44,10 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL = Duration.ofMillis(20);
 
-  /** The result of one load, with the validators' memory use in MiB. */
+  /**
+   * The result of measuring a network under one transfer load, with the validators' memory use in
+   * MiB.
+   */
   record Measured(
       @JsonUnwrapped LoadResult result,
       List<Integer> residentMb,
@@ -121,7 +127,7 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
 
   /**
    * Measures the network while sending transfers over REST at a fixed rate. Transfers may still be
-   * pending afterwards, so this must be the last load.
+   * pending afterwards, so no other measurement may follow on the same network.
    */
   Overload openLoop(double perSecond, int bytes, int warmUp, int seconds) throws IOException {
     Map<Integer, Integer> statuses = new ConcurrentHashMap<>();
@@ -193,8 +199,8 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
   }
 
   /**
-   * Connects as an untrusted peer. It retries, because an overloaded node may let such a handshake
-   * time out.
+   * Connects to the node's peer port with a fresh key. Failed attempts are retried, because an
+   * overloaded node may let the handshake of an unknown peer time out.
    */
   private WireClient dial(LiveMember member) throws IOException {
     KeyPair own = KeyPair.generate(new SecureRandom());

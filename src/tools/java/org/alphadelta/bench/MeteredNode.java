@@ -17,15 +17,21 @@ import org.alphadelta.store.disk.FileDisk;
 
 /**
  * Runs a node as {@code adn start} does, and counts its disk syncs and signature verifications.
- * LevelDB's one sync per block bypasses the counter.
+ * LevelDB also syncs once per block, but those syncs are not counted.
  */
 final class MeteredNode {
-  /** The system property that names the memory-mapped file with both counts, 8 bytes each. */
+  /**
+   * The system property that names the memory-mapped file in which the node publishes two 8-byte
+   * counters: its disk syncs and its signature verifications.
+   */
   private static final String FILE = "adn.bench.counts";
 
   private final ByteBuffer published;
 
-  /** A node's counts since it started. */
+  /**
+   * The numbers of disk syncs and signature verifications that a node has performed since it
+   * started.
+   */
   record Counts(long syncs, long checks) {}
 
   private MeteredNode(Path file) throws IOException {
@@ -48,12 +54,18 @@ final class MeteredNode {
     System.exit(Main.node(Main.context(Shell.ofProcess()), disk, counting).execute(arguments));
   }
 
-  /** Returns the JVM option that makes a node publish its counts in this file. */
+  /**
+   * Returns the JVM option that makes a node publish its numbers of disk syncs and signature
+   * verifications in this file.
+   */
   static String option(Path file) {
     return "-D" + FILE + "=" + file;
   }
 
-  /** Reads the current counts from a node's file. */
+  /**
+   * Reads a node's current numbers of disk syncs and signature verifications from the file in which
+   * it publishes them.
+   */
   static Counts read(Path file) {
     try {
       ByteBuffer counts = ByteBuffer.wrap(Files.readAllBytes(file));

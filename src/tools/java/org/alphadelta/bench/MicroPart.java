@@ -38,12 +38,15 @@ enum MicroPart {
 
   private static final int TRANSFERS = 1_000;
 
-  /** A call that performs the operation {@code times} times. */
+  /**
+   * The code that a microbenchmark times. One run of {@code call} performs the measured operation
+   * {@code times} times.
+   */
   record Work(int times, Supplier<?> call) {}
 
   /**
-   * Valid transfers and the large chain state to which they apply. One instance is shared, because
-   * it takes a second to build.
+   * Valid transfers and the large chain state to which they apply. The microbenchmarks share one
+   * instance, because building it takes a second.
    */
   private record Transfers(ChainHead head, BlockContext context, List<SignedTransaction> all) {
     private static final int ACCOUNTS = 100_000;

@@ -8,7 +8,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 
 /**
- * A snapshot of a network's counters.
+ * A snapshot of a benchmark network's CPU time, chain heights and work counters.
  *
  * @param syncs the disk syncs of all nodes, excluding LevelDB's
  * @param checks the signatures that all nodes have verified
@@ -27,14 +27,17 @@ record NetworkSample(ProcessorTime processor, long alpha, long delta, long syncs
         counts.stream().mapToLong(MeteredNode.Counts::checks).sum());
   }
 
-  /** Returns the file in which a node publishes its counts. */
+  /**
+   * Returns the file in which a node publishes its numbers of disk syncs and signature
+   * verifications.
+   */
   static Path counts(LiveMember member) {
     return member.home().resolveSibling(member.name() + ".counts");
   }
 
   /**
-   * Returns the mean disk syncs per node and block since {@code before}. It adds LevelDB's one sync
-   * per block.
+   * Returns the mean number of disk syncs per node and block since the sample {@code before}. The
+   * result includes one sync per block by LevelDB, which the nodes' counters miss.
    */
   double syncsPerBlock(NetworkSample before, int nodes) {
     double blocks = Math.max(1, alpha - before.alpha + delta - before.delta);

@@ -24,9 +24,8 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.WriteOptions;
 
 /**
- * Measures how often per second one thread can perform each basic operation of the baseline
- * benchmark ({@link Floor}). Each operation is warmed up for {@code time} and then measured for the
- * same time.
+ * Measures how often per second one thread can sign, verify, hash, sync to disk and complete a TLS
+ * round trip. Each operation is warmed up for {@code time} and then measured for the same time.
  */
 record PartLimits(Duration time) {
   private static final Bytes MESSAGE = Bytes.of(new byte[FloorBench.TRANSACTION_BYTES]);

@@ -21,12 +21,13 @@ record ProcessorTime(long measured, long own, long machine, long at) {
   private static final Path STAT = Path.of("/proc/stat");
   private static final long NANOS_PER_TICK = 10_000_000L;
 
-  /** The positions of the idle and iowait fields in the {@code cpu} line (see proc(5)). */
+  /** The positions of the idle and iowait fields in the {@code cpu} line of {@code /proc/stat}. */
   private static final List<Integer> IDLE = List.of(3, 4);
 
   /**
-   * The fields to read: user, nice, system, idle, iowait, irq, softirq and steal. Guest time is
-   * already part of user time.
+   * The number of fields to read from the {@code cpu} line of {@code /proc/stat}: user, nice,
+   * system, idle, iowait, irq, softirq and steal. The guest fields are skipped, because user time
+   * already includes them.
    */
   private static final int NUMBERS = 8;
 

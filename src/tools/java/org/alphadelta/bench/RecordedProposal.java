@@ -25,8 +25,8 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 
 /**
- * Generates the journal events of one rejected proposal: the proposal, {@link #VOTERS} votes, the
- * tally and the final status. Each {@code number} gives a different proposal.
+ * Generates the journal events of one rejected upgrade proposal: the proposal, {@link #VOTERS}
+ * votes, the tally and the status. Each {@code number} gives a different proposal.
  */
 record RecordedProposal(int number) {
   static final int VOTERS = 97;
@@ -39,7 +39,7 @@ record RecordedProposal(int number) {
       Committee.of(List.of(new Member(KEYS.getFirst(), Role.GOVERNOR)));
   private static final int VOTING_PERIOD = 100;
 
-  /** Returns the genesis hash of the chain that the events belong to. */
+  /** Returns the genesis hash of the made-up chain that all generated journal events refer to. */
   static Hash chain() {
     return CHAIN.genesis();
   }

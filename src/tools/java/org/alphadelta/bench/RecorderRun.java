@@ -27,7 +27,7 @@ final class RecorderRun implements AutoCloseable {
   private final ActorSystem<GovernorRecorder.Record> system;
 
   /**
-   * Starts the actor and blocks until it has recovered.
+   * Starts a {@link GovernorRecorder} on a LevelDB journal and blocks until it has recovered.
    *
    * @param snapshotEvents the number of events between snapshots
    */
@@ -36,7 +36,7 @@ final class RecorderRun implements AutoCloseable {
   }
 
   /**
-   * Starts the actor on the given journal store and blocks until it has recovered.
+   * Starts a {@link GovernorRecorder} on the given journal store and blocks until it has recovered.
    *
    * @param journal the Akka Persistence settings that select the journal store
    */

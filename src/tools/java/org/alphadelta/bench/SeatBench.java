@@ -33,8 +33,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code adn bench seat} command. It measures how long a clustered validator takes to record a
- * signature in its database, compared with a plain {@code UPDATE}.
+ * The {@code adn bench seat} command. A validator that runs on several machines records each
+ * signature in a shared PostgreSQL database. This command times that write and compares it with a
+ * plain {@code UPDATE}.
  */
 @Command(
     name = "seat",
@@ -62,8 +63,12 @@ final class SeatBench extends Benchmark {
   }
 
   /**
-   * Median write times in microseconds. {@code ofBare} is the ratio of the signer's write time to
-   * the plain UPDATE's time.
+   * The median write times of {@code adn bench seat}, in microseconds.
+   *
+   * @param bareUpdateUs the time for a plain SQL {@code UPDATE}
+   * @param signerWriteUs the time to record a signature in both the database and the local file
+   * @param ofThatOwnFileUs the time to record a signature in the local file only
+   * @param ofBare {@code signerWriteUs} divided by {@code bareUpdateUs}
    */
   record Report(int bareUpdateUs, int signerWriteUs, int ofThatOwnFileUs, BigDecimal ofBare) {}
 

@@ -18,8 +18,9 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The sending accounts of a benchmark. Each account has at most one transfer in flight. It always
- * uses the same node, so that node has seen its earlier transfers. Thread-safe.
+ * The sending accounts of a benchmark. Each account has at most one transfer in flight. An account
+ * always sends to the same node, so that the node knows the account's earlier transfers.
+ * Thread-safe.
  */
 final class Senders {
   /**
@@ -67,8 +68,8 @@ final class Senders {
   }
 
   /**
-   * Returns a transfer of this size for the next node in round-robin order, or empty if every
-   * account has one in flight.
+   * Returns a signed transfer of this size. Successive transfers go to the nodes in round-robin
+   * order. Returns empty if every account already has a transfer in flight.
    */
   synchronized Optional<Transfer> next(int bytes) {
     for (int tried = 0; tried < idle.size(); tried++) {
@@ -84,8 +85,8 @@ final class Senders {
   }
 
   /**
-   * Signs a transfer that is padded to the given size. A few sizes come out one byte short, because
-   * length prefixes grow at 128.
+   * Signs a transfer whose memo pads it to {@code bytes} bytes. A few sizes come out one byte
+   * short, because a protobuf length prefix takes an extra byte from length 128 on.
    */
   private SignedTransaction sign(int account, int bytes) {
     int memo = bytes - size(transfer(account, 0));
@@ -109,14 +110,15 @@ final class Senders {
         new Payload.TransferPublic(recipient, 1, Bytes.of(new byte[memoBytes])));
   }
 
-  /** Records that a transfer is in a block. Its account goes to the back of its node's queue. */
+  /** Records that a transfer has been committed, so that its account is free to send again. */
   synchronized void done(Transfer transfer) {
     sequences[transfer.account()]++;
     idle.get(transfer.node()).addLast(transfer.account());
   }
 
   /**
-   * Takes back a transfer that was refused or not sent. It becomes the next transfer for its node.
+   * Takes back a transfer that was refused or not sent. {@link #next} returns it again the next
+   * time that it picks the same node.
    */
   synchronized void takeBack(Transfer transfer) {
     refused.put(transfer.account(), transfer.signed());

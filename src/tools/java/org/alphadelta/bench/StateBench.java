@@ -71,7 +71,10 @@ final class StateBench extends Benchmark {
         .or(() -> outside("--proposals", List.of(proposals), 0, MOST_PROPOSALS));
   }
 
-  /** The result for one account count. {@code blockMs} is keyed by the transfers per block. */
+  /**
+   * The measurements for a state with {@code accounts} accounts. {@code blockMs} maps the number of
+   * transfers in a block to the milliseconds needed to build, execute and store the block.
+   */
   record Report(
       int accounts,
       int proposals,
@@ -121,7 +124,9 @@ final class StateBench extends Benchmark {
     }
   }
 
-  /** Returns the mean microseconds to create and verify the proof of a random account. */
+  /**
+   * Returns the mean microseconds needed to create and verify the Merkle proof of a random account.
+   */
   private double proof(ChainState state, int count) {
     long begin = clock.nanos();
     for (int i = 0; i < PROOFS; i++) {

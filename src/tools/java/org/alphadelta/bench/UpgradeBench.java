@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The {@code adn bench upgrade} command, which measures the time from an upgrade's activation to
- * the first blocks of the target chains.
+ * The {@code adn bench upgrade} command. It measures the time from an upgrade's activation height
+ * to the first blocks of the new chains that the upgrade creates.
  */
 @Command(
     name = "upgrade",
@@ -43,12 +43,15 @@ import picocli.CommandLine.Spec;
 final class UpgradeBench implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** The voting period in blocks. The benchmark fast-forwards through most of it. */
+  /**
+   * The voting period of the upgrade proposal, in blocks. To save time, the benchmark makes the
+   * validators produce most of these blocks without waiting for the block interval.
+   */
   private static final long VOTING_PERIOD = 200;
 
   /**
-   * The number of blocks before the activation height that are produced at the normal rate instead
-   * of fast-forwarded.
+   * The benchmark speeds up block production until this many blocks before the upgrade's activation
+   * height. The remaining blocks come at the normal rate.
    */
   private static final long UNHURRIED_BLOCKS = 15;
 

@@ -19,12 +19,18 @@ enum UpgradeScenario implements Labeled {
     this.oneDies = oneDies;
   }
 
-  /** Returns the validators that vote Yes and form the target committee. The others vote No. */
+  /**
+   * Returns the validators that vote Yes on the upgrade and move to the new chains. All other
+   * validators vote No.
+   */
   <T> List<T> leavers(List<T> validators) {
     return validators.subList(0, leaving);
   }
 
-  /** Returns whether the last validator is killed between its vote and the activation height. */
+  /**
+   * Returns whether this scenario kills one validator after it has voted Yes and before the upgrade
+   * activates.
+   */
   boolean oneDies() {
     return oneDies;
   }

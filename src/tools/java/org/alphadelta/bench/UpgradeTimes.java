@@ -5,12 +5,12 @@ import org.alphadelta.api.json.Json.Numeric;
 /**
  * The duration of an upgrade, taken from block timestamps.
  *
- * @param toFirstAlphaBlockMillis the time from the activation block to the target Alpha's first
- *     block
- * @param toFirstDeltaBlockMillis the time from the activation block to the target Delta's first
- *     block
- * @param fromGateToFirstDeltaBlockMillis the time from the Alpha block that allows Delta to start
- *     to Delta's first block
+ * @param toFirstAlphaBlockMillis the time from the block that activates the upgrade to the first
+ *     block of the new Alpha chain
+ * @param toFirstDeltaBlockMillis the time from the block that activates the upgrade to the first
+ *     block of the new Delta chain
+ * @param fromGateToFirstDeltaBlockMillis the time from the moment when the new Alpha chain is long
+ *     enough for Delta to start until Delta's first block
  */
 record UpgradeTimes(
     UpgradeScenario situation,

@@ -3,7 +3,8 @@
  * time single components.
  *
  * <p>This code is not part of the node's jar. Read {@link org.alphadelta.bench.AgreementBench}
- * first. The classes named Floor implement its baseline.
+ * first. The classes whose names begin with Floor implement a minimal consensus protocol as a
+ * baseline for comparison.
  */
 @NullMarked
 package org.alphadelta.bench;

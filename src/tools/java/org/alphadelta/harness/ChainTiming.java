@@ -4,28 +4,32 @@ import java.util.List;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * The block interval and the voting period of a test chain. Choose them so that a vote cannot miss
- * the voting period, however busy the machine is.
+ * The block interval and the upgrade voting period of a test chain. Choose them so that voting
+ * stays open long enough for all votes, even on a busy machine.
  *
- * @param votingPeriod in Alpha blocks
+ * @param votingPeriod the length of the voting period in Alpha blocks
  */
 public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
-  /** The number of Alpha blocks before Delta starts and before proposals are accepted. */
+  /**
+   * The number of blocks that a test network's Alpha chain must have before Delta starts and before
+   * upgrade proposals are accepted.
+   */
   public static final int DELTA_GATE = 3;
 
   /**
-   * A chain that creates a block only for a transaction, because its block interval is a day. It
-   * reaches the end of voting and the activation height only when a {@link Pacemaker} takes it
-   * there.
+   * The timing of a chain that creates a block only when a transaction is waiting, because its
+   * block interval is a day. A test uses a {@link Pacemaker} to advance the chain to the height
+   * that it needs.
    *
    * <p>Such a chain also waits a day for a proposer that is down. The voting period has enough
-   * blocks for the votes and readiness attestations of four validators and for a few other
+   * blocks for four validators to vote on an upgrade and report their readiness, plus a few other
    * transactions.
    */
   public static final ChainTiming ON_DEMAND = new ChainTiming(86_400_000, 12);
 
   /**
-   * The minimum notice period in blocks that the chain allows: the freeze period plus one block for
+   * The number of blocks between the end of voting on an upgrade and its activation height. This is
+   * the smallest value that the chain allows: the freeze period of two blocks, plus one block for
    * each of four validators.
    */
   private static final int NOTICE = 6;
@@ -55,8 +59,9 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
   }
 
   /**
-   * Returns an activation height for a proposal that is drafted at this height. It allows a quarter
-   * of the voting period for the proposal to reach a block.
+   * Returns a valid activation height for an upgrade proposal that is drafted at this height. The
+   * result includes a margin of a quarter of the voting period, during which the proposal must get
+   * into a block.
    */
   public long activation(long height) {
     return height + votingPeriod / 4 + votingPeriod + NOTICE;

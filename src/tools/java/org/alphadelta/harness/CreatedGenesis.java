@@ -4,7 +4,10 @@ import java.util.List;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 
-/** The hashes of a new genesis pair and the content ids of its two parameter files. */
+/**
+ * The hashes of newly created Alpha and Delta genesis blocks, and the hashes of the two parameter
+ * files from which they were generated.
+ */
 public record CreatedGenesis(
     Generation generation, String alpha, String delta, String alphaParams, String deltaParams) {
   public List<String> params() {

@@ -30,11 +30,13 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Audits the homes of stopped nodes. It opens copies of the block stores and changes no home.
+ * Audits the home directories of stopped nodes. It opens copies of the block stores and changes no
+ * node's files.
  *
- * <p>Every block must have a valid certificate and link to its parent, and all nodes must have the
- * same blocks. Every block that was reported as final must still be stored, and the signing state
- * must cover every observed signature.
+ * <p>Every block must have a valid commit certificate and name its parent's hash, and all nodes
+ * must have the same blocks. Every block that a node reported as final must still be stored. Each
+ * validator's double-signing protection file must be at least as recent as the last signature seen
+ * from that validator.
  */
 public final class HomeAudit {
   private final GenesisPairId pair;
@@ -74,7 +76,10 @@ public final class HomeAudit {
     return List.copyOf(lost);
   }
 
-  /** Describes all other defects on disk. */
+  /**
+   * Describes the defects that the audit found apart from lost blocks, such as invalid certificates
+   * or outdated signing states.
+   */
   public List<String> damaged() {
     return List.copyOf(damaged);
   }
@@ -156,8 +161,8 @@ public final class HomeAudit {
   }
 
   /**
-   * Checks that each reported block is stored by its reporters and by every node that has reached
-   * its height.
+   * Checks that no block was lost after a node reported it as final. The block must be stored by
+   * every node that reported it, and by every other node that has reached its height.
    */
   private void kept(ChainKind kind, Map<String, List<Hash>> byName, ReportedBlocks reported) {
     reported
@@ -183,7 +188,10 @@ public final class HomeAudit {
                     }));
   }
 
-  /** Checks that at least one of a validator's machines has recorded its newest signature. */
+  /**
+   * Checks that a validator's newest signature seen on the network is recorded on disk. If the
+   * validator runs on several machines, a record on one machine is enough.
+   */
   private void signStates(List<LiveMember> machines, ChainKind kind, Position seen) {
     List<Position> known = machines.stream().flatMap(m -> signState(m, kind).stream()).toList();
     if (known.stream().noneMatch(watermark -> watermark.compareTo(seen) >= 0)) {

@@ -15,17 +15,19 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Creates homes and genesis files with an operator's commands. Tests, benchmarks, fault campaigns
- * and {@code adn testnet} all set up their nodes here.
+ * Creates node home directories and genesis files by running the same {@code adn} commands as an
+ * operator. Tests, benchmarks, {@code adn chaos} and {@code adn testnet} all set up their nodes
+ * with this class.
  *
  * @param adn runs one command, which must succeed, and returns the JSON that it prints
  */
 public record HomeSetup(Function<List<String>, JsonNode> adn) {
-  /** Runs the commands in this process and does not show them. */
+  /** A setup that runs the {@code adn} commands inside this process and prints nothing. */
   public static final HomeSetup QUIET = new HomeSetup(OperatorCommands::json);
 
   /**
-   * Creates a home on loopback and returns its validator's address, which is empty for an observer.
+   * Creates the home directory of a node that listens on loopback. Returns the node's validator
+   * address, or "" if the node has no validator key.
    *
    * @param peers the peer ports of other nodes on the same host
    * @param more further options of {@code adn init}
@@ -53,9 +55,12 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
   }
 
   /**
-   * Writes the parameter files, the genesis pair and the pin file of a generation to a directory.
+   * Creates the Alpha and Delta genesis blocks of a network in the directory {@code out}. Also
+   * writes their parameter files, and the pin file that lists the validators that nodes should
+   * trust.
    *
-   * @param options members, accounts and chain parameters, as options of {@code adn genesis create}
+   * @param options committee members, accounts and chain parameters, as options of {@code adn
+   *     genesis create}
    */
   public CreatedGenesis genesis(
       Path out, Generation generation, Optional<GenesisPairId> predecessor, List<String> options) {
@@ -74,7 +79,10 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
         made.path("delta_params_hash").asText());
   }
 
-  /** Copies the pin file of a genesis directory into a home. */
+  /**
+   * Copies {@code pins.json}, the list of validators that a node trusts to vouch for a genesis,
+   * from a genesis directory into a node's home directory.
+   */
   public static void pin(Path genesis, Path home) {
     try {
       Files.copy(genesis.resolve("pins.json"), new HomeLayout(home).pins());
@@ -83,7 +91,10 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
     }
   }
 
-  /** Imports the genesis pair of a directory into a home that has its pin file. */
+  /**
+   * Imports the Alpha and Delta genesis blocks from a directory into a node's home directory. Call
+   * {@link #pin} first.
+   */
   public void importGenesis(Path genesis, Path home) {
     JsonNode unused =
         adn.apply(

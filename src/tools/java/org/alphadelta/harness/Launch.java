@@ -16,8 +16,8 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * Builds command lines that start a node without the launcher script. They use this process's Java
- * and options, and its class path without the tools.
+ * Builds command lines that start a node without the {@code adn} launcher script. The node uses the
+ * same Java installation, JVM options and class path as this process, except for the tools jar.
  *
  * @param archive the path of a class-data archive, which halves the start time of later nodes
  */
@@ -57,8 +57,9 @@ public record Launch(
   }
 
   /**
-   * Uses the built jar even if this process runs from class directories, as tests do. A class-data
-   * archive works only with jars.
+   * Returns launch settings that use the built jar, even if this process runs from class
+   * directories, as tests do. Nodes start faster from the jar, because the JVM's class-data sharing
+   * works only with jars.
    */
   public static Launch ofBuiltJar() {
     Properties properties = new Properties();
@@ -81,12 +82,18 @@ public record Launch(
         launcher, java, options, classes + File.pathSeparator + classPath, Optional.empty());
   }
 
-  /** Returns a copy with more entries at the end of the class path. The archive stays valid. */
+  /**
+   * Returns a copy with more entries at the end of the class path. Appending entries keeps the
+   * JVM's class-data archive valid.
+   */
   public Launch withLast(String more) {
     return new Launch(launcher, java, options, classPath + File.pathSeparator + more, archive);
   }
 
-  /** Removes the tools, which must not be on a node's class path. */
+  /**
+   * Removes {@code adn-tools.jar} from a class path. That jar must never be on the class path of a
+   * node.
+   */
   private static String withoutTools(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator, -1))
         .filter(entry -> !entry.endsWith(TOOLS))
@@ -105,7 +112,11 @@ public record Launch(
     return standard;
   }
 
-  /** Returns the archive's path next to the jar. Class directories cannot be archived. */
+  /**
+   * Returns the path of the JVM's class-data archive, which lies next to the node's jar. Returns
+   * empty if the class path does not begin with a jar, because the JVM cannot archive class
+   * directories.
+   */
   private static Optional<Path> archive(String classPath, String version) {
     Path first = Path.of(classPath.split(File.pathSeparator, -1)[0]).toAbsolutePath();
     if (!first.toString().endsWith(".jar")) {
@@ -117,7 +128,10 @@ public record Launch(
         .filter(archive -> isUsable(archive.toFile(), first.toFile()));
   }
 
-  /** Deletes the archive of an earlier jar, which the JVM would neither use nor replace. */
+  /**
+   * Returns whether the JVM can use this path for its class-data archive. An archive that is older
+   * than the jar is deleted first, because the JVM would neither use nor replace it.
+   */
   private static boolean isUsable(File archive, File jar) {
     return !archive.exists() || archive.lastModified() >= jar.lastModified() || archive.delete();
   }
@@ -158,8 +172,8 @@ public record Launch(
   }
 
   /**
-   * Returns the command line of a node with another main class, which is appended to the class
-   * path.
+   * Returns the command line of a node that starts through another main class. The jar or directory
+   * that contains that class is appended to the class path.
    *
    * @param more additional JVM options
    */

@@ -26,7 +26,10 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 
-/** One validator of a {@link LiveNetwork} as seen from outside: its home, ports and address. */
+/**
+ * One validator of a {@link LiveNetwork} as seen from outside: its home directory, ports and
+ * address.
+ */
 public record LiveMember(
     String name, Path home, int p2pPort, int restPort, String address, NodeHttpClient node) {
   public static LiveMember of(String name, Path home, int p2pPort, int restPort, String address) {
@@ -61,7 +64,7 @@ public record LiveMember(
     return ask(path).map(json -> Json.read(json, type));
   }
 
-  /** Returns the first chain of this kind in a status. */
+  /** Returns the first chain of this kind (Alpha or Delta) that a node's status lists. */
   public static Optional<ChainStatusJson> chain(StatusJson status, ChainKind kind) {
     return status.chains().stream().filter(chain -> chain.chain() == kind).findFirst();
   }
@@ -71,25 +74,34 @@ public record LiveMember(
     return status().flatMap(s -> chain(s, kind)).map(ChainStatusJson::height).orElse(-1L);
   }
 
-  /** Returns the Alpha height of the newest generation, or -1 if the node does not respond. */
+  /**
+   * Returns the height of the node's newest Alpha chain, which after an upgrade is the new chain.
+   * Returns -1 if the node does not respond.
+   */
   public long newestHeight() {
     return ask("/network/alpha/height/latest", HeadJson.class).map(HeadJson::height).orElse(-1L);
   }
 
   /**
-   * Returns the step of the newest upgrade, which may be {@code blocked}, or "" if there is no
-   * upgrade.
+   * Returns the name of the step that the node's latest upgrade has reached, such as {@code
+   * completed} or {@code blocked}. Returns "" if there is no upgrade.
    */
   public String upgradeStep() {
     return status().flatMap(StatusJson::upgrade).map(UpgradeJson::step).orElse("");
   }
 
-  /** Returns whether both target chains run and both source chains are closed. */
+  /**
+   * Returns whether the node has completed an upgrade: it runs the new Alpha and Delta chains and
+   * has closed the old chains.
+   */
   public boolean hasUpgraded() {
     return upgradeStep().equals("completed") && has("succession", "source-closed");
   }
 
-  /** Returns whether a journal stream has an event whose manifest contains this text. */
+  /**
+   * Returns whether a stream of the node's event journal has an event whose type name contains
+   * {@code event}.
+   */
   public boolean has(String stream, String event) {
     return events(stream).anyMatch(one -> one.manifest().contains(event));
   }

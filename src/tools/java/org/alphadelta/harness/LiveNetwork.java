@@ -24,8 +24,8 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 
 /**
- * A network of real node processes on this machine. It creates homes and genesis with operator
- * commands, and starts, stops and kills the processes.
+ * A network of real node processes on this machine. This class creates the nodes' home directories
+ * and genesis with {@code adn} commands, and starts, stops and kills the processes.
  */
 public final class LiveNetwork implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -48,13 +48,19 @@ public final class LiveNetwork implements AutoCloseable {
     this.launch = Launch.ofBuiltJar();
   }
 
-  /** Creates homes and genesis in a new directory, without starting a node. */
+  /**
+   * Creates a devnet's genesis and its validators' home directories in a new directory. Does not
+   * start any node.
+   */
   public static LiveNetwork found(Path directory, int validators, long blockIntervalMillis)
       throws IOException {
     return found(directory, validators, blockIntervalMillis, List.of());
   }
 
-  /** Creates a devnet that also funds these accounts. */
+  /**
+   * Creates a devnet whose genesis funds the given accounts as well as the validators. Does not
+   * start any node.
+   */
   public static LiveNetwork found(
       Path directory, int validators, long blockIntervalMillis, List<PublicKey> accounts)
       throws IOException {
@@ -79,13 +85,19 @@ public final class LiveNetwork implements AutoCloseable {
     return found(directory, NetworkId.DEVNET, validators, accounts, numbers);
   }
 
-  /** Creates a devnet whose chains a {@link Pacemaker} can drive. */
+  /**
+   * Creates a devnet with this timing. Its genesis funds the account with which a {@link Pacemaker}
+   * triggers blocks.
+   */
   public static LiveNetwork found(Path directory, int validators, ChainTiming timing)
       throws IOException {
     return found(directory, validators, List.of(), timing.options(NetworkId.DEVNET));
   }
 
-  /** Creates the homes and genesis of any network. */
+  /**
+   * Creates the genesis and the validators' home directories for the given kind of network. Does
+   * not start any node.
+   */
   public static LiveNetwork found(
       Path directory,
       NetworkId network,
@@ -147,12 +159,18 @@ public final class LiveNetwork implements AutoCloseable {
     return LiveMember.of(String.valueOf(home.getFileName()), home, p2p, rest, address);
   }
 
-  /** Creates the home of a joiner, which has only the pin file and the members' addresses. */
+  /**
+   * Creates the home directory of a new node that has no genesis yet. The node knows only the
+   * validators' addresses and which keys to trust, and downloads the genesis when it starts.
+   */
   public LiveMember newcomer(String name) throws IOException {
     return newcomer(name, List.of());
   }
 
-  /** Creates the home of a joiner with additional options of {@code adn init}. */
+  /**
+   * Creates the home directory of a new node that has no genesis yet. {@code more} holds additional
+   * options for {@code adn init}.
+   */
   public LiveMember newcomer(String name, List<String> more) throws IOException {
     List<Integer> ports = Ports.free(2, members.getLast().restPort());
     LiveMember newcomer =
@@ -166,7 +184,7 @@ public final class LiveNetwork implements AutoCloseable {
     return newcomer;
   }
 
-  /** Returns the member that proposes the block of this height in round 0. */
+  /** Returns the validator that proposes the block of this height in round 0. */
   public LiveMember proposer(long height) {
     return members.stream()
         .sorted(Comparator.comparing(LiveMember::key))
@@ -175,8 +193,8 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the {@link Pacemaker} that makes this chain produce blocks on demand. It stops with the
-   * network.
+   * Returns the {@link Pacemaker} that makes this chain produce blocks on demand. The pacemaker
+   * stops when the network is closed.
    */
   public synchronized Pacemaker pacemaker(ChainId chain) {
     return pacemakers.computeIfAbsent(
@@ -198,7 +216,7 @@ public final class LiveNetwork implements AutoCloseable {
     return pair;
   }
 
-  /** Reads the genesis pair that all members share. */
+  /** Reads the Alpha and Delta genesis blocks of this network. */
   public GenesisPair genesis() throws IOException {
     Path file = directory.resolve("genesis").resolve("genesis.pair");
     return GenesisPair.CODEC.decode(Bytes.of(Files.readAllBytes(file))).orThrow();
@@ -229,8 +247,8 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /**
-   * Starts a node that writes the class-data archive on a graceful exit, if there is no valid
-   * archive.
+   * Starts a node that creates the JVM's class-data archive when it exits gracefully, unless a
+   * valid archive exists. The archive speeds up later node starts.
    */
   public void startArchivist(LiveMember member) {
     start(member, launch.node(member.home(), true), Map.of());
@@ -265,7 +283,10 @@ public final class LiveNetwork implements AutoCloseable {
     return directory.resolve(member.name() + ".log");
   }
 
-  /** Returns the last three lines of a node's log, for runs whose files are deleted. */
+  /**
+   * Returns the last three lines of a node's log. Error messages quote these lines when the log
+   * file is about to be deleted.
+   */
   public String lastWords(LiveMember member) throws IOException {
     return String.join(
         "; ", Files.readAllLines(log(member)).reversed().stream().limit(3).toList().reversed());

@@ -22,8 +22,8 @@ public final class Memory {
   private Memory() {}
 
   /**
-   * Returns the resident memory in MiB that no file backs and the kernel cannot reclaim, or 0
-   * without {@code /proc}.
+   * Returns a process's anonymous resident memory in MiB. This is memory that is not backed by a
+   * file, so the kernel cannot reclaim it. Returns 0 if the system has no {@code /proc}.
    */
   public static long anonymousMib(long pid) throws IOException {
     Path status = Path.of("/proc", String.valueOf(pid), "status");
@@ -31,7 +31,10 @@ public final class Memory {
     return match.find() ? Digits.toLong(match.group(1)) / KIB_PER_MIB : 0;
   }
 
-  /** Reads {@code /proc/PID/status}, or else runs {@code ps}. Returns 0 if the process is gone. */
+  /**
+   * Returns the resident memory of a process, or 0 if the process is gone. Reads {@code
+   * /proc/PID/status} if it exists, and otherwise runs {@code ps}.
+   */
   public static Resident of(long pid) throws IOException {
     Path status = Path.of("/proc", String.valueOf(pid), "status");
     if (Files.exists(status)) {

@@ -43,7 +43,10 @@ public final class OperatorCommands {
     return out.toString();
   }
 
-  /** Removes the {@code ADN_} settings that would apply to every node, such as a port. */
+  /**
+   * Returns a copy of the environment without the {@code ADN_} variables that configure a node,
+   * such as its port. Every node of a test network would otherwise inherit the same values.
+   */
   public static Map<String, String> environment(Map<String, String> all) {
     Map<String, String> kept = new TreeMap<>(all);
     List<String> ours = List.of("ADN_BUILD", "ADN_JAVA_OPTS", "ADN_LOG");

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Builds command lines for nodes that run another build variant, either from the start or after a
- * handover to mainnet. They use the launcher script, as an operator would.
+ * Builds command lines for nodes that run a different build of adn than this process, such as the
+ * mainnet build. The commands use the {@code adn} launcher script, as an operator would.
  */
 public record OtherBuilds(Path launcher, String javaOptions) {
   public static OtherBuilds of(Launch launch) {
@@ -20,8 +20,9 @@ public record OtherBuilds(Path launcher, String javaOptions) {
   }
 
   /**
-   * Returns a command for {@code deploy/adn-run}, which starts the mainnet build and an archive
-   * node after a handover.
+   * Returns a command that runs a node under the supervisor script {@code deploy/adn-run}. After an
+   * upgrade to mainnet, the script starts the mainnet build, and also an archive node that serves
+   * the old chains.
    */
   public List<String> supervised(Path home, Participant archive) {
     Path supervisor = launcher.resolveSibling("deploy").resolve("adn-run");

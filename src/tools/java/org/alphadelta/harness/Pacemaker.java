@@ -22,16 +22,17 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * Drives a chain to a given height by sending one transfer per block. A proposer builds a block as
- * soon as a transaction waits, so the chain need not wait for its block interval.
+ * Drives a test chain to a given height by sending one transfer per block. A proposer builds a
+ * block as soon as a transaction is waiting, without waiting for the block interval.
  *
- * <p>With a long block interval, this lets a test hold the chain while validators vote and then
- * reach the activation height in a moment. The genesis must contain {@link #account}.
+ * <p>With a very long block interval, the chain advances only on demand. A test can then hold the
+ * chain while validators vote on an upgrade, and reach the activation height quickly afterwards.
+ * The genesis must fund {@link #account}.
  */
 public final class Pacemaker implements AutoCloseable {
   /**
-   * The publicly known key that signs the transfers. It only ever owns credits on local test
-   * networks.
+   * The key that signs the pacemaker's transfers. Anybody can derive it, so it must own funds only
+   * on local test networks.
    */
   private static final KeyPair KEY = KeyPair.ofSeed(Sha256.plain(Bytes.utf8("pacemaker")).bytes());
 
@@ -57,8 +58,9 @@ public final class Pacemaker implements AutoCloseable {
   }
 
   /**
-   * Starts a pacemaker that sends nothing until it is given a height. It uses the nodes round-robin
-   * and skips those that are down.
+   * Starts a pacemaker, which triggers blocks by sending transfers. It sends nothing until {@link
+   * #runTo} or {@link #advanceTo} is called. It sends to the nodes round-robin and skips nodes that
+   * are down.
    */
   public static Pacemaker start(ChainId chain, List<NodeHttpClient> nodes, Duration pause) {
     Pacemaker pacemaker = new Pacemaker(chain, nodes, pause);
@@ -66,12 +68,17 @@ public final class Pacemaker implements AutoCloseable {
     return pacemaker;
   }
 
-  /** Returns the value of the {@code --account} option that funds the transfers. */
+  /**
+   * Returns the value for {@code adn genesis create --account} that funds the pacemaker's account.
+   */
   public static String account(NetworkId network) {
     return new Address(network, KEY.publicKey()) + "=1000000";
   }
 
-  /** Drives the chain up to this height in the background. A height of 0 stops the transfers. */
+  /**
+   * Makes the chain advance to this height by sending transfers in the background. A height of 0
+   * stops the transfers.
+   */
   public void runTo(long height) {
     limit = height;
   }
@@ -103,9 +110,12 @@ public final class Pacemaker implements AutoCloseable {
   }
 
   /**
-   * Sends the account's next transfer and returns whether the node accepted it. The height and the
-   * sequence number are read from the same state. A lagging node therefore gets an already included
-   * transfer, and the chain never passes the requested height.
+   * Sends one transfer to trigger a block, unless the chain has reached the requested height.
+   * Returns whether the node accepted the transfer.
+   *
+   * <p>The height and the sender's sequence number come from the same response of the node. A
+   * lagging node is thus only sent a transfer that is already in a block, so the chain never
+   * overshoots the requested height.
    */
   private boolean tick(NodeHttpClient node) {
     try {

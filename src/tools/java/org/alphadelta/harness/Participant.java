@@ -23,8 +23,8 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 
 /**
- * One node of {@code adn testnet} as seen from outside: its home, network and ports. {@link
- * Processes} owns its process.
+ * One node of {@code adn testnet} as seen from outside: its home directory, network and ports.
+ * {@link Processes} starts and stops the node's process.
  */
 public record Participant(
     String name,
@@ -55,7 +55,10 @@ public record Participant(
     return node.toString();
   }
 
-  /** Returns the validator's address in a network's format, or "" for an observer. */
+  /**
+   * Returns the validator's address in the given network's format, or "" if the node has no
+   * validator key.
+   */
   public String address(NetworkId network) {
     return Stream.of(NetworkId.values())
         .filter(written -> address.startsWith(written.addressPrefix() + "1"))
@@ -90,7 +93,11 @@ public record Participant(
     return ask("/v1/node/status", StatusJson.class);
   }
 
-  /** Returns a response that must exist now, and fails the run otherwise. */
+  /**
+   * Sends a GET request and returns the response.
+   *
+   * @throws MissionFailed if the node responds with 404, is not ready or is unreachable
+   */
   public <T> T require(String path, Class<T> type) {
     return ask(path, type)
         .orElseThrow(
@@ -98,12 +105,15 @@ public record Participant(
                 new MissionFailed("agreement", name + " did not respond to GET " + rest() + path));
   }
 
-  /** Returns the hashes of the genesis pair that the node runs. */
+  /** Returns the genesis hashes of the Alpha and Delta chains that the node runs. */
   public PairJson pair() {
     return require("/network/genesis/hash", PairJson.class);
   }
 
-  /** Returns a block of the chain that the node runs. It must exist. */
+  /**
+   * Returns a block of the node's current Alpha or Delta chain. Throws if the node does not have
+   * the block.
+   */
   public BlockJson block(ChainKind kind, long height) {
     return require("/network/" + kind.label() + "/block/" + height, BlockJson.class);
   }
@@ -118,7 +128,10 @@ public record Participant(
     return ask(path(generation, kind, "committee", height), CommitteeAtJson.class);
   }
 
-  /** Returns the committee at a height of the chain that the node runs. It must exist. */
+  /**
+   * Returns the committee at a height of the node's current Alpha or Delta chain. Throws if the
+   * node does not have that height.
+   */
   public CommitteeAtJson committee(ChainKind kind, long height) {
     return require("/network/" + kind.label() + "/committee/" + height, CommitteeAtJson.class);
   }
@@ -128,7 +141,10 @@ public record Participant(
         .formatted(generation.network().label(), kind.label(), what, height, generation.number());
   }
 
-  /** Returns the value under a key in a mapping of the program {@code credits.alpha}. */
+  /**
+   * Reads one entry of Alpha's state over REST: the value under {@code key} in the named mapping.
+   * Returns empty if there is no such entry.
+   */
   public <T extends StateValueJson> Optional<T> value(String mapping, String key, Class<T> type) {
     return ask("/network/program/credits.alpha/mapping/" + mapping + "/" + key, JsonNode.class)
         .flatMap(json -> Json.readEntry(json.toString(), type).value());

@@ -10,16 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds free TCP ports on loopback. They lie below the ephemeral range, so no outgoing connection
- * can take a port before its node starts.
+ * Finds free TCP ports on loopback. The ports lie below the ephemeral range, so no outgoing
+ * connection can take a port before a node starts listening on it.
  */
 public final class Ports {
   private static final int FIRST = 20_000;
   private static final int LAST = 31_999;
 
   /**
-   * Reserves each allocated port by holding the UDP port of the same number until this process
-   * exits. Other processes then skip it, even before its node listens.
+   * The UDP sockets that mark TCP ports as allocated. Each socket holds the UDP port with the same
+   * number until this process exits. Other test processes skip marked ports, even if no node
+   * listens on them yet.
    */
   private static final List<DatagramSocket> GIVEN = new ArrayList<>();
 
@@ -28,7 +29,7 @@ public final class Ports {
   /**
    * Finds {@code count} free ports, searching upwards from a port that depends on {@code offset}.
    *
-   * @throws MissionFailed when there are fewer
+   * @throws MissionFailed if fewer than {@code count} ports are free
    */
   public static synchronized List<Integer> free(int count, int offset) {
     int range = LAST - FIRST + 1;

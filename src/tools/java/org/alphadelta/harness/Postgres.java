@@ -17,9 +17,9 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Digits;
 
 /**
- * A temporary PostgreSQL server with the roles of {@code deploy/postgresql}, run from the locally
- * installed programs. PostgreSQL refuses to run as root, so root runs it as the user {@code
- * postgres}.
+ * A temporary PostgreSQL server, run from the locally installed programs. It has the database roles
+ * that {@code deploy/postgresql} defines. If this process is root, the server runs as the user
+ * {@code postgres}, because PostgreSQL refuses to run as root.
  */
 public final class Postgres implements AutoCloseable {
   private static final Path INSTALLED = Path.of("/usr/lib/postgresql");
@@ -37,7 +37,10 @@ public final class Postgres implements AutoCloseable {
     this.port = port;
   }
 
-  /** Returns the program directory of the newest installed server, which is not on the PATH. */
+  /**
+   * Returns the directory with the programs of the newest installed PostgreSQL version, or empty if
+   * none is installed. These programs are not on the PATH.
+   */
   public static Optional<Path> programs() {
     if (!Files.isDirectory(INSTALLED)) {
       return Optional.empty();
@@ -53,14 +56,17 @@ public final class Postgres implements AutoCloseable {
   }
 
   /**
-   * Starts a server with one empty database {@code adn}, the role {@code adn} for nodes, and {@code
-   * locked}, which needs a password.
+   * Starts a PostgreSQL server with an empty database named {@code adn}. Nodes log in as the role
+   * {@code adn} without a password. A second role, {@code locked}, needs a password.
    */
   public static Postgres start() throws IOException {
     return start(LOOPBACK);
   }
 
-  /** Starts a server that also listens on this loopback address. */
+  /**
+   * Starts a PostgreSQL server that listens on the loopback address {@code host} as well as on
+   * 127.0.0.1.
+   */
   public static Postgres start(String host) throws IOException {
     Postgres server = inNewFolder();
     server.asOwner(
@@ -130,8 +136,8 @@ public final class Postgres implements AutoCloseable {
   }
 
   /**
-   * Lets the server outlive this process. Returns a command that stops the server when it receives
-   * SIGTERM.
+   * Lets the database server keep running after this process exits. Returns the command line of a
+   * small process that waits for SIGTERM and then stops the server.
    */
   public List<String> keeper() {
     Runtime.getRuntime().removeShutdownHook(atExit);
@@ -145,7 +151,8 @@ public final class Postgres implements AutoCloseable {
   }
 
   /**
-   * Locates {@code roles.sql} relative to the launcher, which is in the working directory of tests.
+   * Returns the path of {@code deploy/postgresql/roles.sql}. It is found relative to the {@code
+   * adn} launcher script, which by default is in the working directory.
    */
   private static Path roles() {
     return Path.of(System.getProperty("adn.launcher", "adn"))
@@ -159,7 +166,10 @@ public final class Postgres implements AutoCloseable {
     backUp(port, folder.resolve("saved"));
   }
 
-  /** Crashes the server, saves its data directory as the backup, and restarts it. */
+  /**
+   * Simulates a disk snapshot. Crashes the server, copies its data directory for {@link #restore},
+   * and restarts the server.
+   */
   public void saveDisk() {
     kill();
     SystemCommand.run(List.of("cp", "-aT", data(), folder.resolve("saved").toString()));
@@ -210,7 +220,10 @@ public final class Postgres implements AutoCloseable {
     asOwner("pg_basebackup", arguments.toArray(String[]::new));
   }
 
-  /** Returns the number of running machines that have joined their Akka Cluster. */
+  /**
+   * Returns how many of a clustered validator's machines are running and have joined the
+   * validator's Akka cluster, according to the database.
+   */
   public int joined() {
     return Digits.toInt(
         sql(

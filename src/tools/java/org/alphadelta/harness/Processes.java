@@ -17,12 +17,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Starts and stops the processes of one run, and records them in a file as soon as they start. It
- * stops processes only by their id. A shutdown hook may call it from another thread.
+ * Starts and stops the processes of a test network, and records each in a file as soon as it
+ * starts. Processes are stopped only by their process id. A shutdown hook may call this class from
+ * another thread.
  */
 public final class Processes implements AutoCloseable {
   /**
-   * The time to wait before a process is killed. It matches TimeoutStopSec in deploy/adn.service.
+   * How long a process may take to exit after SIGTERM before it is killed. The value matches
+   * TimeoutStopSec in deploy/adn.service.
    */
   public static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -35,8 +37,10 @@ public final class Processes implements AutoCloseable {
   private boolean left;
 
   /**
-   * Creates an empty set. {@code earlier} are processes of an earlier command, which stay in the
-   * file.
+   * Creates an instance that has not started any process yet.
+   *
+   * @param file the file in which the started processes are recorded
+   * @param earlier processes that an earlier command started; they remain listed in {@code file}
    */
   public Processes(Path file, Map<String, String> environment, List<StartedProcess> earlier) {
     this.file = file;
@@ -94,7 +98,10 @@ public final class Processes implements AutoCloseable {
     return Optional.ofNullable(running.get(name)).filter(Process::isAlive).map(Process::pid);
   }
 
-  /** Returns the id of the node's JVM, which may be the child of a supervisor. */
+  /**
+   * Returns the process id of a node's JVM. If the node runs under a supervisor script, this is the
+   * id of the script's child process.
+   */
   public synchronized Optional<Long> nodePid(String name) {
     return Optional.ofNullable(running.get(name))
         .filter(Process::isAlive)

@@ -16,17 +16,18 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * An upgrade proposal on a live network. A source chain that produces blocks only on demand does
- * not move towards the activation height until {@link #activate} is called.
+ * An upgrade proposal on a running test network. If the network produces blocks only on demand, it
+ * does not reach the activation height until {@link #activate} is called.
  *
- * @param activation the activation height
+ * @param activation the Alpha height at which the upgrade takes effect
  */
 public record ProposedUpgrade(
     String id, GenesisPairId target, long activation, Pacemaker pacemaker) {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   /**
-   * Proposes an upgrade in which all members move to new chains that produce blocks continuously.
+   * Proposes an upgrade in which all validators move to new chains that produce blocks
+   * continuously.
    */
   public static ProposedUpgrade submit(LiveNetwork network, ChainTiming timing) {
     NetworkId target = successor(network.pair()).network();
@@ -39,12 +40,13 @@ public record ProposedUpgrade(
   }
 
   /**
-   * Has the first member propose an upgrade of the chains {@code source}, and waits until the
-   * proposal is in a block. A devnet upgrades to a devnet, and a testnet to mainnet.
+   * Makes the network's first validator propose an upgrade of the chains {@code source}, and waits
+   * until the proposal is in a block. A devnet upgrades to a new devnet, and a testnet upgrades to
+   * mainnet.
    *
-   * @param timing the timing of the source chain
-   * @param governors the committee of the target chains
-   * @param options further options of {@code adn genesis create} for the target chains
+   * @param timing the timing of the current chains
+   * @param governors the committee of the new chains
+   * @param options further options of {@code adn genesis create} for the new chains
    */
   public static ProposedUpgrade submit(
       LiveNetwork network,
@@ -83,7 +85,10 @@ public record ProposedUpgrade(
         : new Generation(source.network(), source.generation() + 1);
   }
 
-  /** Lets a member propose the target chains that {@link #submit} has created. */
+  /**
+   * Makes a validator propose an upgrade to the new chains whose genesis an earlier call of {@link
+   * #submit} created.
+   */
   public static void propose(LiveNetwork network, LiveMember proposer, long activation) {
     Path parameters = network.directory().resolve("successor");
     Path terms = parameters.resolve(proposer.name() + "-" + activation + ".terms");
@@ -107,8 +112,8 @@ public record ProposedUpgrade(
   }
 
   /**
-   * Casts Yes for each member and returns when all these votes and their readiness attestations are
-   * in blocks.
+   * Makes each of these validators vote Yes on the upgrade. Returns when every vote is in a block
+   * and every validator has reported on chain that it is ready.
    */
   public void approve(List<LiveMember> members) {
     members.forEach(member -> vote(member, "yes"));
@@ -122,7 +127,10 @@ public record ProposedUpgrade(
     }
   }
 
-  /** Casts a member's ballot as soon as its node has rebuilt the genesis. */
+  /**
+   * Casts a validator's vote on the upgrade. First waits until the validator's node has rebuilt the
+   * proposed genesis blocks.
+   */
   public void vote(LiveMember member, String ballot) {
     awaitRebuild(member);
     adn("proposal", "vote", id, ballot, "--home", member.home(), "--yes");
@@ -141,9 +149,12 @@ public record ProposedUpgrade(
   }
 
   /**
-   * Drives Alpha to three blocks before the activation height and returns when the member has that
-   * block. In a network of four, {@code network.proposer(0)} proposes neither the remaining blocks
-   * nor Delta's closing block, so the others can finish without it.
+   * Advances Alpha to three blocks before the upgrade's activation height, and returns when {@code
+   * member} has that block.
+   *
+   * <p>In a network of four, a test can then kill {@code network.proposer(0)}. That validator
+   * proposes none of the remaining blocks of the old chains, so the others can complete the upgrade
+   * without it.
    */
   public void holdBeforeActivation(LiveMember member) {
     long height = activation - 3;
@@ -153,7 +164,10 @@ public record ProposedUpgrade(
         () -> member.height(ChainKind.ALPHA) >= height && member.height(ChainKind.DELTA) > 0);
   }
 
-  /** Lets the source chain run to the activation height, and returns at once. */
+  /**
+   * Starts advancing the Alpha chain to the upgrade's activation height in the background, and
+   * returns at once.
+   */
   public void activate() {
     pacemaker.runTo(activation);
   }

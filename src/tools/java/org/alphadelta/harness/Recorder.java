@@ -15,8 +15,9 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * A peer that stays connected to every validator and records the signatures and chain heads that it
- * receives. It sends only pongs, and shares only the protocol code with the nodes.
+ * A passive peer that stays connected to every validator and records the signatures and chain heads
+ * that it receives. It sends nothing but pongs. Apart from the wire protocol, it shares no code
+ * with the nodes that it checks.
  */
 public final class Recorder implements AutoCloseable {
   private static final long AGAIN_MILLIS = 50;

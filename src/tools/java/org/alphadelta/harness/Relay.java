@@ -10,8 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * A TCP proxy that simulates a network partition. While cut, it forwards nothing, not even the
- * close of a connection. Data in flight arrives after it is healed, as when a lost route returns.
+ * A TCP proxy that simulates a network partition. After {@link #cut}, the proxy forwards nothing,
+ * not even the close of a connection. After {@link #heal}, the data that was held back arrives, as
+ * when a lost network route returns.
  */
 public final class Relay implements AutoCloseable {
   private static final int CHUNK = 16 * 1024;
@@ -31,7 +32,10 @@ public final class Relay implements AutoCloseable {
     return to(InetAddress.getLoopbackAddress().getHostAddress(), target);
   }
 
-  /** Starts a relay that listens and connects on this loopback address. */
+  /**
+   * Starts a TCP proxy on the loopback address {@code host}. It forwards connections to the port
+   * {@code target} at the same address.
+   */
   public static Relay to(String host, int target) {
     try {
       Relay relay = new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target);
@@ -111,7 +115,10 @@ public final class Relay implements AutoCloseable {
     end(to);
   }
 
-  /** Blocks while this connection is cut, and returns the target port. */
+  /**
+   * Blocks while the proxy is simulating a partition for this connection. Returns the port to which
+   * the proxy forwards.
+   */
   private synchronized int awaitHealed(Socket near) {
     try {
       while (cut.test(near.getInetAddress())) {

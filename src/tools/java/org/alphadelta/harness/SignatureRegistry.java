@@ -27,7 +27,7 @@ import org.alphadelta.core.chain.GenesisPairId;
  * messages for the same step are a double signature. Thread-safe.
  */
 public final class SignatureRegistry {
-  /** A step that a key may sign once. */
+  /** A height, round and step on one chain, at which one key may sign at most one message. */
   private record Slot(ChainKind kind, PublicKey key, Position position)
       implements Comparable<Slot> {
     private static final Comparator<Slot> ORDER =
@@ -39,7 +39,10 @@ public final class SignatureRegistry {
     }
   }
 
-  /** The counts so far. {@code seen} includes repeated messages. */
+  /**
+   * The numbers of signed messages that have been recorded so far. {@code seen} includes repeated
+   * copies of a message, and {@code doubles} describes each double signature.
+   */
   public record Count(long seen, long votes, long proposals, long forged, List<String> doubles) {
     public Count {
       doubles = List.copyOf(doubles);

@@ -6,13 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A small tmpfs for one home, which a test can fill. Mounting it requires root. */
+/**
+ * A small tmpfs that holds one node's home directory, so that a test can fill up the node's disk.
+ * Mounting it requires root.
+ */
 public record SmallDisk(Path home) implements AutoCloseable {
   private static final String SIZE = "256m";
   private static final int CHUNK = 1 << 20;
   private static final long LEFT = 16L * CHUNK;
 
-  /** Moves the home of a stopped node to a new disk. */
+  /** Mounts a new tmpfs at a stopped node's home directory and moves the node's files onto it. */
   public static SmallDisk under(Path home) {
     Path before = home.resolveSibling(home.getFileName() + ".before");
     run("mv", home, before);

@@ -12,12 +12,12 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json;
 
 /**
- * A process that a run has started, as recorded in {@code processes.json}. Systems reuse process
- * ids, so a process is the same only with the same id and start time.
+ * A process that was started for a test network, as recorded in {@code processes.json}. The record
+ * includes the start time, because the operating system reuses process ids.
  */
 public record StartedProcess(
     String name, @Json.Numeric long pid, @Json.Numeric long startedMillis) {
-  /** How much two readings of the same start time may differ. */
+  /** The amount by which two readings of one process's start time may differ. */
   private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
   public static StartedProcess of(String name, ProcessHandle handle) {
@@ -42,7 +42,10 @@ public record StartedProcess(
     Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Reads the file. Returns an empty list if it does not exist. */
+  /**
+   * Reads the list of started processes from a file. Returns an empty list if the file does not
+   * exist.
+   */
   public static List<StartedProcess> read(Path file) throws IOException {
     return Files.exists(file)
         ? List.of(Json.read(new JsonMapper().readTree(file.toFile()), StartedProcess[].class))

@@ -3,7 +3,7 @@ package org.alphadelta.harness;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waits for conditions that can be observed from outside. */
+/** Waits for a condition by polling it until it holds or a timeout passes. */
 public final class Waiting {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 

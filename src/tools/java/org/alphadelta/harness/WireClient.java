@@ -60,10 +60,10 @@ public final class WireClient implements AutoCloseable {
   }
 
   /**
-   * Dials a port of this machine and performs the handshake; with a validator key it authenticates
-   * as that validator.
+   * Connects to a node's peer port on this machine and performs the handshake. If a validator key
+   * is given, the client authenticates as that validator.
    *
-   * @throws IOException when the port is closed, or the node refuses
+   * @throws IOException if the port is closed or the node rejects the handshake
    */
   public static WireClient dial(
       int port, GenesisPairId pair, KeyPair nodeKey, Optional<Signer> validator)
@@ -71,7 +71,10 @@ public final class WireClient implements AutoCloseable {
     return dial(new Socket(), port, pair, nodeKey, validator);
   }
 
-  /** Dials over the given unconnected socket, which may be bound to a local address. */
+  /**
+   * Connects to a node's peer port over the given unconnected socket and performs the handshake.
+   * The caller may have bound the socket to a local address.
+   */
   public static WireClient dial(
       Socket plain, int port, GenesisPairId pair, KeyPair nodeKey, Optional<Signer> validator)
       throws IOException {
@@ -92,10 +95,10 @@ public final class WireClient implements AutoCloseable {
   }
 
   /**
-   * Performs the listener's side of the handshake, and grants the joiner the scope that it
-   * requests.
+   * Accepts a connection from a node and performs the listener's side of the handshake. A node that
+   * already has a genesis gets full access, and any other node may only fetch the genesis.
    *
-   * @throws IOException if the joiner rejects the handshake or disconnects
+   * @throws IOException if the node rejects the handshake or disconnects
    */
   public static WireClient accept(Socket plain, Wanted network, KeyPair nodeKey, NodeTls tls)
       throws IOException {

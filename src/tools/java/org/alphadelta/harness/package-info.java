@@ -1,7 +1,7 @@
 /**
- * Runs real nodes for tests, benchmarks, fault campaigns and {@code adn testnet}. It creates homes,
- * starts processes and databases, and observes the nodes from outside. Read first: {@link
- * org.alphadelta.harness.LiveNetwork}.
+ * Runs real nodes for tests, benchmarks, {@code adn chaos} and {@code adn testnet}. The classes
+ * here create home directories, start node processes and databases, and observe the nodes from
+ * outside. Read {@link org.alphadelta.harness.LiveNetwork} first.
  */
 @NullMarked
 package org.alphadelta.harness;

@@ -10,22 +10,24 @@ import org.alphadelta.harness.Ports;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The archive nodes that the supervisors start after a handover to mainnet. All run on one host, so
- * each gets its own ports.
+ * The archive nodes of a test run. After a validator has upgraded to mainnet, its supervisor script
+ * starts an archive node that serves the old chains. All archive nodes run on one host, so each
+ * gets its own ports.
  */
 final class Archives {
   private final Map<String, Participant> ofNode = new HashMap<>();
 
   /**
-   * Returns the home in which the mainnet build keeps the chains and journal of earlier networks.
+   * Returns the directory to which the mainnet build moves a node's chains and journal from before
+   * the upgrade to mainnet.
    */
   static Path home(Participant node) {
     return new HomeLayout(node.home()).archive().home();
   }
 
   /**
-   * Returns the archive node that belongs to a validator node. Its ports stay the same across
-   * restarts.
+   * Returns the archive node that serves the old chains of {@code node} after the upgrade to
+   * mainnet. The archive node keeps its ports across restarts.
    */
   Participant of(Participant node) {
     return ofNode.computeIfAbsent(

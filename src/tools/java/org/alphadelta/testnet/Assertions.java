@@ -82,7 +82,8 @@ final class Assertions {
   }
 
   /**
-   * Checks that the activation block names the proposal and hands over to the remaining validators.
+   * Checks the header of the block at the activation height. It must name the approved proposal,
+   * and its next committee must be the validators that remain on the old chain.
    */
   static Check activation(HeaderJson header, Hash proposal, Hash nextCommittee) {
     return Check.of(
@@ -121,8 +122,10 @@ final class Assertions {
   }
 
   /**
-   * Checks that the source committee produced exactly one Delta block that refers to Alpha's
-   * activation height (the closing block).
+   * Checks how the Delta chain changes its committee in an upgrade. Each Delta block refers to an
+   * Alpha block. The old committee ({@code source}) must produce exactly one Delta block that
+   * refers to Alpha's activation height. The committee {@code remaining} must produce all later
+   * blocks.
    *
    * @param blocks Delta's newest headers, oldest first, without gaps
    */
@@ -149,7 +152,9 @@ final class Assertions {
   }
 
   /**
-   * Checks that the Delta genesis refers to the Alpha genesis and that both name the source chain.
+   * Checks the two genesis blocks that an upgrade has created. The Delta genesis must refer to the
+   * Alpha genesis. Both must name {@code predecessor}, the Alpha genesis hash from before the
+   * upgrade.
    */
   static Check crossReferences(GenesisJson alpha, GenesisHeaderJson delta, Hash predecessor) {
     boolean ok =

@@ -24,15 +24,19 @@ import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
 
 /**
- * Creates keys, homes and the genesis files of the source and target chains with operator commands,
- * without starting a node. Only the proposer is given the target's parameter files.
+ * Prepares a local test network with operator commands, without starting a node. It creates the
+ * keys, the node directories, and the genesis files of the chains before and after the upgrade.
+ * Only the validator that proposes the upgrade gets the parameter files of the new chains.
  */
 final class Bootstrap {
   static final String STEP = "keys";
   private static final long CREDITS = 1_000_000;
   private static final int PORTS_PER_NODE = 2;
 
-  /** Keeps an observer on the source chains. By default it would follow the upgrade certificate. */
+  /**
+   * The {@code adn init} options that keep a non-validator node on the old chains after an upgrade.
+   * By default, such a node would move to the new chains.
+   */
   private static final List<String> STAYING = List.of("--set", "adn.genesis.follow=chain");
 
   private final RunContext run;
@@ -119,7 +123,7 @@ final class Bootstrap {
     return participants;
   }
 
-  /** Creates one home with {@code adn init}. */
+  /** Creates the home directory of one node with {@code adn init}. */
   static Participant home(
       RunContext run,
       NetworkId network,
@@ -171,7 +175,7 @@ final class Bootstrap {
     };
   }
 
-  /** Copies a pin file to the node's home. */
+  /** Copies a pin file, which lists the governors to trust, to the node's home directory. */
   static void pin(RunContext run, Participant participant, Path pins) throws IOException {
     Path target = participant.home().resolve("config").resolve("pins.json");
     run.runner()
@@ -183,7 +187,10 @@ final class Bootstrap {
     Files.copy(pins, target);
   }
 
-  /** Records ports and addresses for {@code adn testnet join}. */
+  /**
+   * Saves the nodes' ports and addresses in the run's directory, where {@code adn testnet join}
+   * reads them later.
+   */
   private void saveAddresses(RunDirectory directory, BootstrappedNetwork network)
       throws IOException {
     Map<String, NodeEntry> nodes = new LinkedHashMap<>();
@@ -203,7 +210,8 @@ final class Bootstrap {
   }
 
   /**
-   * A node's entry in {@code network.json}. {@code stays} means that it keeps the source chains.
+   * A node's entry in {@code network.json}. {@code stays} is true if the node remains on the old
+   * chains after the upgrade.
    */
   record NodeEntry(String p2pHost, int p2pPort, int restPort, String address, boolean stays) {}
 

@@ -12,7 +12,8 @@ import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.harness.Participant;
 
 /**
- * The result of the bootstrap: a home for each validator, and the source and target genesis pairs.
+ * A local test network that is ready to start. It has a home directory for each validator, and the
+ * genesis of the chains before ({@code first}) and after ({@code second}) the upgrade.
  */
 record BootstrappedNetwork(
     Validators validators,
@@ -39,12 +40,12 @@ record BootstrappedNetwork(
     return of(validators.founders());
   }
 
-  /** Returns the validators that move to the target chains. */
+  /** Returns the validators that move to the new chains in the upgrade. */
   List<Participant> leavers() {
     return of(validators.leavers());
   }
 
-  /** Returns the validators that remain on the source chains, possibly none. */
+  /** Returns the validators that remain on the old chains after the upgrade, possibly none. */
   List<Participant> stayers() {
     return of(validators.stayers());
   }
@@ -53,14 +54,19 @@ record BootstrappedNetwork(
     return of(validators.joiner());
   }
 
-  /** Returns the addresses of the source (0) or target (1) committee, in that network's format. */
+  /**
+   * Returns the addresses of a committee's members, with the address prefix of that committee's
+   * network.
+   *
+   * @param pair 0 for the committee before the upgrade, 1 for the committee of the new chains
+   */
   Set<String> committee(int pair) {
     List<Validator> members =
         validators.all().stream().filter(v -> v.role(pair).isPresent()).toList();
     return addresses(of(members), (pair == 0 ? first : second).generation().network());
   }
 
-  /** Returns the addresses of the validators that remain on the source chains. */
+  /** Returns the addresses of the validators that remain on the old chains after the upgrade. */
   Set<String> staying() {
     return addresses(stayers(), first.generation().network());
   }

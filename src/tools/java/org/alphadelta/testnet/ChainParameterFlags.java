@@ -6,8 +6,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * Command-line options for the parameters of the source and target chains. Periods are counted in
- * Alpha blocks.
+ * Command-line options for the chain parameters of a test network, which apply both before and
+ * after the upgrade. Periods are counted in Alpha blocks.
  */
 final class ChainParameterFlags {
   /** The number of blocks allowed between drafting a proposal and its inclusion in a block. */
@@ -38,7 +38,7 @@ final class ChainParameterFlags {
       names = "--notice",
       paramLabel = "BLOCKS",
       description =
-          "Minimum distance from the end of voting to activation (default: 2 more than "
+          "Minimum number of blocks from the end of voting to activation (default: 2 more than "
               + "the chain requires).")
   private Optional<Long> notice = Optional.empty();
 
@@ -54,7 +54,7 @@ final class ChainParameterFlags {
       names = "--horizon",
       paramLabel = "BLOCKS",
       description =
-          "Maximum distance from a proposal to its activation (default: ${DEFAULT-VALUE}).")
+          "Maximum number of blocks from a proposal to its activation (default: ${DEFAULT-VALUE}).")
   private long horizon = 1_000;
 
   @Option(
@@ -68,16 +68,16 @@ final class ChainParameterFlags {
   }
 
   /**
-   * Returns the block interval in milliseconds. It grows with the validators that share the
-   * machine.
+   * Returns the block interval in milliseconds. The default grows with the number of validators,
+   * because they all run on this machine.
    */
   long blockInterval(int validators) {
     return blockInterval.orElse(INTERVAL_MS_PER_VALIDATOR * validators);
   }
 
   /**
-   * Returns the voting period. Each vote and each readiness attestation may take a block of its
-   * own.
+   * Returns the voting period in blocks. The default allows two blocks per validator, because its
+   * vote and its readiness report may each need a separate block.
    */
   private long votingPeriod(int validators) {
     return votingPeriod.orElse(BLOCKS_TO_VERIFY + 2L * validators);
@@ -87,12 +87,18 @@ final class ChainParameterFlags {
     return notice.orElse(leastNotice(validators) + 2);
   }
 
-  /** Returns the shortest notice period that the chain accepts. */
+  /**
+   * Returns the minimum number of blocks that the chain requires between the end of voting and the
+   * activation height.
+   */
   private long leastNotice(int validators) {
     return freeze + validators;
   }
 
-  /** Returns the activation height for a proposal that is drafted at this Alpha height. */
+  /**
+   * Returns the activation height to put in an upgrade proposal that is drafted at Alpha height
+   * {@code now}.
+   */
   long activationHeight(long now, int validators) {
     return now + votingPeriod(validators) + notice(validators) + MARGIN;
   }
@@ -103,8 +109,9 @@ final class ChainParameterFlags {
   }
 
   /**
-   * Returns the options of {@code adn genesis create}. If {@code paced} is set, transfers trigger
-   * the blocks, so the longest block interval is used.
+   * Returns the chain parameters as options for {@code adn genesis create}. If {@code paced} is
+   * set, the test triggers each block itself by sending a transfer. The block interval is then set
+   * to its maximum, so that few blocks appear otherwise.
    */
   List<String> arguments(int validators, boolean paced) {
     return List.of(

@@ -11,7 +11,10 @@ public record Check(String name, boolean ok, String detail) {
     }
   }
 
-  /** Creates a check whose detail gives the observation and, on failure, also the expectation. */
+  /**
+   * Creates the result of a check. Its detail text is {@code found}, followed by {@code expected}
+   * if the check failed.
+   */
   static Check of(String name, boolean ok, String found, String expected) {
     return new Check(name, ok, ok ? found : found + "; expected " + expected);
   }

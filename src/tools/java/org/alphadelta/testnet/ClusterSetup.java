@@ -13,15 +13,16 @@ import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Postgres;
 
 /**
- * Sets up the first validator as a clustered validator on three machines, using operator commands.
+ * Uses operator commands to set up the first validator of a test network so that it runs on three
+ * machines with a shared database.
  */
 record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {
   static final String STEP = "cluster";
   static final int MACHINES = 3;
 
   /**
-   * Returns the machines in the order of their hosts. The first keeps the validator's original
-   * home.
+   * Sets up each machine of the clustered validator with {@code adn cluster init}, and returns the
+   * machines in host order. The first machine reuses the validator's existing home directory.
    */
   List<Participant> machines(BootstrappedNetwork network) throws IOException {
     Participant first = network.of(network.validators().proposer());
@@ -50,9 +51,9 @@ record ClusterSetup(RunContext run, Hosts hosts, Postgres database) {
   }
 
   /**
-   * Creates the home of another machine, with the same ports at another address. Its only
-   * configured peers are the other machines, from which it gets the genesis and the validators'
-   * addresses.
+   * Creates the home directory for an additional machine of the clustered validator. The machine
+   * uses the same ports as {@code first}, on another IP address. Its only configured peers are the
+   * validator's other machines, which supply the genesis and the addresses of the other validators.
    */
   private Participant home(Participant first, int host) throws IOException {
     String name = first.name() + (char) ('a' + host);

@@ -17,9 +17,10 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.SystemCommand;
 
 /**
- * Takes a clustered validator through the upgrade and kills two of its three machines. The machine
- * that voted dies before the activation height, and its successor dies during the swap. The target
- * chains have no quorum without this validator.
+ * Tests failover during an upgrade, for a validator that runs on three machines of which one signs
+ * at a time. The machine that cast the vote is killed before the activation height. The machine
+ * that takes over is killed while it switches to the new chains. The new chains have no quorum
+ * without this validator, so they advance only if failover works.
  */
 final class ClusterStep {
   private static final String STEP = ClusterSetup.STEP;
@@ -48,8 +49,9 @@ final class ClusterStep {
   }
 
   /**
-   * Starts the other machines, moves the seat (the right to sign) to the second machine, and
-   * returns that machine. Commands sent to the first machine must then be forwarded.
+   * Starts the clustered validator's other machines, moves the right to sign from the first machine
+   * to the second, and returns the second. Waits until the first machine forwards operator commands
+   * to the second.
    */
   Participant start() {
     machines.subList(1, machines.size()).forEach(this::start);
@@ -65,8 +67,9 @@ final class ClusterStep {
   }
 
   /**
-   * Returns whether a command sent to this machine is forwarded to the signing machine. It probes
-   * with an unknown proposal, which only the signing machine rejects.
+   * Returns whether the machine {@code from} forwards operator commands to the machine that signs
+   * for the clustered validator. The test is a vote on a proposal that does not exist. Only the
+   * signing machine answers such a vote with {@code unknown-proposal}.
    */
   private boolean reachesTheGovernor(Participant from) {
     return run.runner()
@@ -135,7 +138,10 @@ final class ClusterStep {
     move(machines.getFirst());
   }
 
-  /** Simulates a replacement machine, which has the configuration and keys but no chain data. */
+  /**
+   * Reduces a machine's home directory to its configuration and keys. This simulates a replacement
+   * machine that has no chain data.
+   */
   private void empty(Participant machine) {
     String home = machine.home().toString();
     run.command(
@@ -175,7 +181,10 @@ final class ClusterStep {
             now.height(witness.name(), target, ChainKind.DELTA) + 1);
   }
 
-  /** Checks that {@code adn upgrade preflight} also works on a machine that does not sign. */
+  /**
+   * Checks that {@code adn upgrade preflight} also works on a standby machine of a clustered
+   * validator, not only on the machine that signs.
+   */
   void preflight(VoteStep.Voted voted) {
     CommandRunner.Outcome asked =
         run.runner()
@@ -271,7 +280,10 @@ final class ClusterStep {
         .isPresent();
   }
 
-  /** Waits until one of these machines signs for the validator, and returns it. */
+  /**
+   * Waits until one of the given machines has become the signing machine of the clustered
+   * validator, and returns that machine.
+   */
   private Participant holder(List<Participant> among) {
     return watch.until(
         STEP,

@@ -61,7 +61,10 @@ final class CommandRunner {
     return run(line, arguments);
   }
 
-  /** Runs a command that is expected to fail, and marks it so in the script. */
+  /**
+   * Runs a command that is expected to fail. In the run's command list, {@code commands.sh}, the
+   * command is prefixed with {@code !}.
+   */
   Outcome attempt(String... arguments) {
     String line = Script.line(List.of(arguments));
     runLog.command(line);
@@ -90,13 +93,15 @@ final class CommandRunner {
     return new HomeSetup(arguments -> demand(step, arguments.toArray(String[]::new)));
   }
 
-  /** Logs a shell command that the caller carries out itself. */
+  /** Logs a shell command without running it. The caller performs the equivalent action itself. */
   void shell(String line) {
     runLog.command(line);
     write(line);
   }
 
-  /** Adds a comment to the script. */
+  /**
+   * Adds a comment to {@code commands.sh}, the list of the commands that the test run has executed.
+   */
   void comment(String sentence) {
     try {
       script.comment(sentence);

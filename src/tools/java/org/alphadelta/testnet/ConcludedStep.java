@@ -11,8 +11,9 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 
 /**
- * Checks that the source chains end when no validator remains on them. Alpha must end at the
- * activation height, and Delta with the block that refers to that height.
+ * Checks that the old chains end when all validators leave them in an upgrade. The Alpha chain must
+ * end at the activation height. The Delta chain must end with the block that refers to Alpha's last
+ * block.
  */
 final class ConcludedStep {
   private static final String STEP = "concluded";
@@ -23,7 +24,10 @@ final class ConcludedStep {
   private final List<Participant> keepers;
   private final Generation source;
 
-  /** Creates the step. {@code keepers} are the nodes that still serve the source chains. */
+  /**
+   * Creates the step. {@code keepers} are the nodes that still serve the old chains after the
+   * upgrade.
+   */
   ConcludedStep(
       RunContext run,
       BootstrappedNetwork network,

@@ -9,12 +9,16 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Starts the source committee and checks that all its nodes have the same blocks on both chains.
+ * Starts the initial validators of a test network, and checks that they all have the same blocks on
+ * the Alpha and Delta chains.
  */
 final class ConsensusStep {
   private static final String STEP = "agreement";
 
-  /** A start takes seconds of CPU time. More parallel starts would slow down every node. */
+  /**
+   * The maximum number of nodes that start at the same time. Starting a node takes seconds of CPU
+   * time, so a higher number would slow down every node.
+   */
   private static final int STARTS_AT_ONCE = 3;
 
   private static final long DELTA_BLOCKS = 2;
@@ -60,7 +64,10 @@ final class ConsensusStep {
     }
   }
 
-  /** Starts a few nodes at a time, and another whenever an earlier node responds. */
+  /**
+   * Starts the nodes, only a few at a time. Whenever a starting node begins to respond, the next
+   * node is started.
+   */
   private void start(List<Participant> founders) {
     Watch watch = run.watch(founders);
     for (int i = 0; i < founders.size(); i++) {

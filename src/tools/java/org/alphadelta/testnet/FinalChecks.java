@@ -18,7 +18,10 @@ import org.alphadelta.harness.Participant;
 final class FinalChecks {
   private static final String STEP = "journals";
 
-  /** The target duration on two cores. It is only reported, not enforced. */
+  /**
+   * The desired duration of a whole test run on two cores, in seconds. It is only reported, not
+   * enforced.
+   */
   private static final long TARGET_SECONDS = 120;
 
   private final RunContext run;
@@ -42,7 +45,10 @@ final class FinalChecks {
     run.runLog().check(NodeAssertions.resident(resident, run.plan().maxResidentMib()));
   }
 
-  /** Compares the journals of the homes that recorded the decision at the activation height. */
+  /**
+   * Checks that the nodes' journals record the same decision on the upgrade proposal. {@code
+   * decided} maps the name of each node that recorded a decision to its home directory.
+   */
   void decisions(Map<String, Path> decided) {
     if (!decided.isEmpty()) {
       run.begin(STEP, "Compare the upgrade decision in all journals");
@@ -61,8 +67,9 @@ final class FinalChecks {
   }
 
   /**
-   * Checks that {@code adn journal explain} accounts for each node's upgrade or join, and that the
-   * upgraded nodes agree with the first node.
+   * Checks that {@code adn journal explain} can explain how each node upgraded or joined. For each
+   * node in {@code decided}, also checks with {@code adn journal diff} that its journal agrees with
+   * that of the first such node.
    */
   private Check explained(Map<String, Path> decided) {
     String first = decided.values().iterator().next().toString();
@@ -92,7 +99,7 @@ final class FinalChecks {
         "each journal to explain the upgrade or the join from its own events");
   }
 
-  /** Stops all processes, unless they are to be kept. */
+  /** Stops all nodes, unless the user asked with {@code --keep} to leave the network running. */
   void stop() {
     if (run.plan().keep()) {
       return;
@@ -142,7 +149,10 @@ final class FinalChecks {
     };
   }
 
-  /** Reports the duration of the run. This check can fail only if a limit was given. */
+  /**
+   * Reports the duration of the test run. This check can fail only if the user has set {@code
+   * --max-seconds}.
+   */
   void time() {
     double seconds = run.runLog().seconds();
     long limit = run.plan().maxSeconds();

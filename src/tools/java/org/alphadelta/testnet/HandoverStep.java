@@ -14,13 +14,17 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Checks that the supervisor started the mainnet build after exit code 20, and that archive nodes
- * without keys serve the source chains.
+ * Checks the end of an upgrade to mainnet. Each upgrading node exits with code 20, and its
+ * supervisor script must then start the mainnet build. Archive nodes, which have no validator keys,
+ * must keep serving the old chains.
  */
 final class HandoverStep {
   private static final String STEP = "handover";
 
-  /** Printed by {@code deploy/adn-run} after exit code 20. */
+  /**
+   * The line that the supervisor script {@code deploy/adn-run} prints when a node exits with code
+   * 20 so that the mainnet build can take over.
+   */
   private static final String HANDED_OVER =
       "adn-run: network-upgrades has handed over; starting the mainnet build";
 
@@ -29,7 +33,10 @@ final class HandoverStep {
   private final VoteStep.Voted voted;
   private final List<Participant> leavers;
 
-  /** Creates the step. {@code leavers} are the nodes that have already handed over. */
+  /**
+   * Creates the step. {@code leavers} are the nodes that have already switched to the mainnet
+   * build.
+   */
   HandoverStep(
       RunContext run,
       BootstrappedNetwork network,
@@ -41,7 +48,10 @@ final class HandoverStep {
     this.leavers = List.copyOf(leavers);
   }
 
-  /** Returns the archives, which the supervisors have started. */
+  /**
+   * Checks every node that has switched to the mainnet build. Returns the archive nodes, which now
+   * serve the chains from before the upgrade.
+   */
   List<Participant> run() throws IOException {
     run.begin(STEP, "Check the homes that the mainnet build has taken over");
     for (Participant leaver : leavers) {
@@ -62,7 +72,11 @@ final class HandoverStep {
     return archives;
   }
 
-  /** Checks the home of a node that runs mainnet, and its archive. */
+  /**
+   * Checks one node after its upgrade to mainnet. The node must run the mainnet build, its home
+   * directory must hold only the mainnet chains, and its archive directory must hold the old
+   * chains.
+   */
   void check(Participant leaver) throws IOException {
     run.runLog().check(handedOver(leaver));
     run.runLog()
@@ -74,8 +88,9 @@ final class HandoverStep {
   }
 
   /**
-   * Checks that the supervisor logged exactly one handover and that the next build found its
-   * record.
+   * Checks that a node has switched to the mainnet build exactly once, according to its
+   * supervisor's log. The mainnet build must be running, and the node's upgrade info file must name
+   * the expected genesis.
    */
   private Check handedOver(Participant leaver) throws IOException {
     long handovers;

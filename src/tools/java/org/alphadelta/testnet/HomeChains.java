@@ -14,8 +14,9 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * The chain pairs (Alpha and Delta of one generation) that a home stores, and the pair that it
- * currently runs.
+ * Lists the chains in a node's home directory. Chains are stored in pairs of one Alpha and one
+ * Delta chain. {@code pairs} names all stored pairs, and {@code pointer} names the pair that the
+ * node currently runs.
  */
 record HomeChains(String pointer, List<String> pairs) {
   private static final String NONE = "none";
@@ -25,8 +26,8 @@ record HomeChains(String pointer, List<String> pairs) {
   }
 
   /**
-   * Reads which chains a home stores. A chain pair counts if its genesis is intact and both chains
-   * have a block store.
+   * Reads which chains are stored in a node's home directory. A pair of Alpha and Delta chains is
+   * listed only if its genesis is intact and both chains have a block store.
    */
   static HomeChains of(Path home) {
     FileDisk disk = new FileDisk();
@@ -52,8 +53,8 @@ record HomeChains(String pointer, List<String> pairs) {
   }
 
   /**
-   * Checks that the home runs the chain pair {@code current}, and stores only this pair and {@code
-   * others}.
+   * Checks the chains in a node's home directory. The node must run the chains of the genesis
+   * {@code current}. Besides those, it must store exactly the chains of {@code others}.
    */
   static Check check(String name, Path home, CreatedGenesis current, CreatedGenesis... others) {
     HomeChains expected =

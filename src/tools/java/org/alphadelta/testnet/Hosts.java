@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.alphadelta.harness.SystemCommand;
 
 /**
- * Simulated hosts on this machine, each with its own loopback address. The first is this process's
- * host. If permitted, each other host is a network namespace on a shared bridge. A namespace
- * disappears with its last process, so no clean-up is needed.
+ * Simulates several hosts on this machine, each with its own loopback address. Host 0 is the host
+ * of this process. If the system permits it, every other host is a Linux network namespace on a
+ * shared bridge. A namespace disappears with its last process, so no clean-up is needed.
  */
 final class Hosts {
   private static final int NETWORKS = 250;

@@ -15,7 +15,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code adn testnet init}: creates everything a run needs, without starting a node. */
+/**
+ * {@code adn testnet init}: creates the keys, node directories and genesis of a local network,
+ * without starting a node.
+ */
 @Command(
     name = "init",
     description =

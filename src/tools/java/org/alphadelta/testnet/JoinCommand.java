@@ -26,8 +26,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn testnet join}: adds an observer to a running network. It gets only the pin file and
- * one peer address.
+ * {@code adn testnet join}: adds a non-validator node to a running test network. The new node gets
+ * only one peer address and the pin file, which lists the governors to trust.
  */
 @Command(
     name = "join",
@@ -136,7 +136,10 @@ final class JoinCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  /** Returns a node that responds, preferring the nodes that moved to the target chains. */
+  /**
+   * Returns a running node to which a new node can connect. Nodes that moved to the new chains in
+   * the upgrade are preferred.
+   */
   private static Participant contact(RunDirectory directory, List<StartedProcess> running)
       throws IOException {
     for (boolean stays : List.of(false, true)) {

@@ -12,8 +12,10 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Starts the joiner with only a pin file and one peer address, and then restarts it from its
- * genesis cache. Certificates served by other nodes prove that it signs.
+ * Tests a validator that joins after the upgrade. It starts with only one peer address and a pin
+ * file (the list of trusted governors), so it must fetch the genesis. It is then restarted and must
+ * load the genesis from its cache. Its signature must appear in the commit certificates that other
+ * nodes serve.
  */
 final class JoinStep {
   private static final String STEP = "joiner";
@@ -120,7 +122,10 @@ final class JoinStep {
     return Stream.concat(newNetwork.stream(), Stream.of(joiner)).toList();
   }
 
-  /** Returns the number of attestations that a joiner needs: 67 % of the target's governors. */
+  /**
+   * Returns how many governors must sign the genesis before a joining node accepts it: 67 % of the
+   * governors of the new chains.
+   */
   private int needed() {
     return (int) Quorum.governanceNeeded(network.validators().with(1, Role.GOVERNOR).size());
   }

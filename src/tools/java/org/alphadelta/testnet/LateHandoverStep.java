@@ -12,9 +12,9 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Stops a Yes voter before the activation height and restarts it when all others run mainnet. By
- * then only archive nodes serve the source chains. Afterwards another node is started from an old
- * backup.
+ * Tests a validator that votes Yes but is offline during an upgrade to mainnet. It is stopped
+ * before the activation height, and restarted once the other validators run mainnet. By then only
+ * archive nodes serve the old chains. Afterwards, another node is started from an old backup.
  */
 final class LateHandoverStep {
   private static final String STEP = "late";
@@ -35,12 +35,15 @@ final class LateHandoverStep {
     this.absence = new LateNodes(run, network, Set.of(voter), restored);
   }
 
-  /** Stops the voter that misses the upgrade. */
+  /** Stops the validator that has voted Yes and is meant to be offline during the upgrade. */
   void leave() {
     absence.begin(voted.activation());
   }
 
-  /** Waits for the others to hand over, and then restarts the voter. */
+  /**
+   * Waits until the other validators have switched to the mainnet build, and then restarts the
+   * validator that was offline during the upgrade.
+   */
   void run() throws IOException {
     new SwapStep(run, network, voted, Set.of(voter)).run();
     List<Participant> present = network.leavers().stream().filter(node -> node != voter).toList();
@@ -71,7 +74,10 @@ final class LateHandoverStep {
                 STEP, Stream.concat(network.leavers().stream(), keepers.stream()).toList()));
   }
 
-  /** Adds the archives' addresses to the front of the node's configured peers. */
+  /**
+   * Adds the addresses of the archive nodes to the front of the peer list in the configuration of
+   * {@code node}.
+   */
   private void addPeers(Participant node, List<Participant> archives) {
     String peers =
         archives.stream()

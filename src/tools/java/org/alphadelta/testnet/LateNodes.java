@@ -13,8 +13,8 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Stops the nodes that are to miss the upgrade, and backs up another node's home before the
- * activation height.
+ * Prepares the test of nodes that miss an upgrade. Before the activation height, it stops those
+ * nodes and backs up the home directory of one other node.
  */
 final class LateNodes {
   private static final String STEP = "late";
@@ -40,8 +40,9 @@ final class LateNodes {
   }
 
   /**
-   * Stops the absent nodes and takes the backup. The rest have no quorum meanwhile, so the chain
-   * waits.
+   * Stops the nodes that are to miss the upgrade. Also stops one other node briefly, to back up its
+   * home directory. During the backup the running validators have no quorum, so the chain cannot
+   * reach the activation height.
    */
   void begin(long activation) {
     run.begin(STEP, "Stop " + absent + ", and back up the home of " + restored);
@@ -68,8 +69,9 @@ final class LateNodes {
   }
 
   /**
-   * Checks that a node started from the old backup exits before it signs, because the chain holds
-   * signatures that the backup lacks. The node is then restarted from its newest home.
+   * Checks that a validator refuses to sign after it is restored from an old backup. The chain
+   * holds signatures of this validator that the backup does not know of, so the node must exit.
+   * Afterwards the node is restarted from its up-to-date directory.
    */
   void refuseBackup() {
     String newest = home() + ".newest";

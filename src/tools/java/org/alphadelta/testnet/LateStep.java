@@ -11,13 +11,17 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 
 /**
- * Starts four nodes after all others have finished the upgrade: a Yes voter that missed it, a Yes
- * voter restored from a backup, the No voter, and a new observer of the source chains.
+ * Tests nodes that start after the rest of the network has finished an upgrade. There are four: a
+ * Yes voter that was offline, a Yes voter restored from a backup, the No voter, and a new
+ * non-validator node on the old chains.
  */
 final class LateStep {
   private static final String STEP = "late";
 
-  /** The number of blocks that the remaining validator must add after the activation height. */
+  /**
+   * The number of blocks that the validator that voted No must add to the old Alpha chain after the
+   * activation height.
+   */
   private static final long FURTHER = 2;
 
   private final RunContext run;
@@ -54,7 +58,10 @@ final class LateStep {
     absence.begin(voted.activation());
   }
 
-  /** Starts the late nodes one by one and checks which chains each ends up on. */
+  /**
+   * Starts the nodes that missed the upgrade, one by one. Checks for each node whether it ends up
+   * on the old or the new chains, as expected.
+   */
   void comeBack() throws IOException {
     run.begin(STEP, voter + " restarts after all its running peers have left the source chains");
     run.start(voter, false);
@@ -76,8 +83,8 @@ final class LateStep {
   }
 
   /**
-   * Configures the node to ignore the upgrade certificate, which would lead it to the target
-   * chains.
+   * Configures a joining node to stay on the old chains. By default, the node would follow the
+   * upgrade certificate to the new chains.
    */
   private void stayOnPinnedChain(Participant joiner) {
     run.command(
@@ -89,7 +96,10 @@ final class LateStep {
             joiner.home().resolve("config").resolve("adn.conf").toString()));
   }
 
-  /** Checks that a Yes voter swaps to the target chains and signs on them. */
+  /**
+   * Checks that a validator that voted Yes but missed the upgrade switches to the new chains and
+   * signs blocks on them.
+   */
   private void completes(Participant late) {
     List<Participant> nodes =
         network.leavers().stream()
@@ -115,8 +125,8 @@ final class LateStep {
   }
 
   /**
-   * Checks that the node continues the source chains past the activation height and stores no other
-   * chains.
+   * Checks that the node follows the old chains past the upgrade's activation height and stores no
+   * other chains.
    */
   private void continuesSourceChains(Participant late) {
     long alpha = voted.activation() + FURTHER;

@@ -14,13 +14,15 @@ import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.Postgres;
 
 /**
- * Runs the steps of the scenario in order: bootstrap, consensus, transfer, votes, split, swap,
- * joiner and the final checks. Each step is a class that observes the nodes from outside.
+ * Runs the steps of {@code adn testnet run} in order. The steps create a network, check consensus
+ * and a transfer, and vote on an upgrade. They then check the old and the new chains, add a joining
+ * validator, and run the final checks. Each step is a class that observes the nodes from outside.
  */
 final class Mission {
   /**
-   * Late nodes stop this many blocks before the activation height. The others wait a block interval
-   * for each absent proposer.
+   * Nodes that are meant to miss the upgrade are stopped this many blocks before the activation
+   * height. The number is small because the chain then slows down: it waits a block interval
+   * whenever a stopped node should propose.
    */
   private static final int LATE_BLOCKS = 7;
 
@@ -100,8 +102,9 @@ final class Mission {
   }
 
   /**
-   * Bootstraps a network with a clustered validator. Its database outlives the nodes, because the
-   * final checks read the journal from it.
+   * Creates a test network in which one validator runs on several machines with a shared database.
+   * The database keeps running after the nodes stop, because the final checks read the validator's
+   * journal from it.
    */
   private BootstrappedNetwork bootstrapCluster() throws IOException {
     Hosts hosts = Hosts.create(run, ClusterSetup.MACHINES);
@@ -114,7 +117,9 @@ final class Mission {
     return made;
   }
 
-  /** Runs the steps from the activation height on. */
+  /**
+   * Runs the steps of the scenario that take place at and after the upgrade's activation height.
+   */
   private void activation(BootstrappedNetwork made, VoteStep.Voted voted) throws IOException {
     if (!made.validators().approved()) {
       new UnchangedStep(run, made, voted).run();

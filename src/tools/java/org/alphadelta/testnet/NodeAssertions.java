@@ -11,8 +11,8 @@ final class NodeAssertions {
   private NodeAssertions() {}
 
   /**
-   * Checks that a joiner fetched the genesis from peers and that enough pinned governors attested
-   * it.
+   * Checks that a joining node fetched the genesis from its peers, and that at least {@code needed}
+   * of the governors that it trusts have signed that genesis.
    */
   static Check joined(GenesisStatusJson genesis, int needed, double seconds) {
     boolean ok =

@@ -13,19 +13,25 @@ record Plan(
     ChainParameterFlags numbers,
     long maxResidentMib,
     long maxSeconds) {
-  /** A node cannot run in less memory, so a lower limit is a mistake. */
+  /**
+   * The lowest value that {@code --max-resident-mb} accepts. A node cannot run in less memory, so a
+   * lower limit must be a mistake.
+   */
   private static final long LEAST_RESIDENT_MIB = 64;
 
   private static final long RESIDENT_MIB = 400;
 
-  /** Returns the plan for a command that runs no scenario. */
+  /**
+   * Returns a plan for commands that only set up or extend a test network and do not run the
+   * upgrade scenario.
+   */
   static Plan withoutRun(ChainParameterFlags numbers) {
     return new Plan(Optional.empty(), new Scenario(), true, 0, numbers, RESIDENT_MIB, 0);
   }
 
   /**
-   * Returns whether the run controls block production on the source chains (see {@link
-   * SourcePace}). It does not if the network is to keep running afterwards.
+   * Returns whether the test itself triggers the blocks of the chains before the upgrade (see
+   * {@link SourcePace}). This is false if the user has set {@code --keep} or a block interval.
    */
   boolean isPaced() {
     return !keep && !numbers.hasBlockInterval();

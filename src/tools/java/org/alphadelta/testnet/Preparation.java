@@ -20,15 +20,18 @@ import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
 import picocli.CommandLine;
 
-/** Validates a plan before anything is created, and then creates the context of the run. */
+/**
+ * Validates the options of a test run before any file is created, and then creates the run's {@link
+ * RunContext}.
+ */
 record Preparation(CliContext context, Function<CliContext, CommandLine> commands, Path base) {
   private static final LongSupplier NANOS = System::nanoTime;
 
   /**
-   * Validates the plan.
+   * Validates the options of a test run.
    *
-   * @throws OperatorError with exit code 2 and all reasons if the plan is invalid, or with exit
-   *     code 11 if this build does not run its networks
+   * @throws OperatorError with exit code 2 and all reasons if the options are invalid, or with exit
+   *     code 11 if this build does not support the chosen networks
    */
   void refuse(Plan plan) throws IOException {
     List<String> lines = new ArrayList<>(plan.impossible());
@@ -64,7 +67,9 @@ record Preparation(CliContext context, Function<CliContext, CommandLine> command
     }
   }
 
-  /** Returns the names of the latest run's live processes. */
+  /**
+   * Returns the names of the processes that the latest test run started and that are still running.
+   */
   private List<String> running() throws IOException {
     Optional<RunDirectory> latest = RunDirectory.latest(base);
     return latest.isEmpty()

@@ -106,7 +106,10 @@ final class RunCommand extends AdnCommand {
     return summary.passed() ? ExitCode.DONE : ExitCode.NO;
   }
 
-  /** Runs the scenario, stops or releases its processes, and removes the shutdown hook. */
+  /**
+   * Runs the scenario. Then stops the nodes, unless {@code --keep} asks to leave them running, and
+   * removes the JVM shutdown hook.
+   */
   private Summary ended(RunContext run, Thread hook) throws IOException {
     boolean finished = false;
     try {

@@ -42,15 +42,15 @@ record RunContext(
     return several.get(choice.nextInt(several.size()));
   }
 
-  /** Announces a step in the log and in the script. */
+  /** Announces a step of the test run, both in the log and as a comment in {@code commands.sh}. */
   void begin(String step, String sentence) {
     runLog.step(step, sentence);
     runner.comment(sentence);
   }
 
   /**
-   * Starts a node with the build that runs its network. If a handover to mainnet is ahead, the node
-   * runs under the supervisor script.
+   * Starts a node with the build of adn that supports its network. If the scenario upgrades to
+   * mainnet, the node runs under the supervisor script, which later starts the mainnet build.
    */
   void start(Participant participant, boolean archivist) {
     Path home = participant.home();
@@ -67,12 +67,15 @@ record RunContext(
     }
   }
 
-  /** Starts a command as the process of a node. */
+  /** Launches {@code command} and tracks the resulting process as the node {@code participant}. */
   void start(Participant participant, List<String> command) {
     start(participant, command, SystemCommand.quoted(command));
   }
 
-  /** Starts a command as the process of a node, and logs it as {@code typed}. */
+  /**
+   * Launches {@code command} and tracks the resulting process as the node {@code participant}. The
+   * log shows the text {@code typed} instead of the real command line.
+   */
   void start(Participant participant, List<String> command, String typed) {
     Path log = directory.log(participant.name());
     runner.shell(typed + " >>" + SystemCommand.quoted(log.toString()) + " 2>&1 &");

@@ -20,7 +20,10 @@ record RunDirectory(Path root) {
   private static final int MOST_IN_ONE_SECOND = 100;
   private static final List<Integer> PAIRS = List.of(0, 1);
 
-  /** Creates a directory below {@code base}, and points {@code latest} at it. */
+  /**
+   * Creates the directory for a new test run below {@code base}, and makes {@code base/latest}
+   * point to it.
+   */
   static RunDirectory create(Path base, LocalDateTime now) throws IOException {
     Files.createDirectories(base);
     String name = NAME.format(now);
@@ -44,7 +47,10 @@ record RunDirectory(Path root) {
             + "). Try again.");
   }
 
-  /** Returns the run that {@code latest} points to, if any. */
+  /**
+   * Returns the directory of the most recent test run, to which {@code base/latest} points, if
+   * there is one.
+   */
   static Optional<RunDirectory> latest(Path base) throws IOException {
     Path link = base.resolve(LATEST);
     if (!Files.isDirectory(link)) {
@@ -77,8 +83,9 @@ record RunDirectory(Path root) {
   }
 
   /**
-   * Returns the output directory of {@code adn genesis create} for the source (0) or target (1)
-   * chains.
+   * Returns the output directory of {@code adn genesis create}.
+   *
+   * @param pair 0 for the chains before the upgrade, 1 for the new chains
    */
   Path genesis(int pair) {
     return root.resolve("genesis" + pair);
@@ -88,7 +95,10 @@ record RunDirectory(Path root) {
     return genesis(pair).resolve("pins.json");
   }
 
-  /** Returns the pin file of a generation. */
+  /**
+   * Returns the pin file (the list of trusted governors) for the chains of the given network
+   * generation.
+   */
   Path pins(Generation generation) throws IOException {
     for (int pair : PAIRS) {
       if (generation.equals(Generation.of(Json.parse(Files.readString(pins(pair)))))) {

@@ -3,7 +3,7 @@ package org.alphadelta.testnet;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** The {@code --dir} option, which names the directory that holds all runs. */
+/** The {@code --dir} option, which names the directory that holds the files of all test runs. */
 final class RunsOption {
   @Option(
       names = "--dir",

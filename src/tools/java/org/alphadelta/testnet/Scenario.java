@@ -10,7 +10,8 @@ import org.alphadelta.harness.Postgres;
 import picocli.CommandLine.Option;
 
 /**
- * Command-line options that choose the networks of a run, the size of its committee, and the votes.
+ * The command-line options that define a test run: the networks before and after the upgrade, the
+ * number of validators, and how they vote.
  */
 final class Scenario {
   private static final int LEAST_VALIDATORS = 4;
@@ -52,7 +53,7 @@ final class Scenario {
 
   @Option(
       names = "--one-short",
-      description = "Cast one Yes vote too few, and check that nothing changes.")
+      description = "Cast one Yes vote too few, and check that no upgrade happens.")
   private boolean oneShort;
 
   @Option(
@@ -76,7 +77,10 @@ final class Scenario {
       description = "Configuration setting for every node, as in 'adn init'. May be repeated.")
   private List<String> settings = List.of();
 
-  /** Returns the {@code KEY=VALUE} settings for every home. */
+  /**
+   * Returns the {@code KEY=VALUE} configuration settings that apply to every node of the test
+   * network.
+   */
   List<String> settings() {
     return settings;
   }
@@ -99,7 +103,10 @@ final class Scenario {
     return new Generation(to, to == from ? 1 : 0);
   }
 
-  /** Returns whether the run ends with a handover to the mainnet build. */
+  /**
+   * Returns whether the test run upgrades to mainnet, in which case the mainnet build takes over
+   * the nodes.
+   */
   boolean endsInMainnet() {
     return to == NetworkId.MAINNET;
   }

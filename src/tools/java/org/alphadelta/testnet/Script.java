@@ -20,7 +20,10 @@ final class Script {
     this.file = file;
   }
 
-  /** Creates a script or continues an existing one; {@code launcher} is how adn was called. */
+  /**
+   * Creates the file that lists a test run's commands, or appends to it if it exists. {@code
+   * launcher} is the command with which the user started adn.
+   */
   static Script create(Path file, String launcher) throws IOException {
     Script script = new Script(file);
     if (Files.exists(file)) {

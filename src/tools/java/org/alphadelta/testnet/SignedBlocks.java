@@ -7,12 +7,16 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Searches the certificates that the {@code witness} node serves for a signature of {@code signer}.
+ * Checks that the validator {@code signer} takes part in consensus, by finding its signature in the
+ * commit certificates that the node {@code witness} serves.
  */
 record SignedBlocks(
     RunContext run, String step, Generation generation, Participant witness, Participant signer) {
 
-  /** Waits until the signer has signed a block at or above the given height on each chain. */
+  /**
+   * Waits until the validator under test has signed an Alpha block at or above {@code alphaFrom}
+   * and a Delta block at or above {@code deltaFrom}.
+   */
   void check(Watch watch, String name, long alphaFrom, long deltaFrom) {
     long alpha = signed(watch, ChainKind.ALPHA, alphaFrom);
     long delta = signed(watch, ChainKind.DELTA, deltaFrom);

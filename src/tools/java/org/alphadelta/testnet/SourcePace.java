@@ -10,13 +10,13 @@ import org.alphadelta.harness.Pacemaker;
 import org.alphadelta.harness.Participant;
 
 /**
- * Controls block production on the source chains, so that the voting period cannot end before all
+ * Controls block production before the upgrade, so that the voting period cannot end before all
  * votes are cast.
  *
- * <p>The source chains have a block interval of ten seconds, and transfers trigger blocks at the
- * usual rate. The transfers stop on Alpha while the validators vote, which stretches the voting
- * period to minutes without slowing the run. This class does nothing unless {@link Plan#isPaced} is
- * true.
+ * <p>The chains are configured to produce an empty block only every ten seconds. This class makes
+ * them run faster by sending transfers, each of which triggers a block. While the validators vote,
+ * it sends no transfers to Alpha. The voting period, which is counted in Alpha blocks, can then
+ * last minutes. This class does nothing unless {@link Plan#isPaced} is true.
  */
 final class SourcePace implements AutoCloseable {
   private static final Duration DELTA_PAUSE = Duration.ofSeconds(1);
@@ -44,7 +44,10 @@ final class SourcePace implements AutoCloseable {
     alpha.ifPresent(pacemaker -> pacemaker.runTo(Long.MAX_VALUE));
   }
 
-  /** Drives Alpha to this height and holds it there. */
+  /**
+   * Sends transfers to trigger Alpha blocks until the chain reaches {@code height}, and then stops
+   * sending.
+   */
   void holdAt(long height) {
     alpha.ifPresent(pacemaker -> pacemaker.advanceTo(height));
   }

@@ -14,16 +14,22 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Waits for the activation height on a remaining validator, and checks that both source chains
- * continue without the departing validators.
+ * Checks that the old Alpha and Delta chains continue after the Yes voters have left them in an
+ * upgrade. The step first waits until a remaining validator reaches the activation height.
  */
 final class SplitStep {
   private static final String STEP = "split";
 
-  /** The number of blocks that the remaining validators must produce alone on each chain. */
+  /**
+   * The number of blocks that the remaining validators must produce on each old chain after the Yes
+   * voters have left.
+   */
   private static final long ALONE = 2;
 
-  /** The number of Delta blocks to check before the source committee's last Delta block. */
+  /**
+   * In an upgrade, the Delta chain passes to a smaller committee. The test also checks this many
+   * Delta blocks before the last block of the original committee.
+   */
   private static final int BEFORE = 3;
 
   private final RunContext run;
@@ -129,7 +135,8 @@ final class SplitStep {
   }
 
   /**
-   * Returns Delta's newest blocks, oldest first, starting a few blocks before the closing block.
+   * Returns Delta's newest blocks, oldest first. The list starts a few blocks before the last block
+   * that the pre-upgrade committee signed.
    */
   private List<BlockJson> newestDelta(long height) {
     List<BlockJson> blocks = new ArrayList<>();

@@ -43,7 +43,10 @@ record StatusPoll(Map<String, StatusJson> statuses) {
     return chain(name, generation, kind).map(ChainStatusJson::height).orElse(-1L);
   }
 
-  /** Returns whether all these nodes have reached both heights. */
+  /**
+   * Returns whether every node in {@code all} has reached at least height {@code alpha} on the
+   * Alpha chain and height {@code delta} on the Delta chain.
+   */
   boolean reached(Collection<Participant> all, Generation generation, long alpha, long delta) {
     return all.stream()
         .allMatch(

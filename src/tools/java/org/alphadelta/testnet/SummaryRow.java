@@ -9,8 +9,9 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * One node in the final table and in {@code summary.json}. Heights and hashes belong to the
- * generation that the node runs, and are empty if it did not respond.
+ * One node's row in the final table of a test run and in {@code summary.json}. The heights and
+ * hashes describe the chains that the node currently runs. They are empty if the node did not
+ * respond.
  */
 record SummaryRow(
     String name,

@@ -10,7 +10,8 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Waits until the Yes voters run the target chains, and checks those chains over REST and on disk.
+ * Waits until the validators that voted Yes have switched to the new chains, and checks those
+ * chains over REST and on disk.
  */
 final class SwapStep {
   private static final String STEP = "swap";
@@ -77,8 +78,8 @@ final class SwapStep {
   }
 
   /**
-   * Checks that every departing validator has completed the upgrade and still stores both the
-   * source and the target chains.
+   * Checks that every validator that voted Yes has completed the upgrade and stores both the old
+   * and the new chains.
    */
   private void completed(Watch watch) {
     watch.untilTrue(
@@ -109,7 +110,7 @@ final class SwapStep {
     run.runLog().check(Assertions.certified("swap.certificate", firstDelta, network.committee(1)));
   }
 
-  /** Checks that the source chains still produce blocks. */
+  /** Checks that the old chains still produce blocks after the upgrade. */
   private void stayed() {
     Watch watch = run.watch(stayers);
     Participant one = stayers.get(0);

@@ -12,15 +12,16 @@ import picocli.CommandLine.Command;
     description = "Run a local network and take it through an upgrade.",
     footer = {"  adn testnet run", "  adn testnet run --keep", "  adn testnet stop"})
 public final class TestnetCommand extends CommandGroup {
-  /** The default directory of all runs, relative to the working directory. */
+  /** The default directory for the files of all test runs, relative to the working directory. */
   static final String DIRECTORY = "adn-testnet";
 
   private TestnetCommand() {}
 
   /**
-   * Returns this command with its subcommands.
+   * Returns {@code adn testnet} with its subcommands.
    *
-   * @param commands builds the operator's command tree, which a run uses for its own commands
+   * @param commands builds the tree of ordinary adn commands, which a test run executes as an
+   *     operator would
    */
   public static CommandLine tree(CliContext context, Function<CliContext, CommandLine> commands) {
     return new CommandLine(new TestnetCommand())

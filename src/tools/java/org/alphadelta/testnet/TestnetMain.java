@@ -16,7 +16,7 @@ public final class TestnetMain {
     System.exit(Main.commands(context, List.of(testnet)).execute(args));
   }
 
-  /** Returns the operator commands that a run executes. */
+  /** Returns the tree of ordinary adn commands, which a test run executes as an operator would. */
   private static CommandLine commands(CliContext context) {
     return Main.commands(context, List.of());
   }

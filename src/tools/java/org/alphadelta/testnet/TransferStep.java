@@ -65,7 +65,7 @@ final class TransferStep {
     ConsensusStep.sameBlock(run, STEP + ".block", founders, generation, ChainKind.ALPHA, height);
   }
 
-  /** Checks that the balance grew by exactly this amount on every node. */
+  /** Checks that the recipient's balance grew by exactly {@code amount} on every node. */
   static Check moved(Map<String, Long> before, Map<String, Long> after, long amount, int nodes) {
     boolean ok =
         after.size() == nodes

@@ -10,7 +10,10 @@ import org.alphadelta.harness.Participant;
 final class UnchangedStep {
   private static final String STEP = "unchanged";
 
-  /** The number of blocks that every node must add after the activation height. */
+  /**
+   * The number of blocks that every node must add after the activation height of the rejected
+   * proposal.
+   */
   private static final long AFTER = 3;
 
   private final RunContext run;

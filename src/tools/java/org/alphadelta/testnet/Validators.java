@@ -9,16 +9,19 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 
 /**
- * The validators of a scenario: the source committee and one joiner of the target committee.
+ * The validators of a test scenario: the initial committee, and one validator that joins the new
+ * chains after the upgrade.
  *
- * <p>One public validator votes Yes and becomes a governor. The source committee has as many
- * governors as possible while the Yes votes still reach 67 %, so that one Yes vote fewer changes
- * the result.
+ * <p>The committee consists of governors, whose votes decide the upgrade, and public validators.
+ * One public validator votes Yes and becomes a governor of the new chains. The number of governors
+ * is chosen so that their Yes votes only just reach the required 67 %. With one Yes vote fewer, the
+ * proposal fails.
  */
 record Validators(List<Validator> all, boolean approved) {
   /**
-   * The minimum number of Yes voters. Together with the joiner they form the target committee, and
-   * they must be a quorum without it.
+   * The minimum number of validators that vote Yes. The committee of the new chains consists of
+   * these validators and one that joins later. The Yes voters must form a quorum before that
+   * validator has joined.
    */
   static final int LEAST_LEAVERS = 3;
 
@@ -26,21 +29,27 @@ record Validators(List<Validator> all, boolean approved) {
     all = List.copyOf(all);
   }
 
-  /** Returns a committee of {@code members}, of which {@code staying} vote No. */
+  /**
+   * Returns the validators for an approved upgrade. The initial committee has {@code members}
+   * validators, of which {@code staying} vote No.
+   */
   static Validators of(int members, int staying) {
     return of(members, members - staying - 1, governors(members, members - staying - 1), true);
   }
 
   /**
-   * Returns the same committee as {@link #of(int, int)}, but one governor's Yes vote short of
-   * approval.
+   * Returns the validators for a rejected upgrade. The committee is the same as in {@link #of(int,
+   * int)}, but the governors cast one Yes vote fewer than approval requires.
    */
   static Validators oneShort(int members, int staying) {
     int governors = governors(members, members - staying - 1);
     return of(members, needed(governors) - 1, governors, false);
   }
 
-  /** Returns a copy in which an observer of the source chains replaces the joiner. */
+  /**
+   * Returns a copy in which the node that joins later is not a validator. It only observes the old
+   * chains.
+   */
   Validators withObserver() {
     List<Validator> changed = new ArrayList<>(founders());
     changed.add(
@@ -49,8 +58,8 @@ record Validators(List<Validator> all, boolean approved) {
   }
 
   /**
-   * Returns the largest number of governors for which {@code yes} votes reach 67 %, leaving room
-   * for one public validator.
+   * Returns the largest number of governors among whom {@code yes} votes still make up 67 %. At
+   * least one of the {@code members} validators is left as a non-governor.
    */
   private static int governors(int members, int yes) {
     int governors = yes;
@@ -81,17 +90,23 @@ record Validators(List<Validator> all, boolean approved) {
     return new Validators(all, approved);
   }
 
-  /** Returns the source committee. */
+  /** Returns the validators of the initial committee, before the upgrade. */
   List<Validator> founders() {
     return all.subList(0, all.size() - 1);
   }
 
-  /** Returns the validator that is given only the pin file and one peer address. */
+  /**
+   * Returns the validator that joins after the upgrade. It starts with only one peer address and
+   * the list of trusted governors.
+   */
   Validator joiner() {
     return all.get(all.size() - 1);
   }
 
-  /** Returns the proposer, which is the only validator that is given the parameter files. */
+  /**
+   * Returns the validator that proposes the upgrade. Only this validator is given the genesis
+   * parameter files of the new chains.
+   */
   Validator proposer() {
     return all.get(0);
   }
@@ -100,17 +115,21 @@ record Validators(List<Validator> all, boolean approved) {
     return founders().stream().filter(v -> v.votes(ballot)).toList();
   }
 
-  /** Returns the validators that move to the target chains. */
+  /** Returns the validators that move to the new chains in the upgrade. */
   List<Validator> leavers() {
     return approved ? voting(Ballot.YES) : List.of();
   }
 
-  /** Returns the validators that remain on the source chains, possibly none. */
+  /** Returns the validators that remain on the old chains, possibly none. */
   List<Validator> stayers() {
     return approved ? voting(Ballot.NO) : founders();
   }
 
-  /** Returns the members of the source (0) or target (1) committee that have this role. */
+  /**
+   * Returns the committee members that have the given role.
+   *
+   * @param pair 0 for the committee before the upgrade, 1 for the committee of the new chains
+   */
   List<Validator> with(int pair, Role role) {
     return all.stream().filter(v -> v.role(pair).equals(Optional.of(role))).toList();
   }

@@ -17,7 +17,10 @@ import org.alphadelta.harness.Generation;
 final class VoteAssertions {
   private VoteAssertions() {}
 
-  /** Checks that the proposal in the chain state is the drafted proposal. */
+  /**
+   * Checks that the upgrade proposal stored on chain has the id, genesis hashes and activation
+   * height with which the test drafted it.
+   */
   static Check stored(Hash found, TermsJson terms, Hash id, CreatedGenesis pair, long activation) {
     Generation target = new Generation(terms.targetNetwork(), terms.targetGeneration());
     boolean ok =
@@ -45,8 +48,9 @@ final class VoteAssertions {
   }
 
   /**
-   * Checks the final counts. Every rule must be met, except the 67 % rule when there are too few
-   * Yes votes.
+   * Checks a proposal's tally after all votes are cast. The counts must equal the given numbers,
+   * and every approval rule must be met. The exception is when {@code yes} is below {@code needed}:
+   * then the rule that 67 % of the governors vote Yes must be the only unmet rule.
    */
   static Check closedTally(TallyJson tally, int needed, int yes, int no, int publicYes) {
     List<String> broken =
@@ -91,8 +95,8 @@ final class VoteAssertions {
   }
 
   /**
-   * Returns whether the journal records that the node has verified and stored all these parameter
-   * files.
+   * Returns whether a node's journal events show that it has verified and stored every genesis
+   * parameter file whose content id is in {@code cids}.
    */
   static boolean pinned(List<EventJson> events, List<String> cids) {
     List<String> pinned =
@@ -103,7 +107,10 @@ final class VoteAssertions {
     return cids.stream().allMatch(cid -> pinned.stream().anyMatch(text -> text.contains(cid)));
   }
 
-  /** Checks that every journal holds the same single decision. */
+  /**
+   * Checks that every node's journal records exactly one decision on the upgrade, and that all
+   * nodes recorded the same decision.
+   */
   static Check sameDecisions(Map<String, List<String>> decisions, int nodes) {
     List<List<String>> different = decisions.values().stream().distinct().toList();
     boolean ok = decisions.size() == nodes && different.size() == 1 && different.get(0).size() == 1;

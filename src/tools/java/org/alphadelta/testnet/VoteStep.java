@@ -41,7 +41,10 @@ final class VoteStep {
     this.watch = run.watch(founders);
   }
 
-  /** Runs the step. {@code signing} is the machine that signs for a clustered proposer. */
+  /**
+   * Proposes the upgrade and casts all votes. If the proposing validator runs on several machines,
+   * {@code signing} is the machine that currently signs for it.
+   */
   Voted run(Optional<Participant> signing) {
     Voted voted = propose();
     fetched(voted);
@@ -219,7 +222,10 @@ final class VoteStep {
     ballots(voted);
   }
 
-  /** Reads the ballots from a second node, which may be a block behind the first. */
+  /**
+   * Checks that the chain state holds each validator's vote. First waits until the queried node has
+   * counted all votes, because that node may be a block behind the others.
+   */
   private void ballots(Voted voted) {
     Map<String, String> found = new LinkedHashMap<>();
     Map<String, String> wanted = new LinkedHashMap<>();
@@ -243,8 +249,9 @@ final class VoteStep {
   }
 
   /**
-   * Checks the readiness attestations. A Yes vote counts only if its validator attests the expected
-   * hashes.
+   * Checks that no validator has reported genesis hashes that differ from those in the upgrade
+   * proposal. A Yes voter reports on chain which hashes it computed, and counts as ready only if
+   * they match.
    */
   private static Check ready(TallyJson tally) {
     int ready = tally.committed().size();
@@ -273,7 +280,7 @@ final class VoteStep {
     return node.require("/v1/proposals/" + id + "/tally", TallyJson.class);
   }
 
-  /** Returns a member of the source committee other than the proposer. */
+  /** Returns a validator of the initial committee other than the one that proposes the upgrade. */
   private Participant last() {
     return founders.get(founders.size() - 1);
   }

@@ -28,8 +28,9 @@ final class Watch {
   private final long planned;
 
   /**
-   * Creates a watch. {@code planned} is the number of blocks from proposal to activation, which
-   * extends the timeout.
+   * Creates a poller for the given nodes. {@code planned} is the number of blocks between the
+   * upgrade proposal and its activation. Each wait may last that many blocks in addition to {@link
+   * #MAX_BLOCKS}.
    */
   Watch(
       Collection<Participant> participants, Processes processes, LongSupplier nanos, long planned) {
@@ -40,10 +41,10 @@ final class Watch {
   }
 
   /**
-   * Polls until the function returns a value.
+   * Polls the nodes' status until {@code question} returns a value, and returns that value.
    *
    * @param what completes "waiting for ..." in the error message
-   * @throws MissionFailed if the wait fails
+   * @throws MissionFailed if the wait times out or a node exits
    */
   <T> T until(String step, String what, Function<StatusPoll, Optional<T>> question) {
     Deadline deadline = new Deadline(nanos.getAsLong(), planned);
@@ -79,7 +80,10 @@ final class Watch {
     }
   }
 
-  /** Tracks the progress of the chains during one wait. */
+  /**
+   * Decides when to give up waiting for a condition: when a chain has grown by too many blocks, or
+   * when no chain has grown for too long.
+   */
   static final class Deadline {
     private final Map<String, Long> first = new TreeMap<>();
     private final long blocks;

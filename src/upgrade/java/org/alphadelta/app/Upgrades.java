@@ -19,8 +19,8 @@ import org.alphadelta.swap.SwapCodecs;
 import org.alphadelta.swap.cli.UpgradeCommand;
 
 /**
- * Connects the upgrade code to the node. The mainnet build replaces this class with an empty
- * version.
+ * The entry points through which the node uses the code that carries out network upgrades. The
+ * mainnet build does not contain that code, and replaces this class with an empty version.
  */
 public final class Upgrades {
   private Upgrades() {}

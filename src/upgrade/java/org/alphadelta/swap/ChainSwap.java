@@ -29,16 +29,16 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.Linked;
 
 /**
- * The actor that carries out upgrades, one journaled step at a time. {@link SwapWork} does the file
- * work and {@link ChainSwapState} decides. The node is notified only after the decision is
- * persisted.
+ * The actor that carries out an upgrade, which moves this validator from its current chains to new
+ * ones. For each step, {@link SwapWork} does the file work and {@link ChainSwapState} decides which
+ * event to write to the journal. The node is notified only after that event is persisted.
  *
- * <p>The actor sends itself {@link Retry} to take the next step, and keeps doing so while an
- * upgrade is unfinished. A retry attempts blocked steps, repeats preflights, and resends orders
- * that have not taken effect. The operator can also trigger one.
+ * <p>While an upgrade is unfinished, the actor keeps sending itself {@link Retry}; the operator can
+ * send one too. On each retry the actor attempts the next step and repeats the checks that precede
+ * an upgrade. It also resends any instruction that the node has not carried out yet.
  *
- * <p>File work blocks, so the actor needs a blocking dispatcher. It fails with an exception on a
- * lost signing state, a failed sync or contradicting certificates.
+ * <p>The actor needs a dispatcher for blocking I/O. It throws an exception if a signing state file
+ * is lost, if a disk sync fails, or if two upgrade certificates contradict each other.
  */
 public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, ChainSwapState> {
   /** The name of the journal stream, which is also the persistence id. */

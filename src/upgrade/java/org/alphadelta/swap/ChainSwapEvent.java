@@ -12,15 +12,15 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.PairStarted;
 
 /**
- * The events of an upgrade from a source chain to its target chain, stored in the stream {@code
- * succession}.
+ * The events of an upgrade, which moves this validator from its current chains (the source) to new
+ * chains (the target). They are stored in the journal stream {@code succession}.
  */
 public sealed interface ChainSwapEvent extends Canonical {
   Hash proposal();
 
   /**
-   * The preflight passed: both genesis blocks were rebuilt and match the proposal, and the disk has
-   * enough space.
+   * This machine passed the checks that precede a proposed upgrade (the preflight). It rebuilt the
+   * new Alpha and Delta genesis blocks, they match the proposal, and the disk has enough space.
    */
   record Preflighted(
       Hash proposal, GenesisPairId source, GenesisPairId target, long activationHeight)
@@ -37,8 +37,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * The source's Alpha chain approved the proposal in {@code block} at {@code height}, as the
-   * certificate proves.
+   * The upgrade begins, because the old Alpha chain approved the proposal in {@code block} at
+   * {@code height}. {@code certificate} proves the approval.
    */
   record Activated(
       Hash proposal, GenesisPairId source, long height, Hash block, UpgradeCertificate certificate)
@@ -55,7 +55,10 @@ public sealed interface ChainSwapEvent extends Canonical {
             Activated::new);
   }
 
-  /** After activation, both genesis blocks were rebuilt and match the proposal. */
+  /**
+   * After the upgrade was approved, this node rebuilt the new Alpha and Delta genesis blocks, and
+   * both match the proposal.
+   */
   record AlphaGenesisVerified(Hash proposal, Hash alpha) implements ChainSwapEvent {
     public static final Codec<AlphaGenesisVerified> CODEC =
         Codec.of(
@@ -67,8 +70,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * The target chain pair's signing states, attestation and directory are durable, {@code
-   * chains/current} names it, and its Alpha chain starts.
+   * The node starts the new Alpha chain that the upgrade creates. All files for the new chains are
+   * on disk, and {@code chains/current} names them.
    */
   record AlphaStarted(Hash proposal, GenesisPairId target) implements ChainSwapEvent, PairStarted {
     public static final Codec<AlphaStarted> CODEC =
@@ -80,7 +83,10 @@ public sealed interface ChainSwapEvent extends Canonical {
             AlphaStarted::new);
   }
 
-  /** The target's Alpha chain has finalized as many blocks as Delta's genesis requires. */
+  /**
+   * The new Alpha chain of the upgrade has finalized the minimum number of blocks that must exist
+   * before the new Delta chain may start.
+   */
   record AlphaStable(Hash proposal, long height, Hash head) implements ChainSwapEvent {
     public static final Codec<AlphaStable> CODEC =
         Codec.of(
@@ -92,7 +98,10 @@ public sealed interface ChainSwapEvent extends Canonical {
             AlphaStable::new);
   }
 
-  /** Delta's stored genesis matches the proposal and refers to the running Alpha chain. */
+  /**
+   * The stored genesis of the new Delta chain matches the upgrade proposal, and refers to the new
+   * Alpha chain, which is already running.
+   */
   record DeltaGenesisVerified(Hash proposal, Hash delta) implements ChainSwapEvent {
     public static final Codec<DeltaGenesisVerified> CODEC =
         Codec.of(
@@ -113,7 +122,7 @@ public sealed interface ChainSwapEvent extends Canonical {
             DeltaStarted::new);
   }
 
-  /** The target's Delta chain has executed its first block. */
+  /** The upgrade is complete: the new Delta chain has executed its first block. */
   record Completed(Hash proposal, long height, Hash block) implements ChainSwapEvent {
     public static final Codec<Completed> CODEC =
         Codec.of(
@@ -126,8 +135,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * This node has finalized the source committee's last Delta block, so this validator has no more
-   * duties on the source chains.
+   * The old Delta chain has finalized the last block that the pre-upgrade committee must sign. This
+   * validator now has no more duties on the old chains.
    */
   record SourceClosed(Hash proposal, long height, Hash block) implements ChainSwapEvent {
     public static final Codec<SourceClosed> CODEC =
@@ -148,7 +157,10 @@ public sealed interface ChainSwapEvent extends Canonical {
       long activationHeight,
       Obstacle obstacle)
       implements ChainSwapEvent {
-    /** The maximum encoded size in bytes, enough for the three texts of an obstacle. */
+    /**
+     * The maximum encoded size of this event in bytes. Most of it is for the three text fields of
+     * the {@link Obstacle}.
+     */
     public static final int MAX_BYTES = 8 * Codec.SMALL_BYTES;
 
     public static final Codec<Blocked> CODEC =
@@ -163,7 +175,10 @@ public sealed interface ChainSwapEvent extends Canonical {
             Blocked::new);
   }
 
-  /** A blocked step succeeded on a retry. The event of that step follows. */
+  /**
+   * The upgrade was blocked by {@code obstacle}, and a retry has now succeeded. The next event in
+   * the journal records the step that succeeded.
+   */
   record Resumed(Hash proposal, Obstacle obstacle, Occasion occasion) implements ChainSwapEvent {
     public static final Codec<Resumed> CODEC =
         Codec.of(
@@ -175,7 +190,10 @@ public sealed interface ChainSwapEvent extends Canonical {
             Resumed::new);
   }
 
-  /** The chain can no longer approve the proposal, so its preparation is abandoned. */
+  /**
+   * The chain can no longer approve this upgrade proposal, so the node has stopped preparing for
+   * it.
+   */
   record Dropped(Hash proposal) implements ChainSwapEvent {
     public static final Codec<Dropped> CODEC =
         Codec.of(
@@ -185,7 +203,10 @@ public sealed interface ChainSwapEvent extends Canonical {
             Dropped::new);
   }
 
-  /** The home has all files that the mainnet build needs to run the target. */
+  /**
+   * An upgrade to mainnet has finished its work in this process. The home has the files of the
+   * mainnet chains, and the mainnet build of adn must now be started to run them.
+   */
   record HandedOver(Hash proposal, GenesisPairId target) implements ChainSwapEvent {
     public static final Codec<HandedOver> CODEC =
         Codec.of(

@@ -28,24 +28,26 @@ import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
 /**
- * The immutable state of every upgrade that this validator has prepared or carried out. A source
- * has at most one successor, so the activated upgrades form a sequence. Each upgrade moves through
- * these {@link UpgradeStep}s:
+ * The immutable state of every upgrade that this validator has prepared or carried out. An upgrade
+ * is activated when the chain approves it. A chain approves at most one upgrade, so the activated
+ * upgrades form a sequence. Each upgrade moves through these {@link UpgradeStep}s:
  *
  * <pre>
- * (none)                 -> ANNOUNCED (the preflight failed), PREFLIGHTED or ACTIVATED
+ * (none)                 -> ANNOUNCED (the advance checks failed), PREFLIGHTED or ACTIVATED
  * ANNOUNCED              -> PREFLIGHTED, ACTIVATED or (none)
  * PREFLIGHTED            -> ACTIVATED or (none)
  * ACTIVATED              -> ALPHA_GENESIS_VERIFIED
- * ALPHA_GENESIS_VERIFIED -> ALPHA_STARTED, or HANDED_OVER (to mainnet, once the source is closed)
+ * ALPHA_GENESIS_VERIFIED -> ALPHA_STARTED, or HANDED_OVER (to mainnet, once the old chains end)
  * ALPHA_STARTED          -> ALPHA_STABLE
  * ALPHA_STABLE           -> DELTA_GENESIS_VERIFIED
  * DELTA_GENESIS_VERIFIED -> DELTA_STARTED
  * DELTA_STARTED          -> COMPLETED
  * </pre>
  *
- * <p>Dropped removes an upgrade that is not activated. Blocked and Resumed keep the step and occur
- * only before ALPHA_STARTED. SourceClosed keeps the step and occurs once, after activation.
+ * <p>The event Dropped removes an upgrade that is not activated. The events Blocked and Resumed do
+ * not change the step, and occur only before ALPHA_STARTED. The event SourceClosed marks the end of
+ * this validator's work on the old chains. It occurs once, after activation, and does not change
+ * the step either.
  */
 public final class ChainSwapState {
   public static final ChainSwapState EMPTY =
@@ -67,8 +69,8 @@ public final class ChainSwapState {
   }
 
   /**
-   * Returns the upgrade to show in the status: a blocked one if there is any, otherwise the one
-   * that advanced last.
+   * Returns the upgrade to show in the node's status. A blocked upgrade takes priority. Otherwise
+   * it is the upgrade that made progress most recently.
    */
   public Optional<Upgrade> shown() {
     return known().stream()
@@ -79,7 +81,10 @@ public final class ChainSwapState {
         .or(() -> line().reversed().stream().findFirst());
   }
 
-  /** Returns the activated upgrades, followed by those that may still be activated. */
+  /**
+   * Returns the upgrades that the chain has approved, in order of approval, followed by the
+   * proposed upgrades that may still be approved.
+   */
   public List<Upgrade> known() {
     return Stream.concat(line().stream(), pending()).toList();
   }
@@ -88,13 +93,16 @@ public final class ChainSwapState {
     return prepared().stream().filter(u -> leaving(u.source()).isEmpty());
   }
 
-  /** Returns the activated upgrades in order of activation. */
+  /**
+   * Returns the upgrades that were approved and that this validator has begun or finished, oldest
+   * first.
+   */
   public List<Upgrade> line() {
     return line.stream().map(this::known).toList();
   }
 
   /**
-   * Returns the first activated upgrade whose next step can be taken now, without waiting for a
+   * Returns the oldest approved upgrade whose next step can be taken now, without waiting for a
    * block or a message.
    */
   public Optional<Upgrade> due() {
@@ -115,7 +123,10 @@ public final class ChainSwapState {
         .findFirst();
   }
 
-  /** Returns the latest upgrade whose target chain pair this build runs. */
+  /**
+   * Returns the latest upgrade whose new chains this node has started. An upgrade to mainnet never
+   * counts, because a different build of adn runs those chains.
+   */
   public Optional<Upgrade> running() {
     return line().stream().filter(u -> u.step().isStarted()).reduce((earlier, later) -> later);
   }
@@ -126,8 +137,9 @@ public final class ChainSwapState {
   }
 
   /**
-   * Returns whether this activation is already recorded, regardless of who signed this copy of the
-   * certificate.
+   * Returns whether the journal already records the approved upgrade that {@code certificate}
+   * proves. Only the proposal and the approving block are compared, because two valid certificates
+   * for one upgrade can have different signers.
    */
   public boolean isActivatedBy(GenesisPairId source, UpgradeCertificate certificate) {
     return leaving(source)
@@ -152,19 +164,25 @@ public final class ChainSwapState {
     return upgrades.values().stream().filter(Upgrade::isUnfinished).toList();
   }
 
-  /** Returns the upgrades that have had a preflight, successful or not, and are not activated. */
+  /**
+   * Returns the proposed upgrades that are not approved yet, but for which this machine has already
+   * run its advance checks (the preflight). Upgrades that failed the checks are included.
+   */
   public List<Upgrade> prepared() {
     return upgrades.values().stream().filter(u -> !u.step().isActivated()).toList();
   }
 
-  /** Decides a command. A repeated command produces no events. */
+  /**
+   * Decides which journal events a command produces, or refuses the command. Repeating a command
+   * produces no further events.
+   */
   public SwapDecision decide(SwapCommand command) {
     return new SwapRules(this).decide(command);
   }
 
   /**
-   * Like {@link #decide(SwapCommand)}, and adds a {@link Resumed} event if the command overcame an
-   * obstacle.
+   * Like {@link #decide(SwapCommand)}, but if the command unblocks a blocked upgrade, the events
+   * start with {@link Resumed}. {@code occasion} says what triggered the retry.
    */
   public SwapDecision decide(SwapCommand command, Occasion occasion) {
     SwapRules rules = new SwapRules(this);

@@ -6,13 +6,19 @@ import java.util.Optional;
 import org.alphadelta.ledger.BlockExecutor;
 
 /**
- * Compares this machine's clock with the timestamps of recent blocks. It is not thread-safe.
+ * Estimates how far this machine's clock is from the clocks of the other validators. Each sample is
+ * the local time at which a block was seen, minus the block's timestamp. This class is not
+ * thread-safe.
  *
- * <p>A block is decided some time after its timestamp, so the smallest differences are the most
- * accurate. The smallest third is ignored, because up to a third of the proposers may lie.
+ * <p>Consensus delay inflates the samples, so small samples are the most accurate. Up to a third of
+ * the proposers may lie, however. The estimate is therefore the smallest sample that remains after
+ * the lowest third is dropped.
  */
 final class ClockComparison {
-  /** The number of samples needed for a result. */
+  /**
+   * The minimum number of block timestamps that must be compared with the local clock before the
+   * clock can be reported as wrong.
+   */
   static final int LEAST = 5;
 
   private static final int MOST = 9;
@@ -27,8 +33,8 @@ final class ClockComparison {
   }
 
   /**
-   * Returns an obstacle if the clock is so far off that this machine and the others would reject
-   * each other's blocks.
+   * Returns a reason to block the upgrade if this machine's clock is so far off that this validator
+   * and the others would reject each other's blocks.
    */
   Optional<Obstacle> obstacle() {
     if (aheadMillis.size() < LEAST) {
@@ -43,7 +49,7 @@ final class ClockComparison {
         Obstacle.of(
             Obstacle.Kind.CLOCK_WRONG,
             "clock of this machine",
-            (ahead < 0 ? "behind" : "ahead of") + " other validators",
+            "a time " + (ahead < 0 ? "behind" : "ahead of") + " other validators",
             "at most " + BlockExecutor.MAX_DRIFT_MILLIS + " ms from them"));
   }
 }

@@ -15,10 +15,12 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.Proposal;
 
 /**
- * Runs the preflight of open proposals before this validator votes, because a Yes is final.
+ * Checks whether this machine could carry out each open upgrade proposal, before the validator
+ * votes. The operator needs to know in advance, because a Yes vote cannot be changed.
  *
- * <p>Its findings are warnings, not journal events. Any member can submit a proposal that fails the
- * preflight, and that must not make other validators unready. All proposals share one time budget.
+ * <p>A failed check produces only a warning, and is not written to the journal. Any committee
+ * member can submit a proposal that fails the check, and such a proposal must not make other nodes
+ * report that they are not ready. The checks of all proposals share one rate limit.
  */
 final class EarlyPreflight {
   private static final class Watched {
@@ -47,9 +49,10 @@ final class EarlyPreflight {
   }
 
   /**
-   * Runs the preflight of one open proposal, if one is due. Returns the findings for the source
-   * chain if they have changed. Nothing is checked while this validator has a Yes vote on an open
-   * proposal, so that its activation is not delayed.
+   * Checks whether this machine could carry out one of the open upgrade proposals, if a check is
+   * due. Returns the warnings for all open proposals of the chain, or empty if the warnings have
+   * not changed. No check runs while this validator has a Yes vote on an open proposal, because it
+   * could delay that upgrade.
    */
   Optional<Foreseen> look(Supported now) {
     Foreseen before = findings(now.source());

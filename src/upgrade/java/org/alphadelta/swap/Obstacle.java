@@ -30,10 +30,16 @@ import org.alphadelta.swap.ChainSwapEvent.Blocked;
  */
 public record Obstacle(Kind kind, String subject, String found, String expected)
     implements Canonical, Rejection {
-  /** The maximum length of each text. {@link #of} truncates longer ones. */
+  /**
+   * The maximum length in characters of {@code subject}, {@code found} and {@code expected}. {@link
+   * #of} truncates longer texts.
+   */
   private static final int MAX_CHARACTERS = 500;
 
-  /** The kinds of obstacle. Their numbers are part of the journal format. */
+  /**
+   * The reasons for which an upgrade can be blocked. Their numbers are stored in the journal and
+   * must not change.
+   */
   public enum Kind implements Numbered {
     PARAMETERS_MISSING(1, "parameters-missing"),
     PARAMETERS_DAMAGED(2, "parameters-damaged"),
@@ -97,8 +103,9 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   /**
-   * Reports that the accounts of a parameter file are incomplete. They are fetched along with the
-   * file.
+   * Creates the obstacle for a genesis parameter file that is present, but whose separately stored
+   * list of accounts is incomplete. The node handles this like a missing parameter file and fetches
+   * the rest from peers.
    */
   static Obstacle missing(ChainKind chain, Cid cid, AccountsRoot accounts) {
     return of(
@@ -109,7 +116,11 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   static Obstacle damaged(ChainKind chain, Cid cid, String reason) {
-    return of(Kind.PARAMETERS_DAMAGED, chain + " parameters", reason, cid.toString());
+    return of(
+        Kind.PARAMETERS_DAMAGED,
+        chain + " parameters",
+        "a damaged file (" + reason + ")",
+        cid.toString());
   }
 
   static Obstacle malformed(ChainKind chain, String found) {
@@ -140,8 +151,8 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   /**
-   * Reports too little disk space. The text omits the free space, or every check would journal a
-   * new obstacle.
+   * Creates the obstacle for too little disk space. Its text omits the current free space, because
+   * a text that changed on every check would be written to the journal each time.
    */
   static Obstacle room(long neededMib) {
     return of(
@@ -160,7 +171,8 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   /**
-   * Returns the parameter file to fetch from peers, if the obstacle is a missing or damaged one.
+   * If the upgrade is blocked by a missing or damaged parameter file, returns that file's content
+   * id so that it can be fetched from peers.
    */
   Optional<Cid> missingFile() {
     return switch (kind) {
@@ -178,8 +190,9 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   /**
-   * Returns an obstacle if this build cannot run the target network and cannot hand the home over
-   * to a build that can.
+   * Returns an obstacle if this build of adn cannot run the network that an upgrade leads to.
+   * Mainnet is never an obstacle here, because the node exits at the end of that upgrade and the
+   * mainnet build continues.
    */
   static Optional<Obstacle> ofBuild(Predicate<NetworkId> runs, GenesisPairId target) {
     return runs.test(target.network()) || Upgrade.isHandover(target)
@@ -193,8 +206,9 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   /**
-   * Like {@link #ofBuild}, and also returns an obstacle if the mainnet build is needed but not
-   * installed.
+   * Returns an obstacle if no installed build of adn can run the network that an upgrade leads to.
+   * For mainnet, the launcher (if there is one) must have the mainnet jar. Any other network must
+   * be supported by this build.
    */
   static Optional<Obstacle> ofBuilds(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, GenesisPairId target) {

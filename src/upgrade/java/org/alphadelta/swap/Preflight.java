@@ -72,7 +72,10 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
     }
   }
 
-  /** Checks that this build can run the target, or that the build which takes over is installed. */
+  /**
+   * Checks that adn can run the network that a proposed upgrade leads to. For mainnet, the separate
+   * mainnet build must be installed. Any other network must be supported by this build.
+   */
   public static Check build(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, ProposalTerms terms) {
     NetworkId target = terms.targetNetwork();

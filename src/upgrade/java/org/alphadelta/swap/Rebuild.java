@@ -15,8 +15,9 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.genesis.ParameterStore;
 
 /**
- * Rebuilds both genesis blocks of a proposal from the parameter files in this home, and compares
- * them with the proposal field by field. Its only write is to quarantine a damaged parameter file.
+ * Rebuilds the Alpha and Delta genesis blocks of an upgrade proposal from the parameter files in
+ * this home, and compares them with the proposal field by field. It writes nothing, except that it
+ * moves a damaged parameter file to quarantine.
  */
 final class Rebuild {
   private final ParameterStore store;
@@ -52,7 +53,8 @@ final class Rebuild {
       case ParameterStore.Found found ->
           switch (GenesisParameters.CODEC.decode(found.content())) {
             case Decoded.Malformed<GenesisParameters>(var rejection) ->
-                new Obstructed(Obstacle.malformed(kind, rejection.sentence()));
+                new Obstructed(
+                    Obstacle.malformed(kind, "a malformed file (" + rejection.sentence() + ")"));
             case Decoded.Ok<GenesisParameters>(GenesisParameters value) when value.kind() == kind ->
                 value
                     .stored()

@@ -2,9 +2,12 @@ package org.alphadelta.swap;
 
 import org.alphadelta.genesis.GenesisPair;
 
-/** The result of rebuilding both genesis blocks from their parameter files. */
+/**
+ * The result of rebuilding the Alpha and Delta genesis blocks of an upgrade proposal from its
+ * parameter files. It is either the matching genesis or the reason why the upgrade is blocked.
+ */
 public sealed interface RebuiltPair {
-  /** Both genesis blocks match the proposal. */
+  /** The rebuilt Alpha and Delta genesis blocks both match the upgrade proposal. */
   record Ready(GenesisPair pair) implements RebuiltPair {}
 
   record Obstructed(Obstacle obstacle) implements RebuiltPair {}

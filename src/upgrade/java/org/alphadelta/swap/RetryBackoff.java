@@ -3,14 +3,18 @@ package org.alphadelta.swap;
 import java.time.Duration;
 
 /**
- * The delay between retries of unfinished upgrades. It doubles up to a limit. It is also always
- * much longer than the last check took, because that time grows with the genesis.
+ * Computes the delay between retries of an unfinished upgrade. The delay doubles from one second up
+ * to one minute. A retry may rebuild the genesis, which is slow for a large one, so the delay is
+ * also at least 50 times as long as the last attempt took.
  */
 final class RetryBackoff {
   static final Duration FIRST = Duration.ofSeconds(1);
   static final Duration LONGEST = Duration.ofMinutes(1);
 
-  /** The delay is at least this many times the duration of the last check. */
+  /**
+   * The delay before a retry is at least this many times as long as the last attempt took. Retries
+   * therefore use at most about 2 % of the time.
+   */
   private static final int SHARE = 50;
 
   private Duration next = FIRST;
@@ -20,7 +24,10 @@ final class RetryBackoff {
     next = FIRST;
   }
 
-  /** Returns the next delay, given how long the last check took. */
+  /**
+   * Returns the delay before the next retry, and doubles the delay for the retry after it. {@code
+   * took} is the duration of the last attempt; a slow attempt lengthens the delay.
+   */
   Duration next(Duration took) {
     Duration pause = next;
     next = shorter(next.multipliedBy(2), LONGEST);
@@ -28,7 +35,9 @@ final class RetryBackoff {
     return pause.compareTo(least) < 0 ? least : pause;
   }
 
-  /** Returns the shortest allowed delay after a check that took this long. */
+  /**
+   * Returns the minimum delay before the next retry, given that the last attempt took {@code took}.
+   */
   static Duration least(Duration took) {
     return took.multipliedBy(SHARE);
   }

@@ -19,13 +19,15 @@ import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Manages a validator's signing states for the target chain pair and, for a governor, its
- * attestation.
+ * Creates the files that a validator needs before it may sign on the new chains of an upgrade.
+ * These are one signing state per chain, which prevents double signing, and for a governor its
+ * attestation of the new genesis.
  */
 record SigningFiles(NodeEnvironment environment) {
   /**
-   * Attests the target genesis pair once if the key is a governor of the target committee. A
-   * mainnet pair is attested later, by the mainnet build.
+   * Signs and stores an attestation of the new genesis hashes, if the key is a governor of the new
+   * chains. Returns an obstacle if the key has already attested a different genesis. Does nothing
+   * for an upgrade to mainnet, because the mainnet build attests later.
    */
   Optional<Obstacle> attest(Upgrade upgrade, GenesisPair pair, Signer key) {
     boolean governor =
@@ -95,8 +97,8 @@ record SigningFiles(NodeEnvironment environment) {
   }
 
   /**
-   * Returns the key that signs on the target chain pair. It is empty for an observer, including a
-   * Yes voter that is not in the target committee.
+   * Returns this node's validator key if that key is in the committee of the upgrade's new chains.
+   * Otherwise returns empty, and the node follows the new chains without signing.
    */
   Optional<Signer> signer(Upgrade upgrade) {
     return environment
@@ -104,7 +106,10 @@ record SigningFiles(NodeEnvironment environment) {
         .filter(key -> upgrade.terms().successor().contains(key.publicKey()));
   }
 
-  /** Returns this validator's attestation of the target genesis, if it made one. */
+  /**
+   * Returns this validator's signature over the genesis hashes of the upgrade's new chains, if it
+   * has made one.
+   */
   Optional<SignedAttestation> attestation(Upgrade upgrade) {
     return signer(upgrade).flatMap(key -> slot(upgrade.target(), key).read());
   }

@@ -45,12 +45,13 @@ import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
 /**
- * Checks the stream {@code succession}. Steps must follow the order of {@link UpgradeStep}, and
- * Delta may start only after enough Alpha blocks. A source may be activated only once, and only as
- * approved in the stream {@code ratifier}.
+ * Checks the journal stream {@code succession}, which records the steps of this node's upgrades.
+ * Steps must follow the order of {@link UpgradeStep}, and the new Delta chain may start only after
+ * the new Alpha chain has enough blocks. Only one upgrade may start from any chain, and the stream
+ * {@code ratifier} must record its approval.
  *
- * <p>Each activation's certificate is verified as an outsider would verify it, and is compared with
- * the recorded votes.
+ * <p>Each upgrade certificate in the stream is verified, and is compared with the votes that the
+ * journal recorded.
  */
 public final class SuccessionCheck implements SemanticCheck {
   private final Map<Hash, RatifierEvent> decisions = new TreeMap<>();
@@ -93,8 +94,9 @@ public final class SuccessionCheck implements SemanticCheck {
   }
 
   /**
-   * Returns the chain pairs that {@code chains/current} may name. An upgrade's target is included
-   * from its activation on, because that file changes before AlphaStarted is journaled.
+   * Returns the chain pairs that the file {@code chains/current} may name, according to the latest
+   * upgrade. Between the upgrade's approval and its {@code AlphaStarted} event, both the old and
+   * the new pair are valid, because the file is changed before that event is written.
    */
   @Override
   public Set<GenesisPairId> running() {
@@ -173,7 +175,7 @@ public final class SuccessionCheck implements SemanticCheck {
     };
   }
 
-  /** Returns the steps in which an event is allowed. */
+  /** Returns the steps that an upgrade may be in immediately before this event. */
   static Set<UpgradeStep> before(ChainSwapEvent event) {
     return switch (event) {
       case Preflighted e -> Set.of(UpgradeStep.ANNOUNCED, UpgradeStep.PREFLIGHTED);

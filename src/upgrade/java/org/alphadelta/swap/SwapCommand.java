@@ -15,13 +15,16 @@ import org.alphadelta.governance.ProposalTerms;
  * that deciding needs no I/O.
  */
 public sealed interface SwapCommand {
-  /** A proposal on which this validator voted Yes, and the result of its preflight. */
+  /**
+   * Reports whether this machine could carry out an upgrade proposal on which this validator has
+   * voted Yes. {@code check} holds the rebuilt genesis or the obstacle.
+   */
   record Prepare(GenesisPairId source, Hash proposal, ProposalTerms terms, RebuiltPair check)
       implements SwapCommand {}
 
   /**
-   * Lists the proposals on a source chain that this validator voted Yes on and that can still be
-   * approved. Preparations for other proposals are dropped.
+   * Lists the upgrade proposals on the chains {@code source} that have this validator's Yes vote
+   * and can still be approved. The node stops preparing for all other proposals on those chains.
    */
   record KeepSupported(GenesisPairId source, List<Hash> proposals) implements SwapCommand {
     public KeepSupported {
@@ -30,9 +33,11 @@ public sealed interface SwapCommand {
   }
 
   /**
-   * Activates an upgrade.
+   * Begins an upgrade that the chain has approved.
    *
-   * @param verdict the result of verifying the certificate against the source's governors
+   * @param source the chains that the upgrade starts from
+   * @param verdict the result of verifying {@code certificate} against the governors of {@code
+   *     source}
    * @param self this node's validator key, if it has one
    */
   record Activate(
@@ -42,19 +47,25 @@ public sealed interface SwapCommand {
       Optional<PublicKey> self)
       implements SwapCommand {}
 
-  /** Both genesis blocks were rebuilt after activation. */
+  /**
+   * Reports the result of rebuilding the new Alpha and Delta genesis blocks after the upgrade was
+   * approved.
+   */
   record CheckGenesis(Hash proposal, RebuiltPair check) implements SwapCommand {}
 
   /**
-   * Reports the result of writing the target chain pair's files. {@code obstacle} is empty on
-   * success.
+   * Reports the result of writing the files that the upgrade's new chains need before they can
+   * start. {@code obstacle} is empty on success.
    */
   record Place(Hash proposal, Optional<Obstacle> obstacle) implements SwapCommand {}
 
   record Advance(GenesisPairId pair, ChainKind kind, long height, Hash head)
       implements SwapCommand {}
 
-  /** Delta's stored genesis was read and verified again. */
+  /**
+   * Reports that the genesis of the new Delta chain was read from disk and verified, just before
+   * that chain starts. {@code delta} is the genesis hash.
+   */
   record VerifyDelta(Hash proposal, Hash delta) implements SwapCommand {}
 
   record StartDelta(Hash proposal) implements SwapCommand {}

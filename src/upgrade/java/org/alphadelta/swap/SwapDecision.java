@@ -16,10 +16,16 @@ public sealed interface SwapDecision {
     }
   }
 
-  /** The activation is refused. */
+  /**
+   * The node refuses to begin an upgrade, because the upgrade certificate is invalid or does not
+   * contain this validator's Yes vote.
+   */
   record Refused(Rejection rejection) implements SwapDecision {}
 
-  /** One chain has two contradicting valid certificates. The node must keep both and stop. */
+  /**
+   * Two valid upgrade certificates for the same chain contradict each other, which proves a fork.
+   * The node must store both and stop.
+   */
   record Contradicted(UpgradeCertificate first, UpgradeCertificate second)
       implements SwapDecision, Rejection {
     @Override
@@ -41,8 +47,8 @@ public sealed interface SwapDecision {
   }
 
   /**
-   * Refuses an activation whose certificate lacks this validator's Yes. Only Yes voters leave the
-   * source.
+   * Returns the refusal to begin an upgrade whose certificate does not contain this validator's Yes
+   * vote. Only validators that voted Yes move to the new chains.
    */
   static SwapDecision noOwnYes(String self, Hash proposal) {
     return new Refused(

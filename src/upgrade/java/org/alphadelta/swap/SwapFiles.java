@@ -29,23 +29,25 @@ import org.alphadelta.store.signing.CertificateStore;
 
 /**
  * The file operations of an upgrade. Each can be repeated after a crash at any point, and none
- * changes the source chain's data.
+ * changes the data of the old chains.
  *
- * <p>The target's files are written in this order, each durable before the next: attestation,
- * signing states, chain directory, {@code chains/current}. A chain directory without a signing
- * state therefore always means that a file was lost, which causes a safety stop.
+ * <p>The files of the new chains are written in this order, each durable before the next: the
+ * attestation, the signing states, the chain directory, and {@code chains/current}. A crash
+ * therefore cannot leave a chain directory without its signing states. If the node finds that
+ * situation, a file was lost, and the node stops to avoid double signing.
  */
 public final class SwapFiles {
   private static final int INFO_LIMIT = 64 * 1024;
 
   /**
-   * The space needed besides the genesis, for signing states, attestation, certificate and journal.
+   * The disk space in bytes that an upgrade needs in addition to the new genesis. It covers the
+   * signing states, the attestation, the upgrade certificate and the journal events.
    */
   private static final long SPARE_BYTES = 256 * 1024;
 
   /**
-   * The number of accounts per MiB of disk space. An account takes about 110 bytes in a chain's
-   * store, and twice that during a compaction.
+   * An estimate of how many accounts fit in one MiB of disk space. An account takes about 110 bytes
+   * in a chain's store, and twice that during a LevelDB compaction.
    */
   private static final long ACCOUNTS_PER_MIB = 4_096;
 
@@ -65,13 +67,17 @@ public final class SwapFiles {
     this.pointer = new ChainPointer(environment.disk(), environment.home());
   }
 
-  /** Rebuilds both genesis blocks from the parameter files and compares every field. */
+  /**
+   * Rebuilds the Alpha and Delta genesis blocks of an upgrade proposal from its parameter files,
+   * and compares every field with the proposal.
+   */
   public RebuiltPair rebuild(GenesisPairId source, ProposalTerms terms) {
     return rebuild.check(source, terms);
   }
 
   /**
-   * Like {@link #rebuild}, and also checks the heap and writes a temporary file to every directory
+   * Checks in advance whether this machine could carry out an upgrade. It rebuilds the new genesis
+   * and checks the heap size and the free disk space. It also writes a test file to every directory
    * that the upgrade needs.
    *
    * @param heapBytes the maximum heap size of this process
@@ -97,7 +103,9 @@ public final class SwapFiles {
   }
 
   /**
-   * Estimates whether the disk can hold the genesis accounts, which are too many for a trial write.
+   * Returns an obstacle if the disk has too little space for the accounts of the new genesis. The
+   * space is estimated from the number of accounts, because a test write of that size would be too
+   * slow.
    */
   Optional<Obstacle> spaceShortage(GenesisPair target) {
     long stores =
@@ -114,16 +122,17 @@ public final class SwapFiles {
   }
 
   /**
-   * Checks that the heap can hold the source and target genesis pairs. Both stay in memory until
-   * the source committee's last Delta block is final.
+   * Returns the shortage if the heap cannot hold the genesis of both the old and the new chains.
+   * During an upgrade both are in memory, until this validator has finished its work on the old
+   * chains.
    */
   Optional<HeapShortage> heapShortage(GenesisPairId source, GenesisPair target, long heapBytes) {
     return HeapShortage.of(genesisBytes(source) + target.canonical().length(), heapBytes);
   }
 
   /**
-   * Estimates from the sizes of the parameter files whether the heap is too small, without
-   * rebuilding anything.
+   * Returns an obstacle if rebuilding the genesis of a proposal would need more heap than this
+   * process has. The estimate uses the sizes of the parameter files, without loading them.
    */
   Optional<Obstacle> obstacleToRebuild(GenesisPairId source, ProposalTerms terms, long heapBytes) {
     long files =
@@ -146,7 +155,10 @@ public final class SwapFiles {
     probe.clear();
   }
 
-  /** Verifies a certificate against the governors in this node's genesis of the source. */
+  /**
+   * Verifies an upgrade certificate against the governors of {@code source}, the chains that the
+   * upgrade starts from. The governors are read from this node's stored genesis of those chains.
+   */
   public UpgradeVerdict verify(GenesisPairId source, UpgradeCertificate certificate) {
     Pins trusted =
         directory(source)
@@ -192,10 +204,11 @@ public final class SwapFiles {
   }
 
   /**
-   * Restores the files of an upgrade that has started. A missing signing state is never recreated.
+   * Called at startup for an upgrade whose new chains were already started. Writes the upgrade
+   * certificate, the new genesis and {@code chains/current} again if they are missing. A missing
+   * signing state is never recreated, because that could lead to double signing.
    *
-   * @throws StoreDamage if a signing state is missing, as on a restored disk or another machine's
-   *     disk
+   * @throws StoreDamage if a signing state of the new chains is missing
    */
   public void ensure(Upgrade upgrade) {
     keep(upgrade.proof());
@@ -213,8 +226,9 @@ public final class SwapFiles {
   }
 
   /**
-   * Rebuilds a missing target genesis. Another machine of a clustered validator may have done the
-   * upgrade in its own home.
+   * Rebuilds and stores the genesis of the upgrade's new chains if this home lacks it. That can
+   * happen if the validator runs on several machines and a different machine carried out the
+   * upgrade. Returns the obstacle, if any.
    */
   private Optional<Obstacle> restoreGenesis(Upgrade upgrade) {
     if (directory(upgrade.target()).exists()) {
@@ -230,8 +244,9 @@ public final class SwapFiles {
   }
 
   /**
-   * Durably bars signing on the source's Alpha above the activation height. Call this only while no
-   * chain is running; otherwise the chain's signer does it.
+   * Records in the signing state that this validator must never sign on the old Alpha chain above
+   * the height at which the upgrade was approved. Call this only while no chain is running. On a
+   * running chain, the chain's signer makes this change itself.
    */
   void leave(Upgrade upgrade) {
     environment
@@ -265,15 +280,18 @@ public final class SwapFiles {
   }
 
   /**
-   * Returns the hash of Delta's stored genesis.
+   * Returns the genesis hash of the upgrade's new Delta chain, read from the stored genesis.
    *
-   * @throws StoreDamage if it does not refer to Alpha's genesis
+   * @throws StoreDamage if that genesis does not refer to the genesis of the new Alpha chain
    */
   public Hash delta(Upgrade upgrade) {
     return stored(upgrade.target()).delta().hash();
   }
 
-  /** Returns this validator's attestation of the target genesis, if it made one. */
+  /**
+   * Returns this validator's signature over the genesis hashes of the upgrade's new chains, if it
+   * has made one.
+   */
   public Optional<SignedAttestation> attestation(Upgrade upgrade) {
     return signing.attestation(upgrade);
   }
@@ -338,8 +356,9 @@ public final class SwapFiles {
   }
 
   /**
-   * Turns a full or unwritable disk into an obstacle. A failed sync stops the node instead, because
-   * the content on disk is unknown.
+   * Converts a disk failure, such as a full disk, to an obstacle that blocks the upgrade until a
+   * retry succeeds. A failed sync is rethrown and stops the node, because the content on disk is
+   * then unknown.
    */
   private static Obstacle obstacle(DiskFailure failure) {
     if (failure.isOfSync()) {

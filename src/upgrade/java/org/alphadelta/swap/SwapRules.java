@@ -83,7 +83,8 @@ record SwapRules(ChainSwapState state) {
   }
 
   /**
-   * Prepends a {@link Resumed} event if the first event is the successful retry of a blocked step.
+   * Returns {@code events}, preceded by a {@link Resumed} event if the upgrade was blocked and the
+   * first event shows that the blocked step has now succeeded.
    */
   List<ChainSwapEvent> withResumption(List<ChainSwapEvent> events, Occasion occasion) {
     Optional<ChainSwapEvent> resumed =

@@ -65,12 +65,16 @@ final class SwapWork {
   private final Predicate<NetworkId> runs;
 
   /**
-   * The proposals that the node has asked this process to prepare. The node repeats its requests,
-   * so they need not survive a restart.
+   * The upgrade proposals on which this validator has voted Yes and that it is preparing for, by
+   * id. The map is not persisted, because the node sends the {@link Prepare} requests again after a
+   * restart.
    */
   private final Map<Hash, Prepare> prepared = new TreeMap<>();
 
-  /** The prepared proposals that were checked since the last retry. */
+  /**
+   * The ids of the proposals whose advance checks (the preflight) have already run since the last
+   * retry. This limits the checks to one run per proposal and retry.
+   */
   private final Set<Hash> checked = new TreeSet<>();
 
   private final ClockComparison clocks = new ClockComparison();
@@ -79,8 +83,8 @@ final class SwapWork {
   private Occasion occasion = Occasion.TIME;
 
   /**
-   * The obstacle that prevents writing the files for the mainnet build, after the handover to that
-   * build was already journaled.
+   * At the end of an upgrade to mainnet, the node journals {@code HandedOver} and then writes the
+   * last files for the mainnet build. This field holds the reason why that write failed, if it did.
    */
   private Optional<Obstacle> notHandedOver = Optional.empty();
 
@@ -91,8 +95,9 @@ final class SwapWork {
   }
 
   /**
-   * Repairs the upgrade's files and returns the notifications that tell the node which chain pair
-   * to run. The node starts no chain before it receives them.
+   * Called after the journal has been replayed at startup. Restores any missing files of past
+   * upgrades, and returns the notifications that tell the node which chains to run. The node starts
+   * no chain before it receives them.
    */
   List<Notification> afterRecovery(ChainSwapState state) {
     Optional<Upgrade> running = state.running();
@@ -142,7 +147,10 @@ final class SwapWork {
     return orders;
   }
 
-  /** Returns the response to an activation that was already decided. */
+  /**
+   * Returns the reply to a repeated request to begin an upgrade. If the upgrade has already begun,
+   * the reply tells the node again to retire the old chains.
+   */
   static Optional<Notification> answer(ChainSwapState state, Activate repeated) {
     return state.leaving(repeated.source()).map(SwapWork::retire);
   }
@@ -157,7 +165,10 @@ final class SwapWork {
         .orElseGet(NoUpgrade::new);
   }
 
-  /** Returns the proposals that still need a preflight, and schedules each to be checked again. */
+  /**
+   * Returns the {@link Prepare} requests of the upgrades that are not approved yet. The actor sends
+   * them to itself on each retry, to check again that this machine could carry out those upgrades.
+   */
   List<Prepare> preparations(ChainSwapState state) {
     checked.clear();
     return pending(state);
@@ -167,19 +178,26 @@ final class SwapWork {
     return prepared.values().stream().filter(p -> state.leaving(p.source()).isEmpty()).toList();
   }
 
-  /** Returns the trigger of the latest retry. */
+  /**
+   * Returns what triggered the latest retry of an upgrade: the timer, the operator, or the arrival
+   * of a parameter file.
+   */
   Occasion occasion() {
     return occasion;
   }
 
-  /** Returns how long the last preflight took, or zero if the next retry runs none. */
+  /**
+   * Returns how long the latest advance check of an upgrade (the preflight) took, for computing the
+   * retry delay. Returns zero if no proposal is waiting for approval, because the next retry then
+   * skips that check.
+   */
   Duration lastPreflight(ChainSwapState state) {
     return pending(state).isEmpty() ? Duration.ZERO : lastPreflight;
   }
 
   /**
-   * Does a command's file work and returns the command to decide, or empty if there is nothing to
-   * decide.
+   * Does the file work and signature checks for an actor command. Returns the results as a {@link
+   * SwapCommand} for {@link ChainSwapState} to decide, or empty if there is nothing to decide.
    */
   Optional<SwapCommand> toDecide(ChainSwapState state, Command command) {
     return switch (command) {
@@ -247,19 +265,27 @@ final class SwapWork {
     return orders;
   }
 
-  /** Returns whether the next step can be taken immediately. */
+  /**
+   * Returns whether the next step of an upgrade should be taken immediately after {@code events}.
+   * It should not if the events say that the upgrade is blocked, or if the step must wait for a
+   * block or a message.
+   */
   static boolean goesOn(ChainSwapState state, List<ChainSwapEvent> events) {
     return state.due().isPresent() && events.stream().noneMatch(e -> e instanceof Blocked);
   }
 
-  /** Stores the second certificate of a forked chain as evidence. */
+  /**
+   * Stores an upgrade certificate that contradicts one accepted earlier for the same chain.
+   * Together the two are evidence of a fork.
+   */
   void keep(SwapDecision.Contradicted contradicted) {
     files.keep(contradicted.second());
   }
 
   /**
-   * Runs the preflight once per retry. The parameters never change, but files can be lost and disks
-   * can fill up.
+   * Checks whether this machine could carry out a proposed upgrade, at most once per retry. The
+   * check is repeated on every retry, because files can be lost and the disk can fill up before the
+   * upgrade is approved.
    */
   private Optional<SwapCommand> prepare(ChainSwapState state, Prepare c) {
     Hash proposal = c.proposal().id();
@@ -274,8 +300,9 @@ final class SwapWork {
   }
 
   /**
-   * Runs the preflight of an untrusted proposal. It checks the file sizes first, so that the
-   * proposal cannot exhaust the heap.
+   * Checks whether this machine could carry out a proposal on which the validator has not voted
+   * Yes. Anyone in the committee can submit a proposal, so the sizes of its parameter files are
+   * checked first. Loading oversized files could exhaust the heap.
    */
   RebuiltPair foresee(GenesisPairId source, Proposal proposal) {
     return files

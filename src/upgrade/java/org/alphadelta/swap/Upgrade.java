@@ -8,7 +8,14 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.ProposalTerms;
 
-/** One upgrade and its current step. {@code certificate} is present from ACTIVATED on. */
+/**
+ * The progress of one upgrade on this node, from the chains {@code source} to the new chains {@code
+ * target}.
+ *
+ * @param obstacle the reason why the upgrade is blocked, if it is
+ * @param certificate the proof of the upgrade's approval; present from step {@code ACTIVATED} on
+ * @param sourceClosed whether this validator has finished its work on the old chains
+ */
 public record Upgrade(
     Hash proposal,
     GenesisPairId source,
@@ -28,7 +35,7 @@ public record Upgrade(
     }
   }
 
-  /** Creates an upgrade that is not activated yet. */
+  /** Creates an upgrade that is proposed but not approved yet, and so has no certificate. */
   static Upgrade expected(
       Hash proposal,
       GenesisPairId source,
@@ -46,12 +53,20 @@ public record Upgrade(
         false);
   }
 
-  /** Returns the approved terms. The upgrade must be activated. */
+  /**
+   * Returns the terms of the approved proposal.
+   *
+   * @throws IllegalStateException if the upgrade has not been approved yet
+   */
   public ProposalTerms terms() {
     return proof().terms();
   }
 
-  /** Returns the certificate. The upgrade must be activated. */
+  /**
+   * Returns the certificate that proves the upgrade's approval.
+   *
+   * @throws IllegalStateException if the upgrade has not been approved yet
+   */
   public UpgradeCertificate proof() {
     return certificate.orElseThrow(
         () ->
@@ -59,7 +74,10 @@ public record Upgrade(
                 "the upgrade of proposal " + proposal + " is not activated; its step is " + step));
   }
 
-  /** Returns whether the target is mainnet, which another build runs. */
+  /**
+   * Returns whether this upgrade leads to mainnet. If so, this process does not run the new chains.
+   * It exits, and the mainnet build of adn takes over the home.
+   */
   public boolean isHandover() {
     return isHandover(target);
   }
@@ -74,8 +92,9 @@ public record Upgrade(
   }
 
   /**
-   * Returns true until the target chains are running and the source committee's last Delta block is
-   * final. An upgrade to mainnet stays unfinished until this process exits.
+   * Returns whether this upgrade still has work left. It is finished once both new chains are
+   * running and this validator has no more duties on the old chains. An upgrade to mainnet counts
+   * as unfinished until this process exits.
    */
   boolean isUnfinished() {
     return step != UpgradeStep.COMPLETED || !sourceClosed;

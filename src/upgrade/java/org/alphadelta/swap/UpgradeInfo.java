@@ -6,8 +6,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * The file {@code upgrade-info.json}, which tells operators and process supervisors which build
- * must continue and with which genesis. The node does not trust its content.
+ * The file {@code upgrade-info.json}, which the node writes at the end of an upgrade to mainnet. It
+ * tells operators and process supervisors which build of adn to start next, and with which genesis.
+ * The node itself does not rely on the file's content.
  */
 final class UpgradeInfo {
   private static final JsonMapper JSON = new JsonMapper();

@@ -17,8 +17,8 @@ import org.alphadelta.store.disk.HomeLayout;
  */
 record WriteProbe(Disk disk, HomeLayout home, String name) {
   /**
-   * The name of the node's test file. The preflight command uses a different name, because both may
-   * run at the same time.
+   * The name of the test file that a running node writes to check its directories. {@code adn
+   * upgrade preflight} uses a different name, because it may run at the same time.
    */
   static final String OF_NODE = "preflight.new";
 
@@ -27,9 +27,10 @@ record WriteProbe(Disk disk, HomeLayout home, String name) {
   private static final int PART_BYTES = 256 * 1024;
 
   /**
-   * Writes and deletes the files.
+   * Writes and deletes a test file in each directory that an upgrade needs.
    *
-   * @param genesisBytes the size of the target genesis
+   * @param genesisBytes the size of the new genesis; the test file in {@code chains/} gets this
+   *     size
    * @throws DiskFailure if a write fails
    */
   void run(long genesisBytes) {
@@ -40,7 +41,7 @@ record WriteProbe(Disk disk, HomeLayout home, String name) {
     }
   }
 
-  /** Deletes the files that an interrupted probe left behind. */
+  /** Deletes any test files that were left behind when a process was killed during {@link #run}. */
   void clear() {
     folders().forEach(folder -> disk.delete(folder.resolve(name)));
   }

@@ -12,13 +12,16 @@ public enum Activity implements Labeled {
   /** The node only follows the chain, because it is not in the next committee. */
   SYNCING,
   /**
-   * The validator has left Alpha and still votes on Delta until the source committee's last Delta
-   * block is final.
+   * An upgrade has removed this validator from Alpha. It still votes on Delta until the last Delta
+   * block of the pre-upgrade committee is final.
    */
   CLOSING,
-  /** The validator has left this chain, or the chain produces no more blocks. */
+  /** The validator has left this chain through an upgrade, or the chain produces no more blocks. */
   STOPPED,
-  /** The validator has left both chains, and the node only serves their blocks. */
+  /**
+   * The validator has left both Alpha and Delta through an upgrade. The node only serves their
+   * stored blocks to peers.
+   */
   ARCHIVED;
 
   @Override

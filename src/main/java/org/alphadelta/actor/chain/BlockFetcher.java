@@ -38,13 +38,14 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   record Advanced(ChainHead head) implements Command {}
 
   /**
-   * Asks this actor to keep a block that local consensus has decided, until the ledger can apply
-   * it.
+   * Asks this actor to hold a Delta block that consensus has decided but the ledger cannot apply
+   * yet, because Alpha is behind. The actor passes the block to the ledger again later.
    */
   record Keep(CertifiedBlock decided) implements Command {}
 
   /**
-   * Alpha has executed a block, which a Delta block may have been waiting for. Sent only on Delta.
+   * The Alpha chain has executed a new block, so a Delta block that refers to it may now be
+   * applicable. Only Delta's fetcher receives this message.
    */
   record AlphaAdvanced() implements Command {}
 
@@ -55,8 +56,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private static final Duration POLL_INTERVAL = Duration.ofMillis(150);
 
   /**
-   * The interval at which an idle chain repeats its height. A peer that opened the chain after
-   * connecting has missed the last announcement, and the next block may need that peer's vote.
+   * The interval at which this node announces its height again while no new block arrives. A peer
+   * that was still starting the chain may have missed the previous announcement. That peer must
+   * catch up, because the next block may need its vote.
    */
   private static final long REPEAT_MILLIS = 1_000;
 
@@ -74,7 +76,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   /** Whether the newest block still has to be announced to committee members. */
   private boolean unannounced;
 
-  /** Whether the ledger is applying a block from this actor. */
+  /** Whether this actor has passed a block to the ledger and is waiting for the ledger's reply. */
   private boolean applying;
 
   static Behavior<Command> create(
@@ -161,8 +163,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   /**
-   * Announces a new block. Committee members decide blocks themselves, so they get at most one
-   * announcement per poll interval. On a fast chain this saves a third of their frames.
+   * Announces this node's new height to its peers. Committee members get at most one announcement
+   * per {@link #POLL_INTERVAL}, because they learn of new blocks through consensus anyway. On a
+   * fast chain, this saves a third of the frames sent to them.
    */
   private void announceNew() {
     if (clock.millis() - announcedMillis >= POLL_INTERVAL.toMillis()) {
@@ -214,8 +217,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   /**
-   * Warns that a peer that is ahead could not send a block. It has pruned the block or started from
-   * a later snapshot.
+   * Logs a warning that a peer is ahead of this node but could not supply the next block. Such a
+   * peer has pruned the block or has started from a later snapshot.
    */
   private void warnMissingBlock(PeerConnection peer) {
     if (peer.peerClass() != PeerClass.STRANGER && lacking.isDue()) {
@@ -248,8 +251,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   /**
-   * Handles the ledger's reply to a block. If the ledger applied the block, passes it the next
-   * block immediately.
+   * Handles the ledger's reply to a fetched block. If the ledger has applied that block, sends it
+   * the next fetched block immediately.
    */
   private void taken(ChainHead newest) {
     applying = false;

@@ -24,11 +24,12 @@ import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
 
 /**
- * Serves one chain's final blocks to peers, round-robin.
+ * Serves one chain's final blocks to peers, round-robin. This actor shares nothing with consensus
+ * except the block store.
  *
- * <p>Each peer has at most one response in flight, and a request is acknowledged only when its
- * response has been written. The node therefore stops reading from a peer that asks too fast or
- * does not read. This actor shares only the block store with consensus.
+ * <p>Each peer has at most one response in flight. A request counts as unhandled until its response
+ * has been written, and the node stops reading from a peer with too many unhandled messages. This
+ * throttles peers that ask too fast or do not read.
  */
 public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Command> {
 
@@ -44,9 +45,9 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private static final int PERCENT = 4;
 
   /**
-   * The estimated CPU time in nanoseconds for encoding, encrypting and writing a response. With
-   * this cost, configured peers and untrusted peers each get at most 20 responses a second, of up
-   * to 50 blocks each.
+   * The estimated CPU time in nanoseconds for encoding, encrypting and writing one response. It is
+   * charged to the CPU budget for serving blocks. That budget then allows all untrusted peers
+   * together at most 20 responses a second, and all configured peers together another 20.
    */
   private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -141,7 +142,10 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     }
   }
 
-  /** Schedules the next response as a message to self, so that new requests are seen in between. */
+  /**
+   * Schedules the next response by sending this actor a message. Going through the mailbox lets the
+   * actor queue newly arrived requests between two responses.
+   */
   private void scheduleNext() {
     Optional<Long> pause = queue.pauseNanos(clock.nanos());
     if (!working && pause.isPresent()) {
@@ -155,7 +159,9 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   }
 
   /**
-   * Serves a request. The cost is charged before sending, so it applies to the peer's next request.
+   * Reads the requested blocks and sends them to the peer. The time spent is charged to the CPU
+   * budget of the peer's class (for example, all untrusted peers). Later requests from that class
+   * wait if the budget is used up.
    */
   private void serve(FairQueue.Turn<PeerConnection.Received> turn) {
     long begun = clock.nanos();

@@ -46,8 +46,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Validates a candidate for the next block. The reply is {@link Validated}. For a Delta block it
-   * is delayed until the Alpha block that it references has been executed.
+   * Asks the ledger to validate a block proposed for the next height. The reply is {@link
+   * Validated}. A Delta block refers to an Alpha block, so its reply is delayed until this node has
+   * executed that Alpha block.
    */
   record Validate(BlockExecutor.Candidate candidate, ActorRef<Answer> replyTo) implements Command {}
 
@@ -55,7 +56,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   record Build(long height, int round, List<SignedTransaction> candidates, ActorRef<Answer> replyTo)
       implements Command {}
 
-  /** Replies to the consensus actor. */
+  /** A reply from the ledger to the consensus actor. */
   sealed interface Answer extends LocalMessage {}
 
   /** The result of validating a block. {@code refusal} is empty if the block is valid. */
@@ -66,7 +67,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** Consensus has decided this block. */
   record Decided(Bytes body, CommitCertificate certificate) implements Command {}
 
-  /** Alpha has executed another block. Sent only on Delta. */
+  /**
+   * The Alpha chain has executed a new block, so Delta blocks that refer to it can now be
+   * validated. Only Delta's ledger receives this message.
+   */
   record AlphaAdvanced() implements Command {}
 
   /** Applies a fetched block whose commit certificate is verified. The reply is {@link Taken}. */
@@ -84,12 +88,13 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   sealed interface Notification extends LocalMessage {}
 
   /**
-   * A block has been executed and stored, or the chain has just been opened.
+   * Reports that the ledger has executed and stored a block. Also sent once when the chain is
+   * opened.
    *
-   * @param next the context in which new transactions are checked
+   * @param next the context of the next block, against which the mempool checks new transactions
    * @param included the transactions of the block
-   * @param own this validator's signatures in the commit certificate, which consensus compares with
-   *     its signing state before it signs again
+   * @param own this validator's votes in the block's commit certificate. Before consensus signs
+   *     again, it checks that its own record of signed messages is not behind these votes.
    */
   record Advanced(
       ChainKind kind,
@@ -99,7 +104,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       List<SignedVote> own)
       implements Notification {}
 
-  /** A decided Delta block must wait until Alpha has caught up. */
+  /**
+   * Consensus has decided a Delta block, but the ledger cannot apply it yet. This node must first
+   * execute the Alpha block that the Delta block refers to.
+   */
   record Postponed(ChainKind kind, CertifiedBlock decided) implements Notification {}
 
   /** Reports how far the local clock is ahead of the timestamp of another validator's block. */
@@ -112,7 +120,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   public record View(Genesis genesis, ChainHead head, BlockStore store, long signedHeight)
       implements HeadView {}
 
-  /** The interval at which postponed candidates are validated again. */
+  /**
+   * The interval at which the ledger retries proposed blocks that it could not validate yet, such
+   * as a Delta block that refers to an Alpha block that is not executed yet.
+   */
   private static final Duration RETRY_EVERY = Duration.ofMillis(150);
 
   private final SignatureVerifier verifier;
@@ -269,8 +280,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   /**
-   * Reports the difference between the local clock and a proposed block's timestamp. Not called for
-   * fetched blocks, which are old.
+   * Reports how far the local clock is ahead of the timestamp of a newly decided Alpha block that
+   * another validator proposed. Blocks fetched through sync are not compared, because their
+   * timestamps are old.
    */
   private void compareClock(Block block) {
     if (kind() == ChainKind.ALPHA && !self.equals(Optional.of(block.header().proposer()))) {

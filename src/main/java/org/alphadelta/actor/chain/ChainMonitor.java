@@ -12,14 +12,15 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Detects a stalled chain and absent validators from periodic samples. Times are monotonic
+ * Detects a stalled chain and absent validators from periodic samples. Times are in monotonic
  * milliseconds.
  *
- * <p>An active validator sends a message at least once per period, which is the longer of the
- * round's propose timeout and repair (resend) timeout. A validator is absent after two silent
- * periods. The chain is stalled after three periods without a block, so the absent validators are
- * known by then. A validator that has never been seen gets three periods, because the network may
- * be starting.
+ * <p>An active validator sends at least one consensus message per period. The period is the round's
+ * propose timeout or its resend timeout, whichever is longer.
+ *
+ * <p>A validator counts as absent after two periods without a message. If it has never been seen,
+ * it gets three periods, because the network may be starting. The chain counts as stalled after
+ * three periods without a block.
  */
 final class ChainMonitor {
   /**
@@ -36,8 +37,8 @@ final class ChainMonitor {
   private final Timeouts timeouts;
 
   /**
-   * The time of each committee member's last message. The map is bounded because a committee never
-   * grows.
+   * The time of the last message from each committee member. The map needs no size limit, because a
+   * chain's committee never grows.
    */
   private final Map<PublicKey, Long> heard = new LinkedHashMap<>();
 

@@ -31,13 +31,13 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Runs the Alpha and Delta chains of one genesis pair. It opens their stores and starts their
- * actors. After each block it starts consensus on the next height, if this validator is in the
- * committee.
+ * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors.
+ * After each block it starts consensus on the next height, if this validator is in the committee.
  *
- * <p>A validator that voted for an approved upgrade leaves Alpha at the activation height. It keeps
- * voting on Delta until the closing block is final. After that the node only serves the pair's
- * blocks. {@link PairLifecycle} lists these transitions.
+ * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
+ * at the activation height, and on Delta once the last Delta block of the pre-upgrade committee is
+ * final. After that, the node only serves the stored blocks to peers. {@link PairLifecycle} lists
+ * these transitions.
  */
 public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command> {
 
@@ -47,8 +47,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record StartDelta() implements Command {}
 
   /**
-   * Persists {@code height} as the last Alpha height at which this validator may sign. The local
-   * chain may not have reached that height yet. {@link AlphaMarked} confirms the write.
+   * Makes this validator leave Alpha because of an upgrade. {@code height} is stored on disk as the
+   * last Alpha height at which the validator may sign, even if this node has not reached that
+   * height yet. {@link AlphaMarked} confirms the write.
    */
   public record LeaveAlpha(long height) implements Command {}
 
@@ -61,14 +62,17 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   public record AskView(ChainKind kind, ActorRef<Optional<LedgerView>> replyTo)
       implements Command {}
 
-  /** Assembles the certificate of an approved upgrade from the Alpha chain. */
+  /**
+   * Asks for the certificate that proves the approval of an upgrade proposal. It is assembled from
+   * the blocks and state of the Alpha chain.
+   */
   public record Certify(
       Hash proposal,
       List<SignedAttestation> attestations,
       ActorRef<Optional<UpgradeCertificate>> replyTo)
       implements Command {}
 
-  /** Opening Delta's store has succeeded or failed. */
+  /** The background task that opens Delta's block store has finished, successfully or not. */
   private record DeltaLoaded() implements Command {}
 
   private record FromLedger(ChainLedger.Notification notification) implements Command {}
@@ -79,7 +83,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   private record Polled(ChainKind kind, Optional<Consensus.Progress> standing) implements Command {}
 
-  /** Notifications from the chain pair to the node. */
+  /** Notifications from the {@link ChainPair} actor to the node's root actor. */
   public sealed interface Notification extends LocalMessage {
     GenesisPairId pair();
   }
@@ -94,12 +98,16 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Liveness liveness)
       implements Notification {}
 
-  /** The last Alpha height at which this validator may sign has been persisted. */
+  /**
+   * Confirms that this validator's signing limit on Alpha is stored on disk. The validator is
+   * leaving the chain because of an upgrade, and will never sign above that height.
+   */
   public record AlphaMarked(GenesisPairId pair) implements Notification {}
 
   /**
-   * This validator has left both chains. Its committee's last Delta block is final, and both
-   * signing states durably forbid signing at later heights.
+   * This validator has left both Alpha and Delta through an upgrade. The last Delta block that it
+   * had to vote on is final, and the files that guard its signing forbid any later signature on
+   * either chain.
    */
   public record Closed(GenesisPairId pair) implements Notification {}
 

@@ -16,7 +16,7 @@ import org.alphadelta.store.chain.Retention;
  * @param clock supplies block timestamps
  * @param monotonic measures intervals
  * @param heights records the heights that other validators announce
- * @param shared exchanges blocks with the other machines of a clustered validator
+ * @param shared if this validator runs on several machines, passes decided blocks between them
  */
 public record ChainSettings(
     Timeouts timeouts,
@@ -28,8 +28,8 @@ public record ChainSettings(
     MemberHeights heights,
     SharedBlocks shared) {
   /**
-   * The minimum interval between empty Delta blocks. They cost as much as Alpha blocks, and nothing
-   * depends on them.
+   * The minimum interval between empty Delta blocks. Empty Delta blocks are made less often than
+   * Alpha blocks may be, because they take just as much work and nothing waits for them.
    */
   static final Duration MIN_DELTA_EMPTY_BLOCK_INTERVAL = Duration.ofSeconds(1);
 

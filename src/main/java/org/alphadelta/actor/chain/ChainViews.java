@@ -9,15 +9,18 @@ import java.util.Optional;
 import org.alphadelta.actor.chain.ChainPair.AskView;
 import org.alphadelta.core.chain.ChainKind;
 
-/** Holds the newest view of each chain of a chain pair, and answers requests for these views. */
+/**
+ * Holds the newest read-only snapshot ({@link ChainLedger.View}) of Alpha and of Delta, and answers
+ * requests for these snapshots.
+ */
 final class ChainViews {
   private static final int MAX_WAITING_REQUESTS = 64;
   private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
   private final List<AskView> waitingRequests = new ArrayList<>();
 
   /**
-   * Stores a chain's new view, and resends the requests that were waiting for a view to the {@link
-   * ChainPair} actor.
+   * Stores the newest snapshot of a chain. Requests that were waiting for a first snapshot are sent
+   * to the {@link ChainPair} actor again, so that it can now answer them.
    */
   void update(ChainKind kind, ChainLedger.View view, ActorRef<ChainPair.Command> pair) {
     views.put(kind, view);
@@ -30,8 +33,9 @@ final class ChainViews {
   }
 
   /**
-   * Replies with a chain's view. If the ledger has started but not reported yet, the request waits,
-   * because an empty reply would mean that the chain is not open.
+   * Replies with the newest snapshot of the requested chain. If the chain has {@code started} but
+   * has no snapshot yet, the request is held back. An empty reply would wrongly tell the caller
+   * that the chain is not open.
    */
   void answer(AskView request, boolean started) {
     if (started && get(request.kind()).isEmpty() && waitingRequests.size() < MAX_WAITING_REQUESTS) {

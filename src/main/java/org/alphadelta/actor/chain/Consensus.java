@@ -63,7 +63,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   record OwnSeen(SignedVote vote) implements Command {}
 
   /**
-   * The committee split at this height because of an upgrade, and the given validators have left.
+   * An upgrade has split the committee at this height. The validators in {@code departed} have left
+   * this chain for the new chains.
    */
   record CommitteeSplit(long height, SortedSet<PublicKey> departed) implements Command {}
 
@@ -73,10 +74,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   record AskProgress(ActorRef<Progress> replyTo) implements Command {}
 
   /**
-   * The progress of consensus.
+   * The progress of consensus, in reply to {@link AskProgress}.
    *
-   * @param round the current round; 0 when idle and -1 before the first round starts
-   * @param heard the validators that have sent a message since the previous request
+   * @param round the current round; 0 if no height is in progress, and -1 if the height's first
+   *     round has not started
+   * @param heard the validators that have sent a consensus message since the previous {@link
+   *     AskProgress}
    */
   record Progress(int round, Set<PublicKey> heard) {
     static final Progress UNKNOWN = new Progress(0, Set.of());
@@ -93,19 +96,25 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   record EvidenceFound(ChainKind kind, Evidence evidence) implements Notification {}
 
-  /** The last height at which this validator may sign on the chain has been persisted. */
+  /**
+   * Confirms {@link StopAfter}: the last height at which this validator may sign on the chain is
+   * now stored on disk.
+   */
   record Marked(ChainKind kind) implements Notification {}
 
   /** Signing is no longer safe. The node must exit with code 10. */
   record SafetyStop(ChainKind kind, String reason) implements Notification {}
 
-  /** The ledger that validates and stores blocks, and the mempool that supplies candidates. */
+  /**
+   * The actors that consensus needs for blocks. The ledger builds, validates and stores blocks, and
+   * the mempool supplies their transactions.
+   */
   record Blocks(ActorRef<ChainLedger.Command> ledger, ActorRef<Mempool.Command> mempool) {}
 
   /**
-   * The maximum number of untrusted peers to which votes are sent, chosen in order of connection.
-   * Without a limit, anyone could make this node send every vote to many peers at no cost to
-   * themselves.
+   * The maximum number of untrusted peers that receive this node's consensus messages. The peers
+   * that connected first are chosen. Without a limit, an attacker could open many connections and
+   * make this node send every vote to each of them.
    */
   static final int MAX_OBSERVERS = 8;
 
@@ -292,8 +301,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   }
 
   /**
-   * Sends a message to all peers. Non-members get proposals without the block, which they fetch
-   * once it is final.
+   * Broadcasts a consensus message. Peers outside the committee receive a proposal without its
+   * block, and fetch the block once it is final. At most {@link #MAX_OBSERVERS} untrusted peers
+   * receive the message.
    */
   private void broadcast(ConsensusMessage message) {
     send(of(PeerClass.MEMBER).toList(), message);

@@ -38,12 +38,18 @@ public final class EvidenceKeeper
   /** Submits evidence that has not been verified yet. */
   public record Keep(ChainId chain, Evidence evidence) implements Command {}
 
-  /** All stored evidence for Alpha or Delta. Sent after recovery and after every addition. */
+  /**
+   * Reports all stored evidence of misbehaviour on one chain to the node. Sent after the journal is
+   * replayed and whenever new evidence is stored.
+   */
   public record Notification(ChainKind kind, List<Evidence> evidence) implements LocalMessage {}
 
   /**
-   * The stored evidence in order, its signature-free forms for detecting duplicates, and the count
-   * per offender.
+   * The stored evidence of misbehaviour.
+   *
+   * @param evidence the evidence, oldest first
+   * @param essences each piece of evidence without its signatures, for detecting duplicates
+   * @param offenders the number of stored offences per validator
    */
   public record State(
       List<Evidence> evidence, SortedSet<Bytes> essences, Map<PublicKey, Integer> offenders) {

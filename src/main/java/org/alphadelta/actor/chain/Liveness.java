@@ -27,7 +27,8 @@ public record Liveness(long idleMillis, boolean late, int committee, List<Missin
   public record Missing(PublicKey validator, Optional<Long> silentMillis) {}
 
   /**
-   * The value for a chain that expects no block, because it has not started, has ended or was left.
+   * The liveness of a chain on which this node expects no block: the chain has not started, it has
+   * ended, or this validator has left it.
    */
   public static final Liveness IDLE = new Liveness(0, false, 0, List.of());
 
@@ -54,7 +55,7 @@ public record Liveness(long idleMillis, boolean late, int committee, List<Missin
     return (stalled() && !before.stalled()) || (lacksQuorum() && !before.lacksQuorum());
   }
 
-  /** Returns the warning for the status and the log. */
+  /** Returns the warning that the chain is stalled, for the node's status and log. */
   public String warning(GenesisPairId pair, ChainKind kind, long height) {
     return lenientFormat(
         "%s g%s is stalled at height %s: %s",
@@ -62,7 +63,8 @@ public record Liveness(long idleMillis, boolean late, int committee, List<Missin
   }
 
   /**
-   * Describes the problem for the operator, including which validators are missing and since when.
+   * Describes a stalled chain for the operator: how many validators are online, which validators
+   * are missing, and when each was last seen.
    */
   public String sentence(NetworkId network) {
     StringBuilder text = new StringBuilder();

@@ -17,7 +17,10 @@ record LoadingChain(CompletableFuture<OpenChain.Loaded> loading) {
     }
   }
 
-  /** Waits until the store is open and then closes it, so that it does not leak. */
+  /**
+   * Closes the chain's block store. If the store is still being opened, waits for that to finish
+   * first.
+   */
   void close() {
     try {
       loading.join().store().close();

@@ -15,9 +15,12 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Tracks the local height of each chain and the heights that other validators have announced since
- * this node started. After a database rollback, a clustered validator uses them to bound the
- * heights at which it may already have signed. Thread-safe.
+ * Tracks this node's height on each chain, and the heights that other validators have announced
+ * since this node started. Thread-safe.
+ *
+ * <p>A validator that runs on several machines records its signatures in a database. If that
+ * database loses recent writes, the validator uses these heights to work out the highest height at
+ * which it may already have signed.
  */
 public final class MemberHeights {
   /**
@@ -73,14 +76,14 @@ public final class MemberHeights {
   }
 
   /**
-   * Determines a height above which this validator cannot have signed before this node started.
-   * This is possible once more than two thirds of the committee have announced heights that this
-   * node has stored.
+   * Computes an upper bound on the heights at which this validator signed before this node started.
+   * It needs height announcements from more than two thirds of the committee. An announcement above
+   * this node's own height is unproven and is ignored.
    *
-   * <p>The announcers include an honest validator that helped to certify the block before this
-   * validator's last signature. That signature is therefore at most one height above the highest
-   * height that the announcers are working on. Announcements of blocks that this node does not have
-   * are ignored.
+   * <p>Suppose that this validator last signed at height h. Then more than two thirds of the
+   * committee had precommitted block h - 1. At least one of them is honest and among the
+   * announcers, and its announced height is at least h - 2. The bound is therefore the highest
+   * announced height plus two.
    */
   private static void bound(ChainHeights chain) {
     if (chain.lastSigned != Long.MAX_VALUE || chain.committee.isEmpty()) {
@@ -99,14 +102,14 @@ public final class MemberHeights {
   }
 
   /**
-   * Returns, for each chain, a height above which the validator signed nothing before this node
-   * started.
+   * Returns, for each chain, an upper bound on the heights at which the validator signed before
+   * this node started. The validator can safely sign above these bounds even if it has lost the
+   * record of its signatures.
    *
-   * <p>The result is empty until the other validators have decided that height. The validator could
-   * not sign earlier anyway, and only those blocks prove that it has not left for a successor
-   * chain.
+   * <p>The result is empty until this node has stored the blocks up to each bound. Only those
+   * blocks prove that the validator has not left the chain through an upgrade.
    *
-   * @param newest the chains that have no known successor
+   * @param newest the chains that no known upgrade has replaced
    */
   public synchronized Optional<Map<ChainId, Long>> lastSigned(
       PublicKey validator, List<ChainId> newest) {
@@ -132,8 +135,8 @@ public final class MemberHeights {
   }
 
   /**
-   * Returns how many other validators have recently announced a height on this validator's chains,
-   * or empty if none of those chains is open.
+   * Returns how many other validators have recently announced their height on the chains whose
+   * committee includes {@code validator}. Returns empty if no such chain is open.
    */
   public synchronized Optional<Integer> hears(PublicKey validator) {
     long since = clock.millis() - SILENCE.toMillis();
@@ -153,9 +156,9 @@ public final class MemberHeights {
   }
 
   /**
-   * Returns a future that completes at the likely start of the longest pause between this
-   * validator's votes. Alpha and Delta blocks alternate, so a short pause is followed by a long
-   * one.
+   * Returns a future that completes when a relatively long pause in this validator's voting is
+   * likely to begin. Alpha and Delta blocks alternate, so the gaps between blocks tend to be short
+   * and long in turn. The future completes at the end of a short gap.
    */
   public synchronized CompletableFuture<Boolean> nextLull() {
     return lull.copy();

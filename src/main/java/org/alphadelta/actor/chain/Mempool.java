@@ -32,10 +32,10 @@ import org.alphadelta.ledger.pool.TransactionPool.Source;
  * Holds one chain's pending transactions, signs this validator's own transactions, and decides when
  * the proposer builds a block.
  *
- * <p>The proposer normally builds as soon as a transaction is pending, and builds an empty block
- * after the block interval. Under load it lingers briefly for as many transactions as last time,
- * like a group commit in a database. Clients react to a block by sending more transactions, and
- * waiting for them is cheaper than a second block.
+ * <p>The proposer normally builds a block as soon as a transaction is pending. If none arrives
+ * within the block interval, it builds an empty block. Under load, it waits briefly until about as
+ * many transactions have arrived as the last block held, like a group commit in a database. Clients
+ * tend to send more transactions right after a block, and one larger block is cheaper than two.
  *
  * <p>Transactions from peers arrive in small batches through {@link TransactionRelay}.
  */
@@ -46,15 +46,23 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** Transactions that arrived together and must be applied in order. */
   record Batch(List<SignedTransaction> transactions, Source source) {}
 
-  /** Asks which transactions of each batch would be accepted, assuming valid signatures. */
+  /**
+   * Asks which transactions of each batch the mempool would accept if their signatures were valid.
+   * Nothing is added. This lets the caller skip signature checks for transactions that would be
+   * rejected anyway.
+   */
   record Screen(List<Batch> batches, ActorRef<Screened> replyTo) implements Command {}
 
-  /** For each batch, a result per transaction. The lists are empty if the chain is not open yet. */
+  /**
+   * The reply to {@link Screen}: one list per batch, with one result per transaction. The lists are
+   * empty if the chain is not open yet.
+   */
   record Screened(List<List<Check>> checks) implements LocalMessage {}
 
   /**
-   * Adds transactions whose signatures are already in the verifier's cache. {@code then} receives a
-   * result per transaction and must do nothing but send messages.
+   * Adds transactions to the mempool. Their signatures must already have been verified. {@code
+   * then} receives one result per transaction; it runs inside this actor and must do nothing but
+   * send messages.
    */
   record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
 
@@ -74,14 +82,20 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
   }
 
-  /** The chain's new state after a block that contained {@code included}. */
+  /**
+   * Tells the mempool that a block has been executed. {@code state} is the chain's new state, and
+   * {@code included} lists the block's transactions.
+   */
   record Advanced(ChainState state, BlockContext next, List<SignedTransaction> included)
       implements Command {}
 
   /** Subscribes an actor to newly added transactions. */
   record Listen(ActorRef<Fresh> listener) implements Command {}
 
-  /** Newly added transactions. {@code alone} is true if the mempool was empty before. */
+  /**
+   * Reports transactions that were just added to the mempool. {@code alone} is true if the mempool
+   * was empty before they arrived.
+   */
   record Fresh(List<SignedTransaction> transactions, Source source, boolean alone)
       implements LocalMessage {}
 
@@ -94,21 +108,24 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   static final Source PORT = new Source("port", false);
 
   /**
-   * The number of pending transactions at which transfers from the public HTTP port are refused, if
-   * the next block is also late. More transactions would make that block miss its round, and later
-   * rounds would be slower still.
+   * The congestion threshold. If this many transactions are pending and the next block is overdue,
+   * transfers from the public HTTP port are refused. More transactions would make the overdue block
+   * so large that it missed its round, and later rounds would be slower still.
    */
   static final int CONGESTED = 256;
 
   static final Duration CONGESTED_AFTER = Duration.ofMillis(500);
 
   /**
-   * The maximum time that a proposer waits for more transactions before it builds a block. It
-   * normally waits for half of the last block time.
+   * Under load, a proposer waits briefly for more transactions before it builds a block. It waits
+   * for half the time between the last two blocks, but never longer than this.
    */
   static final Duration MAX_LINGER = Duration.ofMillis(100);
 
-  /** The maximum by which the wait for the first empty block is shortened after a restart. */
+  /**
+   * After a restart, the proposer skips its usual wait before an empty block, because the other
+   * validators' propose timeouts are already running. It skips at most this much of the wait.
+   */
   private static final Duration MAX_SKIPPED = Duration.ofMinutes(1);
 
   private final SignatureVerifier verifier;
@@ -124,18 +141,23 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private long advancedAtMillis;
   private long lingerMillis;
 
-  /** The time of the last block, or of the last transaction that entered an empty mempool. */
+  /**
+   * The time since which the pending transactions have been waiting for a block. It is reset by
+   * each block, and when a transaction enters an empty mempool.
+   */
   private long waitingSinceMillis;
 
   /**
-   * The number of transactions that were still pending after an empty block. Proposers may not have
-   * received them, so they do not count as congestion.
+   * The number of transactions that stayed pending although the chain produced an empty block. The
+   * proposer may never have received them, so they do not count as a sign that the chain is
+   * congested.
    */
   private int passedOver;
 
   /**
-   * The number of transactions that the proposer briefly waits for before it builds a block: those
-   * in the last block plus those that remained pending.
+   * The number of pending transactions at which the proposer stops waiting for more and builds a
+   * block. It is the number of transactions in the last block plus those that stayed pending, or 0
+   * if that block had at most one.
    */
   private int expected;
 
@@ -212,7 +234,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     return signed.transaction().payload() instanceof Payload.TransferPublic;
   }
 
-  /** Converts the result of a check into the reply to the transaction's sender. */
+  /**
+   * Converts the mempool's verdict on a transaction into the reply to the client that submitted it.
+   * A transaction that the mempool already knows counts as accepted.
+   */
   static CommandResult result(SignedTransaction transaction, Check check) {
     return switch (check) {
       case Check.Applies applies -> new CommandResult.Accepted(transaction.id());

@@ -71,10 +71,17 @@ record OpenChain(
     peerSide.relay().tell(new TransactionRelay.Submit(transaction, replyTo));
   }
 
-  /** A chain's open store, its head, and the Alpha blocks that its blocks may reference. */
+  /**
+   * A chain whose block store is open but whose actors have not started yet.
+   *
+   * @param alpha the Alpha blocks that this chain's blocks may refer to
+   */
   record Loaded(LevelBlockStore store, ChainHead head, StoredAlphaView alpha) {}
 
-  /** Opens the chains of a chain pair and starts their actors as children of {@code parent}. */
+  /**
+   * Opens the block stores of Alpha and Delta, and starts each chain's actors as children of {@code
+   * parent}.
+   */
   record Opener(
       ActorContext<?> parent,
       GenesisPair pair,
@@ -114,9 +121,10 @@ record OpenChain(
     }
 
     /**
-     * Runs {@code opening} and closes the store if it throws. The store must not leak, because a
-     * clustered validator can lose its right to sign at any write and then reopens the store in the
-     * same process.
+     * Runs {@code opening}, and closes the block store if {@code opening} throws. A store that
+     * stayed open could not be reopened by this process. That matters for a validator on several
+     * machines, where a machine can lose the right to sign at any moment and then restarts its
+     * chains without exiting.
      */
     private static <T> T closingAtFailure(LevelBlockStore store, Supplier<T> opening) {
       try {
@@ -128,8 +136,9 @@ record OpenChain(
     }
 
     /**
-     * Applies the blocks that the cluster's previous signing machine shared. They are validated
-     * like blocks from a peer.
+     * Applies any newer blocks that another machine of this validator has shared, and returns the
+     * new head. Such blocks exist only if the validator runs on several machines. They are
+     * validated like blocks from a peer.
      */
     private ChainHead caughtUp(ChainHead stored, BlockStore store, AlphaView alpha) {
       ChainHead head = stored;
@@ -233,8 +242,7 @@ record OpenChain(
         log.torn().ifPresent(torn -> parent.getLog().warn(torn.sentence()));
         return log;
       } catch (IOException e) {
-        throw new UncheckedIOException(
-            "Cannot read the consensus log " + path + " cannot be read", e);
+        throw new UncheckedIOException("Cannot read the consensus log " + path, e);
       }
     }
   }

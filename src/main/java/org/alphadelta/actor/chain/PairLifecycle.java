@@ -8,15 +8,15 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.ChainHead;
 
 /**
- * Derives a validator's duties on a chain pair from the two chain heads. Its {@link Activity} on
- * each chain changes as follows:
+ * Derives what a validator must do on Alpha and on Delta from the heads of the two chains. Its
+ * {@link Activity} on each chain changes as follows:
  *
  * <pre>
  * Alpha: AGREEING -> STOPPED   the validator leaves at the activation height of an upgrade
  * Delta: AGREEING -> CLOSING   the validator has left Alpha
- * Delta: CLOSING  -> STOPPED   the source committee's last Delta block is final
- * both:  STOPPED  -> ARCHIVED  it has left both chains and is durably barred from signing
- * both:  SYNCING  -> STOPPED   the chain ends (only non-members are SYNCING)
+ * Delta: CLOSING  -> STOPPED   the last Delta block of the pre-upgrade committee is final
+ * both:  STOPPED  -> ARCHIVED  the validator has left both chains and can never sign on them
+ * both:  SYNCING  -> STOPPED   the chain ends (only nodes outside the committee are SYNCING)
  * </pre>
  *
  * @param alpha Alpha's head; empty until the chain is open
@@ -47,8 +47,9 @@ record PairLifecycle(
   }
 
   /**
-   * Returns whether the chain may produce blocks. Delta's first block needs Alpha at height {@code
-   * delta_min_alpha_blocks}, and consensus would only time out before that.
+   * Returns whether the chain may produce blocks yet. Alpha always may. Delta's first block must
+   * wait until Alpha has reached height {@code delta_min_alpha_blocks}; consensus rounds started
+   * earlier would only time out.
    */
   private boolean gateOpen(ChainKind kind, ChainHead head) {
     return kind == ChainKind.ALPHA
@@ -70,9 +71,10 @@ record PairLifecycle(
   }
 
   /**
-   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. It
-   * does not wait for Delta's first block or for the source committee's last block, because an
-   * upgrade depends on both.
+   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The
+   * wait is zero in two cases where an upgrade is waiting for the block: before Delta's first
+   * block, and between an upgrade's activation on Alpha and the last Delta block of the pre-upgrade
+   * committee.
    */
   Optional<Duration> deltaEmptyBlockInterval() {
     boolean split = alpha.filter(a -> a.split().isPresent()).isPresent();
@@ -83,7 +85,7 @@ record PairLifecycle(
                 : ChainSettings.emptyBlockInterval(ChainKind.DELTA, head.parameters()));
   }
 
-  /** Returns whether this validator has left both chains. */
+  /** Returns whether this validator has left both Alpha and Delta through an upgrade. */
   boolean over() {
     return departed(alpha) && departed(delta);
   }

@@ -16,8 +16,9 @@ import org.alphadelta.wire.Scope;
 /**
  * The actors that a {@link ChainPair} talks to.
  *
- * @param governance is called on the chain pair's thread after each Alpha block, with the
- *     governance state and the address for transactions that this validator must sign
+ * @param governance a callback that runs inside the {@link ChainPair} actor after each Alpha block.
+ *     It receives the chain's governance state, and an actor to which it can send transactions for
+ *     this validator to sign.
  */
 public record PairLinks(
     ActorRef<ChainPair.Notification> node,
@@ -31,8 +32,9 @@ public record PairLinks(
   }
 
   /**
-   * Registers the chain pair with {@link Peers}. Once this validator has left the pair, it is
-   * served read-only and takes no transactions.
+   * Makes the Alpha and Delta chains available to peers by registering them with {@link Peers}. If
+   * this validator has left the chains through an upgrade ({@code closed}), peers can only read
+   * blocks, and no transactions are accepted.
    */
   void serve(GenesisPair pair, Map<ChainKind, OpenChain> chains, boolean closed) {
     chains.forEach(

@@ -13,8 +13,8 @@ import org.alphadelta.ledger.ChainHead;
 import org.slf4j.Logger;
 
 /**
- * Tracks the consensus round and the liveness of both chains of a chain pair. It logs a line when a
- * chain stalls, when it loses its quorum, and when it resumes.
+ * Tracks the consensus round and the liveness of an Alpha chain and its Delta chain. It logs a line
+ * when a chain stalls, loses its quorum or resumes.
  */
 final class PairMonitor {
   private final GenesisPairId pair;
@@ -44,10 +44,10 @@ final class PairMonitor {
   }
 
   /**
-   * Records a poll of the consensus actor.
+   * Updates a chain's round and liveness after the periodic poll of its consensus actor.
    *
-   * @param answer its reply; empty if it timed out
-   * @param awaited the committee from which the next block is expected; empty if none is expected
+   * @param answer the consensus actor's reply; empty if the poll timed out
+   * @param awaited the committee that should produce the next block; empty if no block is expected
    */
   void polled(
       Optional<Consensus.Progress> answer, Optional<ChainLedger.View> chain, Committee awaited) {

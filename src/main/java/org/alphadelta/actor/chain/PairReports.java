@@ -7,11 +7,15 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.GovernanceSnapshots;
 
 /**
- * Reports a chain pair's state to governance and to the upgrade actor. Reports are repeated, so a
- * receiver that was not ready, restarted or lost a message catches up later.
+ * Reports the state of Alpha and Delta to the governance actors and to the upgrade actor. Reports
+ * are repeated, so a receiver catches up even if it was not ready, has restarted or has lost a
+ * message.
  */
 final class PairReports {
-  /** The number of polls after which the state of an idle chain is sent to governance again. */
+  /**
+   * While Alpha produces no blocks, its state is sent to the governance actors again after this
+   * many polls. {@link ChainPair} polls once a second.
+   */
   static final int REPEAT_POLLS = 5;
 
   private final GenesisPairId pair;
@@ -20,8 +24,8 @@ final class PairReports {
   private int polls;
 
   /**
-   * Creates the reporter. {@code submissions} receives the transactions that governance wants this
-   * validator to sign.
+   * Creates the reporter. {@code submissions} is passed to the governance actors, which send it the
+   * transactions that this validator must sign, such as votes.
    */
   PairReports(GenesisPairId pair, PairLinks links, ActorRef<Submission> submissions) {
     this.pair = pair;
@@ -29,7 +33,9 @@ final class PairReports {
     this.submissions = submissions;
   }
 
-  /** Reports a newly executed Alpha block. */
+  /**
+   * Sends Alpha's current governance state to the governance actors. Called after each Alpha block.
+   */
   void alphaAdvanced(ChainLedger.View alpha) {
     polls = 0;
     links
@@ -37,7 +43,10 @@ final class PairReports {
         .accept(GovernanceSnapshots.of(pair, alpha.head(), alpha.store()), submissions);
   }
 
-  /** Counts a poll, and repeats the last report if Alpha has been idle for several polls. */
+  /**
+   * Called once a second. If Alpha has produced no block for {@link #REPEAT_POLLS} calls, sends its
+   * governance state to the governance actors again.
+   */
   void alphaPolled(ChainLedger.View alpha) {
     polls++;
     if (polls >= REPEAT_POLLS) {
@@ -46,8 +55,9 @@ final class PairReports {
   }
 
   /**
-   * Reports a chain's head to the upgrade actor. If this validator has left the chain pair ({@code
-   * closed}), it also reports the source committee's last Delta block.
+   * Reports a chain's head to the upgrade actor. If this validator has left both chains through an
+   * upgrade ({@code closed}), the report for Delta also names the last block of the pre-upgrade
+   * committee.
    */
   void progress(ChainKind kind, ChainLedger.View view, boolean closed) {
     tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));

@@ -10,12 +10,15 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * A proposed block whose transaction signatures are verified a few at a time. A proposer can fill a
- * block with unknown transactions that take longer than a round to verify. The next round's block
- * must not wait behind them.
+ * A proposed block whose transaction signatures are verified in small steps, so that the ledger can
+ * do other work in between. A malicious proposer can fill a block with signatures that take longer
+ * than a round to verify. Verifying them all at once would delay the block of the next round.
  */
 final class ProposedBlock {
-  /** The number of signatures per step, which is a few milliseconds of work. */
+  /**
+   * The number of transaction signatures that one call of {@link #checkSome} verifies. This takes a
+   * few milliseconds.
+   */
   static final int STEP = 32;
 
   private final Candidate candidate;
@@ -43,7 +46,9 @@ final class ProposedBlock {
     return valid && checked < transactions.size();
   }
 
-  /** Validates the block by executing it, without decoding it again. */
+  /**
+   * Validates the proposed block by executing it. Reuses the block that the constructor decoded.
+   */
   BlockExecutor.Verdict judge(BlockExecutor executor, ChainHead head, long nowMillis) {
     return block
         .map(decoded -> executor.judge(candidate, decoded, head, nowMillis))

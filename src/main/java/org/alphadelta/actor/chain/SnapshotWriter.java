@@ -25,12 +25,13 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
- * Writes state snapshots of a chain pair, from which new nodes can start.
+ * Periodically writes a snapshot of the Alpha and Delta states, from which new nodes can start.
+ * This actor may block, and shares nothing with consensus except the stores.
  *
- * <p>A snapshot holds Alpha's state at a multiple of the configured interval, and Delta's state
- * after the first Delta block that references that Alpha height or a later one. A pruning node also
- * counts Delta heights, because Delta may produce many blocks per Alpha block. This actor may
- * block, and shares only the stores with consensus.
+ * <p>A snapshot is due whenever Alpha's height is a multiple of the configured interval. It is
+ * written as soon as a Delta block refers to that Alpha height or a later height. On a node that
+ * prunes blocks, a snapshot is also due when Delta's height is a multiple of the interval, because
+ * Delta may grow much faster than Alpha.
  */
 final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
   sealed interface Command extends LocalMessage {}
@@ -38,18 +39,23 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   /** A chain has a new head. */
   record Advanced(ChainKind kind, ChainLedger.View view) implements Command {}
 
-  /** The free disk space, in MiB, that a snapshot must leave. A full disk would stop the node. */
+  /**
+   * The disk space, in MiB, that must stay free while a snapshot is written. Otherwise the snapshot
+   * is abandoned, because a full disk would stop the node.
+   */
   private static final int SPARE_MIB = 512;
 
   /**
-   * The number of Alpha blocks for which a pending snapshot waits for a matching Delta block. After
-   * that, a newer snapshot replaces it.
+   * A snapshot of an Alpha height can be written only once a Delta block refers to that height or a
+   * later height. This is the number of Alpha blocks for which a pending snapshot waits for Delta.
+   * After that, a newer Alpha height may replace it.
    */
   private static final int ANCHOR_LAG = 10;
 
   /**
-   * The lock that lets only one chain pair write a snapshot at a time. A finished snapshot deletes
-   * unreferenced chunks, which would include another writer's unfinished work.
+   * Ensures that only one snapshot is written at a time, even when the node runs both old and new
+   * chains after an upgrade. Finishing a snapshot deletes all chunk files that no snapshot refers
+   * to, which would include the chunks of another unfinished snapshot.
    */
   private static final Object ONE_AT_A_TIME = new Object();
 
@@ -61,7 +67,10 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
 
   private Optional<ChainLedger.View> newestAlpha = Optional.empty();
 
-  /** Alpha's state for the pending snapshot. */
+  /**
+   * The Alpha state for the next snapshot, held until Delta has caught up with it. Empty if no
+   * snapshot is due.
+   */
   private Optional<ChainLedger.View> due = Optional.empty();
 
   /**
@@ -118,9 +127,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   }
 
   /**
-   * Returns whether the pending snapshot should keep waiting for Delta instead of being replaced.
-   * Delta blocks reference Alpha blocks with a lag, so Delta would never catch up with a snapshot
-   * height that kept moving.
+   * Returns whether a pending snapshot should be kept, although a newer Alpha height is due for a
+   * snapshot. A snapshot is written only once Delta has caught up with its Alpha height. Delta
+   * always lags a little, so it might never catch up if that height were raised every time.
    */
   private boolean isAwaited(ChainHead alpha) {
     return due.filter(earlier -> alpha.height() - earlier.height() < ANCHOR_LAG).isPresent();
@@ -178,8 +187,8 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   }
 
   /**
-   * Aborts the snapshot if the disk is nearly full or the node is stopping. The stores cannot be
-   * reopened until this actor has stopped.
+   * Aborts the snapshot if the disk is nearly full or the node is stopping. A long snapshot would
+   * delay a restart, because the block stores cannot be reopened until this actor has stopped.
    */
   private void requireRunningAndFreeSpace() {
     if (CoordinatedShutdown.get(getContext().getSystem()).getShutdownReason().isPresent()) {

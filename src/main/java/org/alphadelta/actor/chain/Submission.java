@@ -7,8 +7,8 @@ import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.ledger.Payload;
 
 /**
- * The governor's request to sign a payload with the validator key and submit it as a transaction on
- * Alpha.
+ * A request from the governance actor to sign a payload, such as a vote, with the validator key and
+ * submit it as a transaction on Alpha.
  */
 public record Submission(Payload payload, Optional<ActorRef<CommandResult>> replyTo)
     implements LocalMessage {}

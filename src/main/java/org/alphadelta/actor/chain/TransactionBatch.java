@@ -18,7 +18,11 @@ import org.alphadelta.wire.PeerClass;
 sealed interface TransactionBatch {
   List<SignedTransaction> transactions();
 
-  /** Returns the name of the batch's queue. Batches of the same queue are handled one at a time. */
+  /**
+   * Returns the name of the queue in which this batch waits. There is one queue per gossiping peer,
+   * and one per sender for transactions from the HTTP port. Batches in the same queue are handled
+   * one at a time.
+   */
   String queue();
 
   Source source();
@@ -26,7 +30,8 @@ sealed interface TransactionBatch {
   PeerClass from();
 
   /**
-   * Reports the mempool's result for each transaction. The list is empty if the chain is not open.
+   * Tells the submitter whether the mempool accepted each transaction. {@code results} is empty if
+   * the chain is not open.
    */
   void answer(List<Check> results);
 
@@ -57,7 +62,10 @@ sealed interface TransactionBatch {
     @Override
     public void answer(List<Check> results) {}
 
-    /** Disconnects the peer, because honest nodes verify transactions before they forward them. */
+    /**
+     * Disconnects the peer that gossiped a transaction with an invalid signature. Honest nodes
+     * verify transactions before they forward them.
+     */
     @Override
     public void forged(Rejection reason) {
       message.connection().close(GoodbyeReason.MISBEHAVED, reason.sentence());

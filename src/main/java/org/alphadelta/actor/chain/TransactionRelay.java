@@ -30,16 +30,16 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 
 /**
- * Passes transactions from peers and from the public port to the {@link Mempool}, and gossips newly
- * accepted transactions.
+ * Passes transactions from peers and from the public HTTP port to the {@link Mempool}, and gossips
+ * newly accepted transactions.
  *
- * <p>Each batch goes through three steps. The mempool screens it without verifying signatures,
- * {@link SignatureChecks} verifies the transactions that passed, and the mempool adds the valid
- * ones. Only one small screening request is outstanding at a time, so untrusted peers cannot delay
- * a proposer.
+ * <p>Each batch goes through three steps. First the mempool screens it, which means checking
+ * everything except signatures. Then {@link SignatureChecks} verifies the transactions that passed.
+ * Finally the mempool adds the valid transactions. The mempool gets only one small screening
+ * request at a time, so untrusted peers cannot keep it from serving the proposer.
  *
- * <p>Sources are served round-robin. Batches from the same source are handled in order, because a
- * transaction may depend on its predecessor.
+ * <p>Senders are served round-robin. Batches from the same sender are handled in order, because a
+ * transaction may depend on an earlier transaction.
  */
 public final class TransactionRelay extends AbstractOnMessageBehavior<TransactionRelay.Command> {
 
@@ -61,8 +61,8 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private record GossipDue() implements Command {}
 
   /**
-   * The interval over which new transactions are collected into one gossip message. The first
-   * transaction after an idle period, or in an empty mempool, is sent immediately because a
+   * New transactions are collected for this long and then gossiped in one message. A transaction is
+   * gossiped immediately if nothing was gossiped recently or the mempool was empty, because a
    * proposer may be waiting for it.
    */
   static final Duration GOSSIP_INTERVAL = Duration.ofMillis(20);
@@ -75,13 +75,19 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
   private final Map<String, Deque<TransactionBatch>> queues = new LinkedHashMap<>();
 
-  /** Batches that are ready to be screened. */
+  /**
+   * The batches that are waiting for the mempool's preliminary check, which comes before signature
+   * verification.
+   */
   private final Deque<TransactionBatch> due = new ArrayDeque<>();
 
-  /** Batches that the mempool is screening now. */
+  /** The batches that were sent to the mempool for its preliminary check and have no result yet. */
   private final List<TransactionBatch> asked = new ArrayList<>();
 
-  /** New transactions that have not been gossiped yet, by source. */
+  /**
+   * The new transactions that have not been gossiped yet, grouped by the peer or port that they
+   * came from.
+   */
   private final Map<Source, List<SignedTransaction>> fresh = new LinkedHashMap<>();
 
   /** The most recent transactions, which are sent to newly connected peers. */
@@ -171,7 +177,11 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     ask();
   }
 
-  /** Sends the next batches to the mempool for screening, up to the size of one gossip message. */
+  /**
+   * Sends the next waiting batches to the mempool for a preliminary check without signatures. One
+   * request holds about as many transactions as one gossip message. Does nothing while an earlier
+   * request is unanswered.
+   */
   private void ask() {
     if (!asked.isEmpty() || due.isEmpty()) {
       return;
@@ -216,7 +226,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /**
-   * Handles the verification result directly on the verifier's thread, which saves a thread switch.
+   * Passes the transactions with valid signatures to the mempool, and reports a forged transaction
+   * to the batch's sender. This runs on the signature verification thread instead of in the actor,
+   * which saves a thread switch.
    */
   private static void checked(
       TransactionBatch batch,
@@ -240,7 +252,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
             }));
   }
 
-  /** Finishes a batch and starts the next batch from the same source. */
+  /** Finishes a batch of transactions and starts the next queued batch from the same sender. */
   private void done(TransactionBatch batch) {
     batch.done();
     Deque<TransactionBatch> queue = queues.get(batch.queue());
@@ -282,17 +294,18 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /**
-   * Returns whether transactions are gossiped to this peer. Untrusted peers get none, because they
-   * never propose blocks. They would also echo each transaction to all validators, using up the CPU
-   * budget that they share with joining nodes.
+   * Returns whether transactions are gossiped to this peer. Untrusted peers get no gossip, because
+   * they never propose blocks. They would also forward each transaction back to all validators.
+   * That would use up the validators' CPU budget for untrusted peers, which joining nodes need.
    */
   private static boolean receivesGossip(PeerConnection peer) {
     return peer.peerClass() != PeerClass.STRANGER;
   }
 
   /**
-   * Returns the peers to gossip to. Transactions from another committee member are not forwarded to
-   * members, because that member sends them itself and can also propose them.
+   * Returns the peers to which transactions from {@code source} are gossiped. Transactions from
+   * another committee member are not forwarded to the rest of the committee. That member gossips
+   * them to the committee itself, and can also propose them.
    */
   private List<PeerConnection> listeners(Source source) {
     boolean ofOtherMember = source.member() && !source.equals(Mempool.OWN);

@@ -1,10 +1,9 @@
 /**
- * The actors that run the Alpha and Delta chains of a genesis pair. Each chain has actors for
- * consensus, the ledger and the mempool. Separate actors, on other threads, exchange blocks and
- * transactions with peers.
+ * The actors that run the Alpha and Delta chains. Each chain has actors for consensus, the ledger
+ * and the mempool. Separate actors, on other threads, exchange blocks and transactions with peers.
  *
- * <p>This package must not depend on sockets, on the origin of a genesis or on the governance
- * actors. Start reading at {@link org.alphadelta.actor.chain.ChainPair}, then {@link
+ * <p>This package must not depend on sockets, on how the node obtained its genesis, or on the
+ * governance actors. Start reading at {@link org.alphadelta.actor.chain.ChainPair}, then {@link
  * org.alphadelta.actor.chain.Consensus} and {@link org.alphadelta.actor.chain.ChainLedger}.
  */
 @NullMarked

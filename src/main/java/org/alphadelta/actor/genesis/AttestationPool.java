@@ -25,11 +25,12 @@ import org.alphadelta.store.genesis.AttestationFile;
 import org.alphadelta.store.genesis.StoredGenesis;
 
 /**
- * Holds the genesis pairs that this node serves and persists their attestations. It stores only
- * valid attestations from a pair's own governors, one per governor.
+ * Holds the genesis pairs (Alpha and Delta genesis blocks) that this node serves to peers, and
+ * persists their attestations (governors' signatures over the genesis hashes). It stores at most
+ * one valid attestation from each governor of a genesis pair.
  *
- * <p>It also remembers, per governor, one attestation of a different pair in the same generation,
- * in order to detect double attestations.
+ * <p>If a governor attests a different genesis for the same network and generation, that
+ * attestation is kept in memory, so that double attestations can be detected.
  */
 final class AttestationPool {
   private record Held(
@@ -52,8 +53,9 @@ final class AttestationPool {
   }
 
   /**
-   * Starts serving a genesis pair, or adds attestations to a pair that is already served. Returns
-   * the newly added attestations, starting with those loaded from disk.
+   * Starts serving a genesis pair to peers, or adds attestations to a genesis pair that is already
+   * served. Returns the attestations that were not in memory before: first those loaded from disk,
+   * then those from {@code attestations}.
    */
   List<SignedAttestation> hold(GenesisPair pair, List<SignedAttestation> attestations) {
     GenesisPairId id = pair.id();
@@ -78,8 +80,9 @@ final class AttestationPool {
   }
 
   /**
-   * Returns whether an attestation is worth verifying. It must be unknown and come from a governor
-   * of a served genesis pair of the same network and generation.
+   * Returns whether a received attestation is worth a signature check. It must be new to this node.
+   * Its signer must be a governor of a genesis that this node serves for the same network and
+   * generation.
    */
   boolean isNew(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
@@ -155,7 +158,10 @@ final class AttestationPool {
         .flatMap(known -> Stream.ofNullable(known.get(governor)));
   }
 
-  /** Sets the known double attestations, which are served to peers. Returns the new ones. */
+  /**
+   * Replaces the known double attestations (proofs that a governor attested two different genesis
+   * pairs), which are served to peers. Returns the double attestations that were not known before.
+   */
   List<DoubleAttestation> contradicted(DoubleAttestations now) {
     List<DoubleAttestation> fresh =
         now.all().stream().filter(found -> !contradictions.all().contains(found)).toList();

@@ -12,9 +12,9 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.store.chain.SnapshotFiles;
 
 /**
- * Holds back an accepted genesis until its initial state has been downloaded. That state is either
- * a snapshot, if the operator wants one and a peer offers one, or the accounts that the genesis
- * references by their root hash.
+ * Delays the start from an accepted genesis until the initial chain state has been downloaded. If
+ * the operator has enabled snapshots and a peer offers one, the initial state is that snapshot.
+ * Otherwise it is the set of accounts that the genesis references by root hash.
  */
 final class AwaitedState {
   private final NodeEnvironment environment;
@@ -31,7 +31,7 @@ final class AwaitedState {
     this.replyTo = replyTo;
   }
 
-  /** Returns the genesis that is waiting for its state, if any. */
+  /** Returns the accepted genesis whose initial chain state is still being downloaded, if any. */
   Optional<GenesisFetcher.Verified> genesis() {
     return genesis;
   }
@@ -41,8 +41,8 @@ final class AwaitedState {
   }
 
   /**
-   * Returns the downloads that are needed before the chains can start. If there are any, the
-   * genesis is held back.
+   * Returns the downloads (a snapshot or the genesis accounts) that must finish before the chains
+   * can start. If there are any, remembers {@code accepted} so that {@link #genesis} returns it.
    */
   List<StateFetcher.Command> missing(GenesisFetcher.Verified accepted) {
     List<StateFetcher.Command> missing = missing(accepted.pair());

@@ -11,8 +11,9 @@ record CheckedAttestations(
     PeerConnection.Received message, SignatureChecks.Checked<SignedAttestation> result) {
 
   /**
-   * Verifies attestations in the background, or just acknowledges the message if there are none.
-   * {@code then} runs on another thread and must do nothing but send a message.
+   * Verifies the attestations in a peer's message in the background, and passes the result to
+   * {@code then}. That callback runs on another thread, so it must only send an actor message. If
+   * {@code claims} is empty, the peer's message is acknowledged and {@code then} is not called.
    */
   static void check(
       SignatureChecks checks,

@@ -15,8 +15,9 @@ import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Follows upgrade certificates from the pinned generation to later generations, and chooses the
- * generation that this node joins.
+ * Chooses which generation of the network this node joins. Each upgrade creates a new generation
+ * with a new genesis. Starting from the generation in the operator's pin file, this class follows
+ * the upgrade certificates, each of which proves one upgrade.
  */
 final class FollowedSuccession {
   private final NodeEnvironment environment;
@@ -32,9 +33,9 @@ final class FollowedSuccession {
   }
 
   /**
-   * Evaluates all stored certificates and returns whether this node should now join a later
-   * generation. Conflicting certificates are ignored here, because the genesis store stops the
-   * node.
+   * Evaluates the stored upgrade certificates and returns whether this node should now join a later
+   * generation of the network. Conflicting certificates are ignored here, because {@link
+   * GenesisStore} reports them and the node then stops.
    */
   boolean follow(List<UpgradeCertificate> held) {
     if (Succession.longest(environment.pins(), Optional.empty(), held, environment.verifier())
@@ -67,7 +68,10 @@ final class FollowedSuccession {
         .isPresent();
   }
 
-  /** Returns the certificate chain up to the generation that this node joins. */
+  /**
+   * Returns the sequence of upgrade certificates that leads from the generation in the pin file to
+   * the generation that this node joins.
+   */
   Succession.Line joined() {
     return joined;
   }
@@ -77,7 +81,9 @@ final class FollowedSuccession {
   }
 
   /**
-   * Verifies a cached genesis of any proven generation. Returns the reason if it cannot be trusted.
+   * Verifies a genesis from the local cache. It may belong to the generation in the pin file, or to
+   * a later generation that upgrade certificates prove. Returns the reason if the genesis cannot be
+   * trusted.
    */
   Optional<Rejection> check(CachedGenesis cached) {
     GenesisPair pair = cached.pair();
@@ -85,7 +91,10 @@ final class FollowedSuccession {
     return new CachedGenesisCheck(line, environment.verifier()).check(pair, cached.attestations());
   }
 
-  /** Returns the verifier for a genesis of the joined generation. */
+  /**
+   * Returns a checker that verifies a cached genesis against the governors of the generation that
+   * this node joins.
+   */
   CachedGenesisCheck check() {
     return new CachedGenesisCheck(joined, environment.verifier());
   }

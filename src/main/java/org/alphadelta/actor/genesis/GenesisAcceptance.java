@@ -14,9 +14,11 @@ import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.GenesisCache;
 
 /**
- * Performs the disk writes for accepting a genesis: first the signing states and this validator's
- * attestation, then the genesis cache. The caller journals the resulting events before it opens the
- * chains. Each step can be repeated after a crash, and the cache is verified again at every start.
+ * Performs the disk writes with which a node accepts a genesis. It first creates the validator's
+ * signing states (the files that prevent double signing) and its attestation of the genesis. It
+ * then writes the genesis cache. Each step can be repeated after a crash.
+ *
+ * <p>The caller must journal the resulting events before it opens the chains.
  */
 final class GenesisAcceptance {
   sealed interface Outcome {}
@@ -42,7 +44,7 @@ final class GenesisAcceptance {
   /** The cache holds a valid genesis. */
   record Usable(GenesisCandidate candidate) implements Cached {}
 
-  /** The cache is empty or holds an earlier generation. */
+  /** The genesis cache is empty, or holds a genesis that an upgrade has since replaced. */
   record Missing(String why) implements Cached {}
 
   /** The cache file was damaged and has been moved to quarantine. */

@@ -15,9 +15,9 @@ import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Prepares a validator's disk for a genesis. It creates the signing states of both chains and, if
- * the validator is a governor, signs and stores its attestation. Each step can be repeated after a
- * crash.
+ * Prepares a validator's disk for a new genesis. It creates the signing states (the files that
+ * prevent double signing) for Alpha and Delta. If the validator is a governor, it also signs and
+ * stores an attestation of the genesis. Each step can be repeated after a crash.
  */
 final class GenesisAttester {
   sealed interface Outcome {}
@@ -38,8 +38,10 @@ final class GenesisAttester {
   }
 
   /**
-   * Prepares the disk. {@code acceptedBefore} says whether the journal shows that this generation
-   * was accepted before.
+   * Creates this validator's signing states for a genesis pair and, on a governor, its attestation.
+   *
+   * @param acceptedBefore whether the journal shows that this node has already accepted this
+   *     genesis
    */
   Outcome prepare(GenesisPair pair, boolean acceptedBefore) {
     Optional<Signer> validator = environment.validator();
@@ -57,8 +59,9 @@ final class GenesisAttester {
   }
 
   /**
-   * Creates missing signing states, or returns an error. If the genesis pair was accepted or opened
-   * before, a missing signing state means that the disk was restored from a backup.
+   * Creates the validator's signing states for both chains of a genesis pair, or returns an error
+   * message. If the node has accepted or run these chains before, a missing signing state is an
+   * error, because it suggests that the disk was restored from a backup.
    */
   private Optional<String> ensureSignStates(
       GenesisPairId id, PublicKey key, boolean acceptedBefore) {

@@ -34,9 +34,9 @@ import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 
 /**
- * Leads a node through the states that {@link GenesisFetcher} lists, from reading the cache to an
- * accepted genesis with its initial state. It runs inside that actor, which persists each resulting
- * {@link Step}.
+ * Contains the logic with which a node obtains its genesis: it reads the local cache, searches
+ * among peers if necessary, and downloads the initial chain state. It runs inside the {@link
+ * GenesisFetcher} actor, which journals the events of each returned {@link Step}.
  */
 final class GenesisBootstrap {
   /** The events to journal, and the action to run once they are durable. */
@@ -68,8 +68,8 @@ final class GenesisBootstrap {
   private boolean running;
 
   /**
-   * Whether the state is being downloaded for the target chains of this validator's own upgrade
-   * ({@link #findState}).
+   * Whether the running snapshot search ({@link #findState}) is for chains that this validator
+   * started by taking part in an upgrade, rather than for a genesis that it fetched.
    */
   private boolean forUpgraded;
 
@@ -109,8 +109,8 @@ final class GenesisBootstrap {
   }
 
   /**
-   * Subscribes to the store's certificates. The first reply reflects all messages sent to the store
-   * before.
+   * Subscribes to the upgrade certificates in {@link GenesisStore}. The first reply already
+   * includes any valid certificates that this actor submitted before the call.
    */
   void askCertificates() {
     links.genesisStore().tell(new GenesisStore.FollowCertificates(certificates));
@@ -154,8 +154,9 @@ final class GenesisBootstrap {
   }
 
   /**
-   * Restarts the search if the certificates prove a later generation, even if a chain is already
-   * running.
+   * Handles a new list of stored upgrade certificates. If they prove a later generation of the
+   * network, the search for a genesis restarts for that generation, even if the node is already
+   * running chains.
    */
   Step certified(GenesisState journal, List<UpgradeCertificate> held) {
     verifyingCertificates = false;
@@ -290,7 +291,10 @@ final class GenesisBootstrap {
     };
   }
 
-  /** Handles an accepted genesis. The node is notified once the initial state is available. */
+  /**
+   * Starts downloading the initial chain state of an accepted genesis, if any of it is missing. The
+   * root actor is told about the genesis only once that state is on disk.
+   */
   private void verified(Verified genesis) {
     verified = true;
     search.finished();

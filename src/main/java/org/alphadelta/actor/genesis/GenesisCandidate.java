@@ -12,14 +12,20 @@ import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.genesis.CachedGenesis;
 
-/** A verified genesis pair that is ready to be accepted, with its attestations and its source. */
+/**
+ * A verified genesis pair that the node is about to accept, with its attestations and where it came
+ * from (import, cache or peers).
+ */
 record GenesisCandidate(
     GenesisPair pair,
     List<SignedAttestation> attestations,
     GenesisSource source,
     GenesisCommand command) {
 
-  /** Returns the candidate for a cached genesis. An imported genesis has no attestations. */
+  /**
+   * Builds a candidate from the genesis in the local cache. A cached genesis without attestations
+   * is one that the operator imported.
+   */
   static GenesisCandidate ofCache(
       CachedGenesis cached, CachedGenesisCheck check, GenesisState state) {
     GenesisPair pair = cached.pair();

@@ -29,9 +29,9 @@ import org.alphadelta.journal.Streams;
 
 /**
  * Obtains and verifies the node's genesis. It uses the local cache if that is valid. Otherwise it
- * collects attestations from peers and downloads the genesis pair that enough governors attest. Any
- * peer may supply the data, because trust comes only from the pin file and from upgrade
- * certificates.
+ * collects attestations (governors' signatures over the genesis hashes) from peers, and downloads
+ * the genesis that enough trusted governors attest. Any peer may supply the data. The trusted
+ * governors come from the operator's pin file and from upgrade certificates.
  *
  * <pre>
  * starting       -> searching       the cache is empty, damaged or outdated
@@ -57,15 +57,15 @@ public final class GenesisFetcher
   public record Accuse(DoubleAttestation evidence) implements Command {}
 
   /**
-   * This validator's own upgrade has started a new chain pair, so the upgrade certificates must be
-   * evaluated again.
+   * This validator has switched to new chains through an upgrade, so the fetcher must evaluate the
+   * stored upgrade certificates again.
    */
   public record Swapped() implements Command {}
 
   /**
-   * Searches peers for a state snapshot of an upgrade's target chains, when this node has none of
-   * their blocks. The reply is {@link Searched}, or {@link Followed} if a later generation is found
-   * in the meantime.
+   * Asks the fetcher to find a state snapshot of the chains that an upgrade created, because this
+   * node has none of their blocks. The reply is {@link Searched}. If another upgrade is discovered
+   * during the search, the reply is {@link Followed} instead.
    */
   public record FindState(GenesisPair upgraded) implements Command {}
 
@@ -100,19 +100,28 @@ public final class GenesisFetcher
       GenesisPair pair, List<SignedAttestation> attestations, GenesisSource source)
       implements Notification {}
 
-  /** Upgrade certificates have led to a later genesis while the node was running. */
+  /**
+   * While the node was running, upgrade certificates proved that the network has moved to a newer
+   * genesis. That genesis has now been fetched and verified.
+   */
   public record Followed(Verified genesis) implements Notification {}
 
   /** The search that {@link FindState} requested has ended, with or without a snapshot. */
   public record Searched() implements Notification {}
 
-  /** All journaled double attestations. Sent after recovery and after each addition. */
+  /**
+   * Lists every journaled case in which a governor attested two different genesis pairs. Sent after
+   * the journal is replayed, and again after each new case.
+   */
   public record AttestedTwice(DoubleAttestations evidence) implements Notification {}
 
   /** The genesis does not fit into this process's heap. */
   public record TooLarge(HeapShortage shortage) implements Notification {}
 
-  /** The genesis conflicts with earlier decisions of this node. The node must exit with code 10. */
+  /**
+   * The genesis is invalid, or conflicts with the upgrade certificates or with what this node
+   * accepted or signed earlier. The node must exit with code 10 (safety stop).
+   */
   public record Contradicted(String reason) implements Notification {}
 
   /** The actors that the fetcher talks to. */
@@ -124,7 +133,7 @@ public final class GenesisFetcher
   private final ActorRef<Command> self;
   private final GenesisBootstrap bootstrap;
 
-  /** Returns the state before the first event. */
+  /** Returns this actor's initial state, to which the events of its journal stream are applied. */
   public static Journaled<GenesisEvent, GenesisState> start() {
     return Journaled.start(Streams.GENESIS, GenesisState.EMPTY, GenesisState::after);
   }
@@ -139,8 +148,8 @@ public final class GenesisFetcher
   public record Joiner(
       NodeEnvironment environment, FollowRule rule, boolean snapshots, boolean dials) {
     /**
-     * Returns whether the snapshot search must wait for a peer. It does not wait if no peers are
-     * configured or this validator is the whole committee.
+     * Returns whether the search for a state snapshot must wait until a peer has connected. It need
+     * not wait if no peers are configured, or if this validator is the only committee member.
      */
     boolean needsPeers(GenesisPair pair) {
       return dials && !pair.committee().keys().equals(rule.validator().stream().toList());

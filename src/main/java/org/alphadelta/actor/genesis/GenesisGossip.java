@@ -104,9 +104,9 @@ final class GenesisGossip {
   }
 
   /**
-   * Asks an outbound peer for the certificate of an upgrade away from the connection's chain pair.
-   * Inbound peers are not asked, because anyone could then make this node verify certificates at
-   * will.
+   * Asks a peer whether the chains of this connection have been upgraded, by requesting the upgrade
+   * certificate. Only peers that this node dialed are asked. Otherwise anyone could connect and
+   * make this node verify certificates at will.
    */
   private static void askSuccessor(PeerConnection of) {
     of.pair()

@@ -5,7 +5,10 @@ import java.util.List;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.AttestationTally;
 
-/** Describes the count of genesis attestations for the operator. */
+/**
+ * Formats, for the node's status, how many governors have attested a genesis and how many are
+ * needed.
+ */
 final class GenesisProgress {
   private GenesisProgress() {}
 
@@ -35,8 +38,8 @@ final class GenesisProgress {
   }
 
   /**
-   * Lists each attested genesis pair with its governors, so that the operator knows whom to
-   * contact.
+   * Describes a disagreement among the governors. The text lists each attested genesis pair with
+   * the governors that attested it, so that the operator knows whom to contact.
    */
   private static String differing(String count, List<AttestationTally.Answer> answers) {
     List<String> sides = new ArrayList<>();

@@ -37,15 +37,16 @@ import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
 
 /**
- * Searches for a genesis among peers. It counts attestations from any peer. Once enough governors
- * agree, it downloads the genesis pair, preferring peers that sent its attestations. Chunks are
- * stored as they arrive, so the download resumes after a restart.
+ * Finds and downloads a genesis from peers. It counts attestations (governors' signatures over the
+ * genesis hashes), which any peer may relay. Once enough governors attest the same genesis, it
+ * downloads that genesis in chunks, preferring the peers that relayed those attestations. Chunks
+ * are stored as they arrive, so the download resumes after a restart.
  */
 final class GenesisSearch {
-  /** The outcome of a step of the search. */
+  /** The result of handling one message or timer tick in the search for a genesis. */
   sealed interface Found {}
 
-  /** The search continues. */
+  /** The search for a genesis has no result yet and continues. */
   record Nothing() implements Found {}
 
   /** The attested genesis pair has been downloaded completely. */
@@ -77,7 +78,10 @@ final class GenesisSearch {
 
   private static final long LONGEST_PAUSE_TICKS = 4_000 / ChunkRequests.TICK_MILLIS;
 
-  /** The maximum number of remembered peers that sent an invalid chunk. */
+  /**
+   * The maximum number of banned peers to remember. A peer is banned when it sends an invalid
+   * genesis chunk.
+   */
   private static final int MAX_BAD_PEERS = 4_096;
 
   private final ChunkFiles files;
@@ -90,7 +94,10 @@ final class GenesisSearch {
   /** The time of the last request to a peer and the backoff until the next request, in ticks. */
   private record LastRequest(long at, long pause) {}
 
-  /** The certificate chain up to the generation that is being searched for. */
+  /**
+   * The upgrade certificates that lead from the generation in the pin file to the generation whose
+   * genesis is being searched for.
+   */
   private Succession.Line line;
 
   private AttestationTally agreement;
@@ -106,9 +113,11 @@ final class GenesisSearch {
   }
 
   /**
-   * Restarts the search for the newest generation of a certificate chain.
+   * Restarts the search for a genesis.
    *
-   * @param known double attestations, whose governors are not counted
+   * @param to a sequence of upgrade certificates; the search is for the generation at its end
+   * @param known proofs that governors attested two different genesis pairs; these governors are
+   *     not counted
    */
   void begin(Succession.Line to, List<DoubleAttestation> known) {
     line = to;
@@ -131,9 +140,9 @@ final class GenesisSearch {
   }
 
   /**
-   * Requests upgrade certificates and then attestations, so that a successor is discovered first.
-   * Certificates of earlier generations are requested too, because they may conflict with the known
-   * certificates.
+   * Asks a peer for upgrade certificates and then for genesis attestations. Certificates come
+   * first, so that this node learns of an upgrade before it downloads an outdated genesis.
+   * Certificates of already known upgrades are requested too, in order to detect conflicting ones.
    */
   private void ask(PeerConnection connection) {
     for (int upgrades = 0; upgrades <= line.certificates().size(); upgrades++) {
@@ -183,8 +192,8 @@ final class GenesisSearch {
   }
 
   /**
-   * Requests attestations with exponential backoff, so that many empty responses cannot overload
-   * this node.
+   * Asks a peer for genesis attestations, and doubles the delay before that peer is asked again.
+   * The backoff keeps many peers with empty responses from overloading this node.
    */
   private void askAttestations(PeerConnection connection) {
     asked.merge(
@@ -210,7 +219,10 @@ final class GenesisSearch {
     }
   }
 
-  /** Counts attestations and returns the result for each, in order. */
+  /**
+   * Adds a peer's attestations to the tally of governors. Returns one result per attestation, which
+   * says whether it was counted or rejected.
+   */
   List<AttestationTally.Added> count(
       PeerConnection from, List<SignedAttestation> attestations, SignatureVerifier verifier) {
     List<AttestationTally.Added> all = new ArrayList<>();
@@ -225,7 +237,10 @@ final class GenesisSearch {
     return all;
   }
 
-  /** Starts, continues or abandons the download, depending on the current attestations. */
+  /**
+   * Starts downloading a genesis once enough governors attest it. Abandons a running download if
+   * its genesis no longer has enough attestations.
+   */
   Found proceed() {
     if (download.isPresent() && agreed(download.get().agreed().pair()).isEmpty()) {
       download = Optional.empty();
@@ -258,8 +273,8 @@ final class GenesisSearch {
   }
 
   /**
-   * Returns the quorum of attestations for this genesis pair, if there still is one. A governor
-   * that attests two pairs is removed from the count.
+   * Returns the attestations of a genesis pair if there are still enough to accept it. The count
+   * can fall, because a governor that attests two different genesis pairs is no longer counted.
    */
   private Optional<AttestationTally.Result.Agreed> agreed(GenesisPairId pair) {
     return agreement.result() instanceof AttestationTally.Result.Agreed now

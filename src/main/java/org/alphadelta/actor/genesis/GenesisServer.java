@@ -57,7 +57,10 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     }
   }
 
-  /** A peer's request and the message to acknowledge once it is served. */
+  /**
+   * A peer's request to serve. {@code message} carried the request, and is acknowledged once all
+   * responses have been sent.
+   */
   record Asked(PeerConnection.Received message, GenesisMessage.Request request)
       implements Command {}
 

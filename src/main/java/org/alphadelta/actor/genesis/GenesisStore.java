@@ -49,7 +49,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   public record Event(PeerConnection.Event event) implements Command {}
 
-  /** Starts serving a genesis pair with the attestations on which it was accepted. */
+  /** Starts serving a genesis pair to peers, together with the governors' attestations of it. */
   public record Hold(GenesisPair pair, List<SignedAttestation> attestations) implements Command {}
 
   /**
@@ -58,15 +58,18 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   public record Certified(List<UpgradeCertificate> certificates) implements Command {}
 
   /**
-   * Asks the committee members of {@code source} and all outbound peers for the certificate of the
-   * upgrade from that chain pair.
+   * Asks peers for the certificate of the upgrade that replaced the chain pair {@code source}. The
+   * request goes to that chain pair's committee members and to all peers that this node dialed.
    */
   public record FindSuccessor(GenesisPairId source) implements Command {}
 
   /** Fetches a parameter file. The reply is {@link Stored}, once the file is available. */
   public record Fetch(Cid cid, ActorRef<Stored> replyTo) implements Command {}
 
-  /** Lists the journaled parameter files with their sizes, so that lost files are fetched again. */
+  /**
+   * Lists the parameter files that the journal records as stored, by content id and with their
+   * sizes in bytes. The genesis store fetches any of these files again if it is missing from disk.
+   */
   public record Keep(Map<Cid, Long> pinned) implements Command {}
 
   /** Stores a parameter file from the operator. */
@@ -87,10 +90,13 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   public record Contradicted(DoubleAttestations evidence) implements Command {}
 
-  /** Subscribes to the list of all certificates, which is sent now and after each change. */
+  /**
+   * Subscribes to the list of stored upgrade certificates. The list is sent immediately, and again
+   * after each change.
+   */
   public record FollowCertificates(ActorRef<CertificatesHeld> replyTo) implements Command {}
 
-  /** Subscribes to newly detected double attestations. */
+  /** Subscribes to new evidence that a governor has attested two different genesis pairs. */
   record FollowContradictions(ActorRef<ContradictionFound> replyTo) implements Command {}
 
   private record FetchDue() implements Command {}
@@ -107,7 +113,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** A parameter file has been verified against its content id and stored. */
   public record Stored(Cid cid, long size) implements LocalMessage {}
 
-  /** A governor has validly attested both a served genesis pair and a conflicting pair. */
+  /**
+   * Evidence that a governor has attested two different genesis pairs for the same network and
+   * generation.
+   */
   record ContradictionFound(DoubleAttestation evidence) implements LocalMessage {}
 
   /** The complete list of stored upgrade certificates. */
@@ -279,8 +288,9 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   }
 
   /**
-   * Runs a write and tolerates a full or read-only disk, which should not stop the running chains.
-   * The write is retried later, and an upgrade that needs the file is blocked until then.
+   * Runs a disk write, and only logs a warning if the disk is full or read-only, because that
+   * should not stop the running chains. The write is retried later. An upgrade that needs the file
+   * waits until then. A failed fsync is still thrown.
    */
   private void toleratingDiskFailure(Runnable writing) {
     try {
@@ -299,7 +309,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
-  /** Sends the current data to the server actor. */
+  /**
+   * Gives {@link GenesisServer} the current genesis pairs, attestations and upgrade certificates to
+   * serve to peers.
+   */
   private void offer() {
     server.tell(new GenesisServer.Offer(pool.files(), pool.attestations(), certificates.proven()));
   }

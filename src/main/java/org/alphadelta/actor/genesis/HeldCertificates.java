@@ -19,8 +19,9 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
- * Verifies and stores upgrade certificates. A certificate must be proven either by the governors of
- * a served genesis pair, or by a certificate chain that starts at the pinned governors.
+ * Verifies and stores upgrade certificates. A certificate is verified against the governors of the
+ * chain that it upgrades. This node knows those governors either from a genesis that it serves, or
+ * by following earlier certificates from the governors in the operator's pin file.
  */
 final class HeldCertificates {
   private final NodeEnvironment environment;
@@ -42,8 +43,9 @@ final class HeldCertificates {
   }
 
   /**
-   * Returns all verified certificates, including those not on disk yet. These are safe to use,
-   * because the upgrade journals its own copy and peers verify them.
+   * Returns all verified upgrade certificates, including those that are not on disk yet. An
+   * unwritten certificate is safe to use: the upgrade actor journals its own copy, and peers verify
+   * every certificate that they receive.
    */
   List<UpgradeCertificate> proven() {
     return Stream.concat(held.stream(), unwritten.stream()).toList();
@@ -62,9 +64,9 @@ final class HeldCertificates {
   }
 
   /**
-   * Returns whether a failed {@link #write} must stop the node. It must if, without the unwritten
-   * certificates, a joining node would start an outdated generation or a conflict between
-   * certificates would go unreported.
+   * Returns whether the node must stop if {@link #write} fails to save the queued upgrade
+   * certificates. There are two such cases. A node that has not started any chain yet could start
+   * from an outdated genesis. A conflict between two certificates would go unreported.
    */
   boolean mustWrite() {
     return !unwritten.isEmpty()
@@ -103,8 +105,9 @@ final class HeldCertificates {
   }
 
   /**
-   * Returns whether the certificate extends the certificate chain from the pin file, or conflicts
-   * with a certificate in that chain.
+   * Returns whether a certificate belongs to the sequence of upgrades that starts at the genesis in
+   * the operator's pin file. Also returns true if it is valid but conflicts with a certificate in
+   * that sequence, so that it is kept as evidence.
    */
   private boolean isOnLine(UpgradeCertificate certificate, AttestationPool pairs) {
     List<UpgradeCertificate> all = new ArrayList<>(proven());

@@ -13,17 +13,21 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.ParameterStore;
 
 /**
- * Detects lost parameter files, so that they can be fetched again. This applies even to files of
- * finished upgrades, because the journal references them and a late validator may still need them.
+ * Detects parameter files (the inputs from which a genesis is generated) that have disappeared from
+ * disk, so that they can be fetched again. Files of finished upgrades are checked too, because the
+ * journal refers to them and a validator that is behind may still need them.
  */
 final class KeptParameters {
-  /** The number of files checked per tick. It bounds the disk access and the requests to peers. */
+  /**
+   * The number of parameter files that are checked on each timer tick. It limits the disk access
+   * and the requests to peers.
+   */
   private static final int PER_TICK = 2;
 
   private final Disk disk;
   private final HomeLayout home;
 
-  /** The expected size of each file in the store or in the journal. */
+  /** The expected size in bytes of each parameter file, by content id. */
   private final NavigableMap<Cid, Long> sizes = new TreeMap<>();
 
   private Optional<Cid> last = Optional.empty();
@@ -40,7 +44,10 @@ final class KeptParameters {
     sizes.put(cid, size);
   }
 
-  /** Checks the next few files, round-robin, and returns those that are lost. */
+  /**
+   * Checks the next few parameter files, round-robin, and returns those that are missing or have
+   * the wrong size.
+   */
   List<Cid> nextLost() {
     List<Cid> next = new ArrayList<>();
     while (next.size() < Math.min(PER_TICK, sizes.size())) {

@@ -19,8 +19,9 @@ import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.Limits;
 
 /**
- * Tracks the parameter files that must be fetched from peers. Requesters are notified once a file
- * and the accounts that it references are stored.
+ * Tracks the parameter files (the inputs from which a genesis is generated) that must be fetched
+ * from peers. A file may reference a set of accounts by root hash. The actors that requested the
+ * file are notified once both the file and its accounts are stored.
  */
 final class ParameterFetches {
   /**
@@ -29,8 +30,8 @@ final class ParameterFetches {
   static final int MAX_WANTED = 64;
 
   /**
-   * The number of ticks after which an unrepeated request may be evicted. Its proposal has
-   * presumably ended.
+   * If nobody has requested a parameter file for this many timer ticks, its fetch may be dropped to
+   * make room for another. The proposal that named the file has presumably ended.
    */
   static final int FORGOTTEN_TICKS = 120;
 
@@ -50,8 +51,10 @@ final class ParameterFetches {
   private long ticks;
 
   /**
-   * Creates the tracker. {@code self} is notified when accounts have arrived, and must then call
-   * {@link #requests}.
+   * Creates a tracker of the parameter files to fetch.
+   *
+   * @param fetcher downloads the accounts that a parameter file references
+   * @param self is notified when such a download ends, and must then call {@link #requests}
    */
   ParameterFetches(
       NodeEnvironment environment,
@@ -142,8 +145,9 @@ final class ParameterFetches {
   }
 
   /**
-   * Returns whether a file is stored. If so, fetches its missing accounts, or notifies the
-   * requesters if none are missing.
+   * Returns whether a parameter file is on disk. If it is, but the accounts that it references are
+   * not, starts downloading those accounts. If the file and its accounts are both on disk, notifies
+   * the actors that requested the file.
    */
   private boolean isStored(Cid cid) {
     if (!(files.read(cid) instanceof ParameterStore.Found(Bytes content))) {

@@ -30,7 +30,10 @@ import org.alphadelta.wire.StateMessage;
  * because anyone can offer a snapshot and then withhold its data.
  */
 final class SnapshotSearch {
-  /** How long to wait for better offers after the first offer, in ticks. */
+  /**
+   * The number of timer ticks to wait for a better snapshot offer after a peer has made the first
+   * offer.
+   */
   private static final int CHOICE_TICKS = 10;
 
   private static final int OFFER_TIMEOUT_TICKS = 50;
@@ -56,14 +59,14 @@ final class SnapshotSearch {
   private List<StateDownload> downloads = List.of();
 
   /**
-   * The downloads of the last abandoned snapshot. They are kept for reuse, because they know which
-   * peers were slow.
+   * The downloads of the last abandoned snapshot. If the next snapshot contains the same state
+   * tree, that tree's download is reused, because it remembers which peers were slow.
    */
   private List<StateDownload> earlier = List.of();
 
   /**
-   * Whether a snapshot offer has been chosen. The list of downloads cannot show this, because it is
-   * empty for a snapshot of empty state trees.
+   * Whether the search has chosen a snapshot to download. An empty {@link #downloads} list does not
+   * imply the opposite, because a snapshot of an empty state needs no download.
    */
   private boolean chosen;
 
@@ -154,8 +157,9 @@ final class SnapshotSearch {
   }
 
   /**
-   * Returns the stall timeout in ticks. It grows when the same peer is chosen again and still
-   * delivers data, because the local link may be the bottleneck.
+   * Returns the number of ticks after which a slow snapshot download is abandoned. If some data is
+   * still arriving ({@code moves}), the timeout doubles for each earlier abandoned snapshot from
+   * the same peer, because this node's own connection may be the bottleneck.
    */
   private int stallTimeout(boolean moves) {
     int before = best.map(offer -> givenUp.getOrDefault(offer.from(), 0)).orElse(0);

@@ -23,16 +23,19 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Downloads one state tree from any peers: first its outline (the list of its chunks), then the
- * chunks. The root hash proves the outline, and the outline proves each chunk. Everything is stored
- * on arrival, so the download resumes after a restart.
+ * Downloads one Merkle tree of chain state from peers: first its outline (the list of its chunks),
+ * then the chunks. The outline is verified against the root hash, and each chunk against the
+ * outline. Everything is stored on arrival, so the download resumes after a restart.
  *
- * <p>A tree can be split into chunks in many ways. A peer that supplies an unusual outline becomes
- * the only source and can slow the download. So while progress is slow, other peers are asked for
- * their outlines, round-robin.
+ * <p>A tree can be split into chunks in many ways. If a peer supplies an unusual outline, no other
+ * peer has the matching chunks, and that peer can slow the download. So while progress is slow,
+ * other peers are asked for their outlines, round-robin.
  */
 final class StateDownload {
-  /** A download is slow if it gets fewer bytes than this per period, which is about 400 KB/s. */
+  /**
+   * A download counts as slow if it receives fewer bytes than this in {@link #PERIOD_TICKS} ticks.
+   * That is about 400 KB/s.
+   */
   static final int LITTLE_BYTES = 2 << 20;
 
   static final int PERIOD_TICKS = 50;
@@ -44,8 +47,8 @@ final class StateDownload {
   private static final int ASKED_AT_ONCE = 4;
 
   /**
-   * The number of ticks after which peers that were dropped for being slow are asked again, because
-   * the other peers may not have the tree at all.
+   * The number of ticks after which a download gives peers that it had excluded as slow another
+   * chance. They may be the only peers that have the state tree.
    */
   private static final int FORGIVEN_TICKS = 6 * PERIOD_TICKS;
 
@@ -57,8 +60,8 @@ final class StateDownload {
   private final Set<PeerConnection> askedForAnother = new HashSet<>();
 
   /**
-   * The peers that sent the outline (list of chunks) that is being downloaded. Peers whose outline
-   * was abandoned are in {@link #slow}.
+   * The node keys of the peers that sent the same outline (list of chunks) that this download uses.
+   * If the download switches to another outline, these peers move to {@link #slow}.
    */
   private final Set<PublicKey> agreeing = new HashSet<>();
 
@@ -78,7 +81,10 @@ final class StateDownload {
     this.requests = requests();
   }
 
-  /** Returns the requests for the outline or, once it is known, for the missing chunks. */
+  /**
+   * Returns the requests for the data that is still missing: the state tree's outline (its list of
+   * chunks) if that is unknown, and otherwise the missing chunks.
+   */
   private ChunkRequests<PeerConnection, Hash> requests() {
     parts =
         outline.stream()
@@ -158,9 +164,9 @@ final class StateDownload {
   }
 
   /**
-   * Checks a chunk that is already on disk against the part of the tree that it should hold, and
-   * returns the reason if they do not match. The check is skipped only if this download has already
-   * verified that part. Equal hashes are not enough, because a forged tree can use the same hash at
+   * Checks that a chunk on disk is valid for the given part of the state tree, and returns the
+   * reason if it is not. The check is skipped only if this download has already verified the same
+   * part. Having verified the same hash is not enough, because a forged tree can use one hash at
    * two positions.
    */
   Optional<Rejection> mismatch(StatePart part, StateChunk stored) {

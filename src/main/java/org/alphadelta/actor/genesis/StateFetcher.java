@@ -49,7 +49,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Search(GenesisPair pair, boolean needsPeers, ActorRef<Fetched> replyTo)
       implements Command {}
 
-  /** A peer's response. */
+  /** A peer's response to a request for a snapshot or for a part of a state tree. */
   record Answered(PeerConnection.Received message, StateMessage answer) implements Command {}
 
   record Opened(PeerConnection connection) implements Command {}
@@ -84,7 +84,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     }
   }
 
-  /** The progress of downloading and verifying one account tree. */
+  /** The progress of downloading and verifying the accounts of one genesis. */
   private static final class Work {
     final StateDownload download;
     final Fetch wanted;
@@ -107,7 +107,10 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
   private final Set<PublicKey> badPeers = new LinkedHashSet<>();
 
-  /** Account trees that were downloaded and proved invalid for a genesis of their network. */
+  /**
+   * The sets of genesis accounts that were downloaded but turned out to be invalid. They are
+   * remembered so that they are not downloaded again.
+   */
   private final Map<Named, Fetched> unusable = new LinkedHashMap<>();
 
   private Optional<SnapshotSearch> snapshot = Optional.empty();
@@ -229,7 +232,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     from.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 
-  /** Starts the verification once the last chunk has arrived. */
+  /** Starts verifying downloaded genesis accounts, if their last chunk has arrived. */
   private void proceed(Work work) {
     if (work.unchecked.isEmpty()) {
       work.unchecked = work.download.complete().map(outline -> outline.parts());

@@ -12,8 +12,9 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 
 /**
- * Tracks approved proposals and the stored certificates that prove their approval. A validator must
- * act on a certificate that contains its Yes vote until it has left the source chain.
+ * Tracks the approved upgrade proposals and the stored certificates that prove their approval. If a
+ * certificate contains this validator's Yes vote, the validator must carry out that upgrade. The
+ * duty remains until the validator has left the old chains.
  */
 public record ApprovedUpgrades(
     Set<Hash> approved, List<UpgradeCertificate> held, Set<GenesisPairId> left) {
@@ -35,8 +36,8 @@ public record ApprovedUpgrades(
   }
 
   /**
-   * Returns a copy that records that this validator has left the source chain, so that its
-   * certificate is no longer due.
+   * Returns a copy in which this validator has left the chain pair {@code source} through an
+   * upgrade. {@link #due} then no longer returns the certificate of that upgrade.
    */
   public ApprovedUpgrades leave(GenesisPairId source) {
     return new ApprovedUpgrades(approved, held, with(left, source));

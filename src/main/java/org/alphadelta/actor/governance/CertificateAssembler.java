@@ -23,15 +23,15 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 
 /**
- * Assembles the certificate of an approved upgrade from the genesis attestations, the votes and the
- * block at the activation height.
+ * Assembles the certificate that proves an approved upgrade. The certificate is built from the
+ * genesis attestations, the votes and the block at the activation height.
  *
- * <p>It retries until the genesis store holds a valid certificate, because attestations may still
- * be arriving. It also asks other validators for their certificate from time to time, because a
- * node that started from a snapshot may lack the blocks with the votes.
+ * <p>The actor retries until the genesis store holds a valid certificate, because attestations may
+ * still be arriving. From time to time it also asks other validators for their certificate, because
+ * a node that started from a snapshot may lack the blocks with the votes.
  *
  * <p>If the certificate contains this validator's Yes vote, the actor sends {@code Activate} to the
- * upgrade actor until the validator has left the source chain.
+ * upgrade actor until the validator has left the old chains.
  */
 public final class CertificateAssembler
     extends AbstractOnMessageBehavior<CertificateAssembler.Command> {
@@ -42,7 +42,8 @@ public final class CertificateAssembler
   public record Opened(GenesisPairId pair, ActorRef<ChainPair.Command> chains) implements Command {}
 
   /**
-   * The upgrade actor has acted on the approval, and this validator is leaving the source chain.
+   * This validator has begun to carry out an approved upgrade, and is leaving the chain pair {@code
+   * source}.
    */
   public record Left(GenesisPairId source) implements Command {}
 
@@ -66,7 +67,10 @@ public final class CertificateAssembler
 
   private static final Duration AGAIN = Duration.ofMillis(500);
 
-  /** The number of failed attempts after which other validators are asked for their certificate. */
+  /**
+   * Other validators are asked for their upgrade certificate each time this node has failed this
+   * many times to assemble its own.
+   */
   static final int ATTEMPTS = 20;
 
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
@@ -147,8 +151,9 @@ public final class CertificateAssembler
   }
 
   /**
-   * Starts assembling the certificate of an approved proposal. An approval for a chain pair that is
-   * not open yet is ignored, because it is repeated with every block.
+   * Starts assembling the upgrade certificate of an approved proposal. Does nothing yet if the node
+   * has not opened the chain pair {@code source}. That is safe, because {@link Ratifier} repeats
+   * the approval after every block.
    */
   private void approved(GenesisPairId source, Hash proposal) {
     approvals = approvals.approve(proposal);
@@ -188,8 +193,9 @@ public final class CertificateAssembler
   }
 
   /**
-   * Converts the genesis store's reply to a message for this actor. The store announces a new
-   * certificate only once, so each reply is also searched for the proposal's certificate.
+   * Converts the genesis store's reply into a message for this actor. If the reply already contains
+   * the proposal's upgrade certificate, the message carries the stored certificates. Otherwise it
+   * carries the genesis attestations, which are needed to assemble the certificate.
    */
   private static Private answer(Hash proposal, Optional<ServedGenesis> served) {
     List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());

@@ -23,9 +23,10 @@ import org.alphadelta.store.genesis.GenesisRebuild;
 import org.slf4j.Logger;
 
 /**
- * Derives the {@link Governor}'s automatic events. It rebuilds the genesis of an open proposal once
- * both parameter files are stored, and attests readiness when that is due. The caller persists the
- * events.
+ * Derives the journal events that the {@link Governor} produces without an operator's command. Once
+ * both parameter files of an open upgrade proposal are stored, it builds the proposed genesis and
+ * records the hashes. When due, it also records this validator's statement that it is ready for the
+ * upgrade. The caller persists the events.
  */
 final class FollowUpEvents {
   private final Optional<PublicKey> self;
@@ -53,8 +54,10 @@ final class FollowUpEvents {
   }
 
   /**
-   * Returns the events that follow from applying {@code events} to {@code before}, in order.
+   * Returns the additional events to journal after {@code events}: one for each proposed genesis
+   * that can now be built, and one for each readiness statement that is now due.
    *
+   * @param before the governor's state before {@code events}
    * @param chains the newest governance snapshot of each local Alpha chain
    */
   List<GovernorEvent> of(

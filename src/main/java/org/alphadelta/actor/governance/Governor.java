@@ -62,8 +62,9 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private record YesDue() implements Command {}
 
   /**
-   * A Yes vote that waits for the proposal's parameter files. {@code unpinned} is the refusal that
-   * the operator gets if a newer vote replaces this one.
+   * An operator's Yes vote that is delayed until the proposal's parameter files are stored. If the
+   * operator casts another vote in the meantime, the delayed vote is refused with the error {@code
+   * unpinned}.
    */
   private record EarlyYes(Cast cast, Rejection unpinned) {}
 
@@ -101,9 +102,9 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private static final int MAX_CHAINS = 16;
 
   /**
-   * How long a Yes vote waits for its parameter files. A proposal appears on chain slightly before
-   * its files are journaled, even if they are already on disk. This must be shorter than the admin
-   * port's timeout.
+   * How long an operator's Yes vote waits for the proposal's parameter files to be recorded in the
+   * journal. Even files that are already on disk are recorded only shortly after the proposal
+   * appears on chain. This must be shorter than the admin port's request timeout.
    */
   static final Duration YES_TIMEOUT = Duration.ofSeconds(3);
 
@@ -231,7 +232,10 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     return taken;
   }
 
-  /** Rebuilds the genesis from both parameter files once more, because a Yes cannot be revoked. */
+  /**
+   * Builds a proposal's genesis from its two parameter files and returns the resulting hashes. This
+   * check is repeated just before a Yes vote, because a Yes cannot be revoked.
+   */
   private Optional<GenesisPairId> rebuilt(GovernanceSnapshot snapshot, Hash proposal) {
     return snapshot
         .state()

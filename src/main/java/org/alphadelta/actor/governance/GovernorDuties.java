@@ -19,9 +19,9 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Performs the side effects that follow from the {@link Governor}'s journaled state. It fetches
- * parameter files, sends votes and readiness attestations until a block includes them, and informs
- * the upgrade actor.
+ * Performs the side effects of the {@link Governor}'s journaled decisions. It fetches parameter
+ * files. It resends this validator's votes and readiness statements until a block includes them. It
+ * tells the upgrade actor which proposals this validator supports.
  */
 final class GovernorDuties {
   private static final int MAX_REQUESTED = 1_024;
@@ -29,12 +29,18 @@ final class GovernorDuties {
   private final ActorRef<GenesisStore.Stored> parameters;
   private final SentTransactions sent = new SentTransactions();
 
-  /** The parameter files requested by this process. An evicted entry is simply requested again. */
+  /**
+   * The parameter files that this process has already requested from the genesis store. If the map
+   * overflows and forgets a file, that file is simply requested again.
+   */
   private final BoundedMap<Cid, Boolean> requested = new BoundedMap<>(MAX_REQUESTED);
 
   private final Optional<PublicKey> validator;
 
-  /** Creates the duties. {@code parameters} is notified when a requested file is stored. */
+  /**
+   * Creates the helper that performs the {@link Governor}'s side effects. {@code parameters} is
+   * notified when a requested parameter file has been stored.
+   */
   GovernorDuties(
       Optional<PublicKey> validator, Links links, ActorRef<GenesisStore.Stored> parameters) {
     this.validator = validator;
@@ -52,7 +58,11 @@ final class GovernorDuties {
     chain.replyTo().tell(new Submission(vote, Optional.of(cast.replyTo())));
   }
 
-  /** Performs the outstanding work that the chain's newest state requires of this node. */
+  /**
+   * Reacts to a new state of an Alpha chain. Fetches the missing parameter files of open proposals.
+   * On a validator, also sends the votes and readiness statements that are not on chain yet, and
+   * updates the upgrade actor.
+   */
   void proceed(GovernorState state, Observe chain) {
     for (Proposal proposal : chain.snapshot().state().proposals().values()) {
       if (proposal.status() == ProposalStatus.OPEN) {
@@ -69,8 +79,9 @@ final class GovernorDuties {
   }
 
   /**
-   * Requests missing parameter files. Journaled files are also requested once per process, because
-   * the journal may have moved to a machine that lacks them.
+   * Requests a proposal's two parameter files from the genesis store. A file that the journal
+   * records as stored is still requested once per process, because the journal may have moved to a
+   * machine that lacks the file.
    */
   private void fetchMissing(GovernorState state, ProposalTerms terms) {
     for (Cid cid : List.of(terms.alphaParams(), terms.deltaParams())) {

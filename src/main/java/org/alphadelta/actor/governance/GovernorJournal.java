@@ -16,9 +16,9 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 
 /**
- * The base class of the governor actor, which adds snapshots to its journal stream. Only this
- * stream needs snapshots, because other validators' proposals and votes can make it grow without
- * limit.
+ * The base class of the {@link Governor} actor. It adds Akka Persistence snapshots, which shorten
+ * the replay at startup. No other actor needs snapshots: only the governor's journal stream can
+ * grow without limit, because it records other validators' proposals and votes.
  *
  * @param <C> the command type
  */
@@ -36,7 +36,9 @@ public abstract class GovernorJournal<C>
     this.interval = context.getSystem().settings().config().getInt(SNAPSHOT_EVENTS);
   }
 
-  /** Returns the state before the first event. */
+  /**
+   * Returns the governor's initial state, to which the events of its journal stream are applied.
+   */
   public static Journaled<GovernorEvent, GovernorState> start() {
     return Journaled.start(Streams.GOVERNOR, GovernorState.EMPTY, GovernorState::after);
   }

@@ -28,10 +28,11 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
 /**
- * The Akka snapshot store, which keeps a single file for the stream {@code governor}.
+ * An Akka Persistence snapshot store that keeps the newest snapshot of the {@link Governor} actor
+ * in a single file.
  *
- * <p>The snapshot is only a cache. It is used only if the journal contains the record that the
- * snapshot names. Otherwise it is deleted and all events are replayed.
+ * <p>The snapshot is only a cache. It contains the hash of the last journal record that it covers.
+ * If the journal lacks that record, the snapshot is deleted and all events are replayed.
  */
 public final class GovernorSnapshotStore extends SnapshotStore {
   private static final Logger LOG = LoggerFactory.getLogger(GovernorSnapshotStore.class);

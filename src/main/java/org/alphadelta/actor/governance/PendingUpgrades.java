@@ -13,9 +13,16 @@ import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
 
-/** Selects the proposals of a chain that this validator may have to carry out. */
+/**
+ * Selects the upgrade proposals that this validator may have to carry out: those that can still
+ * pass and on which it has voted Yes or may still vote Yes.
+ */
 record PendingUpgrades(GovernorState state, GovernanceSnapshot chain, PublicKey self) {
-  /** Returns the commands that inform the upgrade actor about these proposals. */
+  /**
+   * Returns the commands that tell the upgrade actor which proposals this validator supports and
+   * which it has not decided on. For a supported proposal whose genesis this node has built with
+   * the expected hashes, they include a command to prepare the upgrade.
+   */
   List<UpgradeProtocol.Command> commands() {
     List<Proposal> supported = new ArrayList<>();
     List<Proposal> undecided = new ArrayList<>();
@@ -38,8 +45,9 @@ record PendingUpgrades(GovernorState state, GovernanceSnapshot chain, PublicKey 
   }
 
   /**
-   * Returns whether the operator may still vote Yes and should be warned of obstacles. That
-   * excludes proposals with a No vote and proposals whose genesis is not rebuilt yet.
+   * Returns whether this validator may still vote Yes on a proposal, so that its operator should be
+   * warned of anything that would block the upgrade. Returns false if the validator has already
+   * voted Yes or No, or if this node has not built the proposed genesis yet.
    */
   private boolean isUndecided(Proposal proposal) {
     return chain.height() < proposal.votingEndsHeight()

@@ -45,7 +45,9 @@ public final class Ratifier
   private final ActorRef<Notification> node;
   private final ActorRef<CertificateAssembler.Command> assembler;
 
-  /** Returns the state before the first event. */
+  /**
+   * Returns the ratifier's initial state, to which the events of its journal stream are applied.
+   */
   public static Journaled<RatifierEvent, RatifierState> start() {
     return Journaled.start(Streams.RATIFIER, RatifierState.EMPTY, RatifierState::after);
   }

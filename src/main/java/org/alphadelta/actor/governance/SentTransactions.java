@@ -4,9 +4,10 @@ import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Remembers when this validator sent each governance transaction, so that it is resent if no block
- * includes it. An evicted entry is resent at the next block, which is safe because the chain
- * rejects duplicates.
+ * Remembers the height at which this validator last sent each governance transaction, so that the
+ * transaction can be resent if no block includes it. The number of remembered transactions is
+ * limited. A forgotten transaction may be resent too early, which is safe because the chain rejects
+ * duplicates.
  */
 final class SentTransactions {
   /** The maximum number of remembered transactions. */

@@ -16,8 +16,9 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Forwards an operator's commands from any machine to the machine that holds the seat (the right to
- * sign). A command is delivered at most once. Thread-safe.
+ * Forwards an operator's commands, such as votes, within a validator that runs on several machines.
+ * The commands go to the one machine that currently holds the seat (the right to sign). A command
+ * is delivered at most once. Thread-safe.
  */
 public final class HolderRoute implements ValidatorPort {
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
@@ -53,8 +54,9 @@ public final class HolderRoute implements ValidatorPort {
   }
 
   /**
-   * Executes a command from another machine. If it fails, no reply is sent, because the outcome is
-   * unknown.
+   * Executes an operator's command that another machine of this validator has forwarded. Replies
+   * with a refusal if this machine is not the one that signs. If the execution fails, no reply is
+   * sent, because the command may still have taken effect.
    */
   void here(
       Function<ValidatorPort, CompletionStage<CommandResult>> command,

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Decides which Akka cluster a machine joins. Any machine may found the cluster, so there is no
- * single point of failure. The machine list in the database normally prevents a second cluster, and
- * reveals it if one forms.
+ * Decides which Akka cluster one of a validator's machines joins. Any of the machines may found the
+ * cluster, so there is no single point of failure. Every machine registers in the shared database.
+ * That list normally keeps two machines from founding separate clusters, and reveals it if they do.
  */
 record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
   private static final Comparator<ListenAddress> ORDER = Comparator.comparing(String::valueOf);
@@ -29,8 +29,9 @@ record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
   }
 
   /**
-   * Returns whether a cluster with these members must dissolve in favour of another cluster. The
-   * larger cluster wins, and the lowest address breaks a tie.
+   * Returns whether this machine's Akka cluster, which consists of {@code members}, must dissolve
+   * because the validator's other machines have formed a separate cluster. The larger cluster
+   * survives. In a tie, the cluster with the lowest address survives.
    */
   boolean givesWay(Set<ListenAddress> members) {
     List<ListenAddress> outside =

@@ -27,13 +27,14 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Represents this machine in the validator's cluster. It reports to the {@link SeatCoordinator} and
- * receives operator commands that other machines forward.
+ * The actor that represents this machine in the Akka cluster of a validator that runs on several
+ * machines. It reports this machine's status to the {@link SeatCoordinator}, and receives the
+ * operator commands that the other machines forward.
  */
 public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.Command> {
   public sealed interface Command {}
 
-  /** Messages from other machines. */
+  /** Messages from the other machines of the same validator. */
   public sealed interface Remote extends Command, ClusterMessage {}
 
   /** The coordinator's reply, with the recent reports of all machines. */
@@ -104,8 +105,9 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
   }
 
   /**
-   * Reports to the coordinator once this machine is a full cluster member. Only a full member can
-   * replace a lost coordinator, so others must not count as joined.
+   * Sends this machine's status to the {@link SeatCoordinator}, but only once Akka marks the
+   * machine as Up. A reply makes the machine count as joined, and a machine that is not Up could
+   * not take over from a failed coordinator.
    */
   private void report() {
     if (Cluster.get(getContext().getSystem()).selfMember().status().equals(MemberStatus.up())) {

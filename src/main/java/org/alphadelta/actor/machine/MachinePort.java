@@ -10,30 +10,36 @@ import org.alphadelta.wire.ListenAddress;
  */
 public interface MachinePort {
   /**
-   * A running machine as listed in the database.
+   * One running machine of a validator, as registered in the database that its machines share.
    *
-   * @param address its cluster address
-   * @param joined whether it gets replies from a coordinator
+   * @param address the machine's Akka Cluster address
+   * @param joined whether the machine gets replies from a {@link SeatCoordinator}
    */
   record Listed(ListenAddress address, boolean joined) {}
 
   MachineView view();
 
-  /** Returns the machines that the database listed at the last poll, including this machine. */
+  /**
+   * Returns the validator's running machines, including this one, as last read from the shared
+   * database.
+   */
   List<Listed> listed();
 
-  /** Sets this machine's entry in the database's list. */
+  /**
+   * Sets the entry that this machine publishes in the shared database's list of running machines.
+   */
   void list(Listed self);
 
   /**
-   * Compares the other machines' reports with this machine's own, to detect that they use different
-   * database servers.
+   * Receives the status reports of the validator's machines. They are compared with this machine's
+   * own status, to detect whether two machines write to different database servers.
    */
   void compare(List<MachineView> others);
 
   /**
-   * Requests that the seat (the right to sign) move to {@code machine}, unless {@code epoch} is
-   * outdated. Blocks, and does not report failures.
+   * Asks the database to move the seat (the right to sign for the validator) to {@code machine}.
+   * Nothing happens if the seat has changed hands since {@code epoch}. Blocks, and does not report
+   * failures to the caller.
    */
   void move(long epoch, String machine);
 

@@ -3,13 +3,15 @@ package org.alphadelta.actor.machine;
 import java.util.Optional;
 
 /**
- * One machine's view of the database, the seat (the right to sign) and the other validators.
+ * The status report of one machine of a validator that runs on several machines. Only the machine
+ * that holds the seat may sign.
  *
- * @param server identifies the database server that responds to it; empty if none does
- * @param epoch the seat's epoch on that server
+ * @param server identifies the database server that the machine is connected to; empty if none
+ *     responds
+ * @param epoch a counter on that server, which increases whenever the seat is taken or released
  * @param holds whether the machine holds the seat
- * @param hears the number of other validators that it receives messages from; empty until its
- *     chains are open
+ * @param hears the number of other validators that the machine receives messages from; empty until
+ *     its chains are open
  */
 public record MachineView(
     String name, Optional<String> server, long epoch, boolean holds, Optional<Integer> hears) {
@@ -22,9 +24,10 @@ public record MachineView(
   }
 
   /**
-   * Returns whether this machine is in contact with more than twice as many validators as the
-   * machine that signs. The margin prevents a minority of peers from forcing a failover by going
-   * silent.
+   * Returns whether this machine is so much better connected that it should take over signing. A
+   * clustered validator runs on several machines, and {@code holder} is the one that signs now.
+   * This machine must receive messages from more than twice as many other validators as {@code
+   * holder} does. With a smaller margin, a few validators could force a failover by going silent.
    */
   boolean outdoes(MachineView holder) {
     return server.equals(holder.server)

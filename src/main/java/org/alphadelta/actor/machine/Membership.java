@@ -23,8 +23,9 @@ import java.util.function.Consumer;
 import org.alphadelta.wire.ListenAddress;
 
 /**
- * Keeps this machine in its validator's Akka Cluster. A downed actor system cannot rejoin, so this
- * class replaces it with a new actor system. The node itself keeps running.
+ * Keeps this machine in the Akka Cluster that connects the machines of one validator. Once Akka has
+ * downed an actor system, that system cannot rejoin, so this class replaces it with a new one. The
+ * node has a separate actor system and keeps running.
  *
  * <pre>
  * joining         -> joined   the coordinator replies to this machine's reports
@@ -57,8 +58,8 @@ public final class Membership implements AutoCloseable {
   private List<ListenAddress> asked = List.of();
 
   /**
-   * Starts joining in the background. {@code setup} must contain the serializers and a {@link
-   * ClusterTls.Identity}.
+   * Starts a background thread that joins the Akka Cluster of the validator's machines. {@code
+   * setup} must contain the serializers and a {@link ClusterTls.Identity}.
    */
   public Membership(
       MembershipSettings settings,

@@ -32,14 +32,15 @@ public record MembershipSettings(
     seeds = List.copyOf(seeds);
   }
 
-  /** A way to find the management ports of all machines. */
+  /** How Akka Cluster Bootstrap finds the Akka Management ports of a validator's machines. */
   public sealed interface Discovery {}
 
   public record Configured(List<ListenAddress> contactPoints) implements Discovery {}
 
   /**
-   * Finds a machine at each address of a DNS name, on the same management port as this machine. If
-   * {@code servers} is empty, the system's name servers are used.
+   * Discovery through DNS: each address of {@code name} is one machine of the validator. All
+   * machines must use the same Akka Management port. If {@code servers} is empty, the system's name
+   * servers are used.
    */
   public record Dns(String name, List<ListenAddress> servers) implements Discovery {}
 

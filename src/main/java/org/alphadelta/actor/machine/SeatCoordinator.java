@@ -13,21 +13,24 @@ import org.alphadelta.actor.ClusterMessage;
 import org.alphadelta.core.MonotonicClock;
 
 /**
- * The cluster singleton of a clustered validator. It shares each machine's view with the others. It
- * also moves the seat (the right to sign) away from a holder that reaches the database but not the
- * other validators. A new coordinator can rebuild all state from the next reports.
+ * The Akka cluster singleton of a validator that runs on several machines. It collects each
+ * machine's status report and shares it with the others. If the signing machine reaches the
+ * database but too few other validators, the coordinator moves the seat (the right to sign) to a
+ * better connected machine. It persists nothing, because a new coordinator learns everything from
+ * the next reports.
  */
 public final class SeatCoordinator {
   /** A machine's periodic report. The reply is a {@link MachineAgent.Roster}. */
   public record Report(MachineView view, ActorRef<MachineAgent.Command> replyTo)
       implements ClusterMessage {}
 
-  /** The time after which a report expires. */
+  /** The coordinator forgets a machine whose last status report is older than this. */
   static final Duration FRESH = Duration.ofSeconds(2);
 
   /**
-   * The time that a machine gets to connect to its peers after it starts signing, before it can be
-   * replaced for poor connectivity.
+   * How long the signing machine of a clustered validator may be much worse connected than another
+   * of its machines before that machine takes over. The delay lets a new signing machine connect to
+   * its peers.
    */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 

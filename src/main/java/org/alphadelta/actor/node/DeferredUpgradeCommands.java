@@ -12,9 +12,9 @@ import org.alphadelta.core.chain.GenesisPairId;
 /**
  * Queues the upgrade actor's instructions that the node cannot carry out yet.
  *
- * <p>A new chain may start only after the node has started its first chain pair. In addition, a
- * validator that leaves a chain must first persist the last height at which it may sign there.
- * Until then no new chain starts and no other build takes over.
+ * <p>An instruction to start an upgraded chain waits until the node has started its first chains.
+ * It also waits until this validator has persisted the last height at which it may sign on the old
+ * chain. An instruction to hand over to the mainnet build waits for that write too.
  */
 final class DeferredUpgradeCommands {
   /**
@@ -44,9 +44,10 @@ final class DeferredUpgradeCommands {
   }
 
   /**
-   * Returns whether the instruction must be deferred.
+   * Returns whether an instruction from the upgrade actor must be queued instead of being carried
+   * out now.
    *
-   * @param running whether the node has started a chain pair
+   * @param running whether the node has started its first chain pair
    */
   boolean waits(UpgradeProtocol.Notification order, boolean running) {
     return switch (order) {

@@ -35,9 +35,9 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * The {@link NodePort} of a node in this process. It sends each request directly to the responsible
- * actor or to the journal. Requests that depend on the current chain pair go through the root
- * actor.
+ * The {@link NodePort} implementation for a node that runs in this process. It sends most requests
+ * directly to the responsible actor or to the journal. Requests that depend on which chains are
+ * currently running go through the root actor, {@link Node}.
  */
 public final class LiveNode implements NodePort {
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);

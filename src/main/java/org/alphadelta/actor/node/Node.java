@@ -67,7 +67,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private record FromFetcher(GenesisFetcher.Notification notification) implements Command {}
 
-  /** A parameter file that the upgrade was missing has been stored. */
+  /** A parameter file that a running upgrade was waiting for has been fetched and stored. */
   private record Fetched(GenesisStore.Stored stored) implements Command {}
 
   private record FromGenesisStore(GenesisStore.Notification notification) implements Command {}
@@ -106,13 +106,17 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   /**
-   * How long the node keeps serving the source chains before it exits to let the mainnet build take
-   * over. If all validators leave, a validator that is slightly behind has no other source for the
-   * last blocks.
+   * How long the node keeps serving the old chains after an upgrade to mainnet, before it exits to
+   * let the mainnet build take over. If all validators exited at once, a validator that is slightly
+   * behind could not fetch the last blocks from anyone.
    */
   private static final Duration HANDOVER_DELAY = Duration.ofSeconds(5);
 
-  /** Replaces {@link #HANDOVER_DELAY} on a node that has no connected or configured peers. */
+  /**
+   * How long a node without connected or configured peers waits before it exits to let the mainnet
+   * build take over. It is shorter than {@link #HANDOVER_DELAY}, because no peer needs this node's
+   * last blocks.
+   */
   private static final Duration HANDOVER_DELAY_WITHOUT_PEERS = Duration.ofSeconds(1);
 
   private final NodeSetup setup;
@@ -168,8 +172,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   /**
-   * Handles a command. An exception stops the node in an orderly way, like the failure of a child.
-   * From then on the node only answers requests.
+   * Handles a message to the root actor. If that throws, the node begins an orderly shutdown. After
+   * a failure, the actor still answers requests but ignores its children's notifications.
    */
   @Override
   public Behavior<Command> onMessage(Command command) {

@@ -39,7 +39,7 @@ record NodeChildren(
     evidence = Map.copyOf(evidence);
   }
 
-  /** The receivers of the children's notifications. */
+  /** The references through which each child actor sends notifications to the root actor. */
   record Listeners(
       ActorRef<GenesisStore.Notification> genesisStore,
       ActorRef<GenesisFetcher.Notification> fetcher,

@@ -12,8 +12,9 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * The state of the journal stream {@code node}: its newest event and the journaled facts about each
- * signing state.
+ * The state that {@link NodeJournal} rebuilds from its events. It holds the newest event, and what
+ * the journal has recorded about each signing state (a file that prevents double signing on one
+ * chain).
  */
 record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates) {
   static final NodeHistory EMPTY = new NodeHistory(Optional.empty(), new TreeMap<>());
@@ -62,8 +63,9 @@ record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates
   }
 
   /**
-   * Returns events for the changes in {@code signing/} that are not journaled yet. Individual
-   * signatures are never journaled.
+   * Compares the signing state files with the journal. Returns an event for each change that is not
+   * journaled yet: a new file, a raised minimum signing height, or a final height after which the
+   * key may not sign. Individual signatures are never journaled.
    */
   List<NodeEvent> changes(List<SigningFolder.Entry> entries) {
     List<NodeEvent> changes = new ArrayList<>();

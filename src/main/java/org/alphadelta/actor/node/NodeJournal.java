@@ -28,7 +28,10 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
 
   sealed interface Command extends LocalMessage {}
 
-  /** Polls for changes to journal. The first poll also journals the start of the process. */
+  /**
+   * Checks the signing state files for changes that must be journaled. The first poll also journals
+   * that the node has started.
+   */
   private record Poll() implements Command {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
@@ -40,7 +43,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private boolean started;
   private boolean ended;
 
-  /** Returns the state before the first event. */
+  /** Returns this actor's initial state, to which the events of its journal stream are applied. */
   static Journaled<NodeEvent, NodeHistory> start() {
     return Journaled.start(Streams.NODE, NodeHistory.EMPTY, NodeHistory::after);
   }
@@ -86,8 +89,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   }
 
   /**
-   * Returns the events that are not journaled yet. The start event always comes first, even if a
-   * stop command arrived during a slow recovery.
+   * Returns the events that are not journaled yet: the node's start (on the first call) and changes
+   * to the signing state files. The start is therefore always journaled before the stop, even if
+   * the stop was requested during the journal's replay.
    */
   private List<NodeEvent> newEvents(NodeHistory history) {
     List<NodeEvent> events = new ArrayList<>();

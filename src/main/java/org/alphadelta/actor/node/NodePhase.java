@@ -17,7 +17,7 @@ import org.alphadelta.core.Labeled;
  * </pre>
  */
 public enum NodePhase implements Labeled {
-  /** The node has no genesis and too few attestations for any candidate. */
+  /** The node has no genesis yet, because too few trusted governors have attested the same one. */
   UNKNOWN,
   /** Enough governors attest the same genesis pair, and the node is downloading it. */
   FETCHING,
@@ -28,7 +28,10 @@ public enum NodePhase implements Labeled {
   SWITCHING,
   /** An activated upgrade cannot continue. */
   BLOCKED,
-  /** Another build continues the upgrade. A node exits before it would report this phase. */
+  /**
+   * An upgrade to mainnet has been handed over to the mainnet build. A running node never reports
+   * this phase, because it exits first.
+   */
   HANDED_OVER;
 
   @Override

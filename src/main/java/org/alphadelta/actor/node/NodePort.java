@@ -22,14 +22,17 @@ import org.alphadelta.ledger.SignedTransaction;
  * stage fails only if the node times out or is stopping.
  */
 public interface NodePort extends ValidatorPort {
-  /** Returns the network of the running chain pair, or that of the pin file if no pair runs yet. */
+  /**
+   * Returns the network of the running chains. Before any chain runs, returns the network named in
+   * the operator's pin file.
+   */
   NetworkId network();
 
   CompletionStage<NodeStatus> status();
 
   /**
-   * Applies a pure function to the current view of a chain. The result is empty if the node does
-   * not have the chain pair or has not opened that chain yet.
+   * Applies the pure function {@code question} to a read-only view of a chain's current blocks and
+   * state. The result is empty if the node does not have the chain or has not opened it yet.
    */
   <T> CompletionStage<Optional<T>> read(
       PairName pair, ChainKind kind, Function<LedgerView, T> question);

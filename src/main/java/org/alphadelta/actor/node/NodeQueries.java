@@ -22,8 +22,8 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Handles HTTP requests inside the root actor. It answers them from the status board or forwards
- * them to the right chain pair.
+ * Handles the HTTP requests that reach the root actor. Each request is answered from the {@link
+ * StatusBoard}, or forwarded to the actor that runs the requested chains.
  */
 record NodeQueries(
     ActorContext<Node.Command> node, NodeChildren children, OpenPairs pairs, StatusBoard board) {

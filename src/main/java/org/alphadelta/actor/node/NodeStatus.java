@@ -58,11 +58,12 @@ public record NodeStatus(
   }
 
   /**
-   * The progress of verifying the genesis.
+   * The progress of verifying the genesis. Only attestations from trusted governors (those in the
+   * operator's pin file) count.
    *
-   * @param have the number of attestations from pinned governors
+   * @param have the number of attestations from trusted governors
    * @param needed the number of attestations required
-   * @param pinned the number of pinned governors
+   * @param pinned the number of trusted governors
    * @param sentence a summary for the operator
    * @param source where the genesis came from; empty until it is accepted
    */

@@ -10,7 +10,9 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /**
- * Tracks the open chain pairs, which of them is current, and which of them this validator has left.
+ * Tracks the chain pairs (an Alpha and a Delta chain each) that this node has open. After an
+ * upgrade there are several. It records which pair is the current one, and which pairs this
+ * validator has left.
  */
 final class OpenPairs {
   private record OpenPair(GenesisPairId id, ActorRef<ChainPair.Command> ref, boolean closed) {}
@@ -26,7 +28,7 @@ final class OpenPairs {
     pairs.put(id, new OpenPair(id, ref, false));
   }
 
-  /** Makes this the current chain pair. */
+  /** Marks the chain pair {@code id} as the one that the node currently runs. */
   void run(GenesisPairId id) {
     current = Optional.of(id);
   }

@@ -23,7 +23,9 @@ import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 
 /**
- * Opens the node's chain pairs and decides which pair is current. It runs inside the root actor.
+ * Opens the node's chain pairs (an Alpha and a Delta chain each) and decides which of them is the
+ * current one. After an upgrade, the old pair stays open next to the new pair. This class runs
+ * inside the root actor.
  */
 final class PairLauncher {
   private final ActorContext<Node.Command> node;
@@ -57,7 +59,7 @@ final class PairLauncher {
     update(UnaryOperator.identity());
   }
 
-  /** Starts the Alpha chain that this validator's own upgrade has created. */
+  /** Starts the new Alpha chain of an upgrade in which this validator takes part. */
   void startAlpha(GenesisPair pair, List<SignedAttestation> attestations) {
     open(pair, attestations, false);
     if (pairs.current().filter(now -> now.isLaterThan(pair.id())).isEmpty()) {
@@ -88,9 +90,10 @@ final class PairLauncher {
   }
 
   /**
-   * Returns whether the operator has deleted the upgraded chain's directory in order to restart
-   * from a snapshot. A node that was killed during the upgrade still has the directory and does not
-   * wait for peers.
+   * Returns whether the node must look for a state snapshot before it starts the chains that an
+   * upgrade created. That is the case if the operator has deleted the new Alpha chain's directory
+   * in order to restart from a snapshot. A node that was merely killed during the upgrade still has
+   * the directory.
    */
   private boolean lacksState(StartGate.Start start) {
     GenesisPairId id = start.pair().id();
@@ -120,9 +123,9 @@ final class PairLauncher {
   }
 
   /**
-   * Opens the chain pair of a later generation, which upgrade certificates have proved. It becomes
-   * the current pair, unless this validator's own upgrade has already started the same or a later
-   * generation. The earlier pair stays open.
+   * Opens the chains of a newer genesis that this node learned of through upgrade certificates.
+   * They become the current chains, unless the node already runs the same or a later generation.
+   * The earlier chains stay open.
    */
   private void follow(GenesisFetcher.Verified later) {
     GenesisPairId id = later.pair().id();

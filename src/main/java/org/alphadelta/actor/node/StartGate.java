@@ -28,16 +28,20 @@ record StartGate(
     Optional<GenesisPairId> upgraded,
     Optional<GenesisFetcher.Verified> verified) {
 
-  /** The chain pair to run and its predecessors, which are opened first. */
+  /**
+   * The genesis of the chains that the node will run, and the genesis pairs of the older chains
+   * that upgrades have replaced. The older chains are opened first.
+   */
   record Start(GenesisPair pair, List<GenesisPair> predecessors, boolean upgraded) {
     Start {
       predecessors = List.copyOf(predecessors);
     }
 
     /**
-     * Returns whether the file {@code chains/current} may keep naming the chain pair {@code to}. It
-     * may name a later pair than the one to run only if this validator's own upgrade could have led
-     * to that pair, directly or through upgrade certificates.
+     * Returns whether the file {@code chains/current}, which now names the chain pair {@code to},
+     * can stay unchanged at startup. It can if {@code to} is the pair that the node is about to
+     * run. It can also if {@code to} is a later pair and this validator may have been upgrading to
+     * it before the restart.
      */
     boolean keepsPointer(GenesisPairId to, Optional<PublicKey> self) {
       boolean swaps = upgraded || self.filter(pair.committee()::contains).isPresent();
@@ -78,10 +82,11 @@ record StartGate(
   }
 
   /**
-   * Selects the genesis pairs to open from the verified genesis and the pairs in the home
-   * directory.
+   * Chooses the chain pair to run at startup, and finds the older pairs that it replaced. A pair
+   * that this validator has upgraded to takes precedence over the verified genesis.
    *
-   * @throws IllegalStateException if the pair to run is not among them
+   * @param home the genesis pairs in the node's home directory
+   * @throws IllegalStateException if the genesis of the chosen pair is missing
    */
   Start start(List<GenesisPair> home) {
     Optional<GenesisPair> first = verified.map(GenesisFetcher.Verified::pair);
@@ -104,8 +109,9 @@ record StartGate(
   }
 
   /**
-   * Returns the chain pairs from which upgrades led to {@code pair}, newest first. Targets of
-   * upgrades that were prepared but never activated are left out.
+   * Returns the older chain pairs that were replaced, upgrade by upgrade, until {@code pair} was
+   * reached. The newest comes first. Chain pairs that were prepared for an upgrade but never
+   * activated are left out.
    */
   private static List<GenesisPair> predecessors(GenesisPair pair, List<GenesisPair> home) {
     List<GenesisPair> line = new ArrayList<>();

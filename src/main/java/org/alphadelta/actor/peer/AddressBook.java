@@ -22,21 +22,23 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * Stores the newest signed endpoint of each validator on each network, and the node key that was
- * found at each dialed address.
+ * Stores the newest signed endpoint (address and node key) of each validator on each network. It
+ * also remembers which node key answered at each dialed address.
  *
- * <p>Endpoints of committee members and pinned governors are always stored. All other endpoints
- * share a limited capacity, which is divided equally among the peers that sent them.
+ * <p>Endpoints of committee members, and of validators that the operator trusts, are always stored.
+ * The number of other endpoints is limited, and each peer that gossips them gets an equal part of
+ * that limit.
  */
 final class AddressBook {
   /**
-   * The maximum number of endpoints of validators that are neither members nor pinned governors.
+   * The maximum number of stored endpoints of validators that are neither committee members nor
+   * listed as trusted by the operator.
    */
   static final int MAX_OTHERS = 256;
 
   /**
-   * The maximum number of addresses whose node key is remembered. An evicted key is learned again
-   * at the next dial.
+   * The maximum number of dialed addresses for which this node remembers the node key that
+   * answered. A forgotten key is learned again when its address is next dialed.
    */
   static final int MAX_FOUND = 2_000;
 
@@ -46,8 +48,8 @@ final class AddressBook {
   static final int ARCHIVE_PORT = 4131;
 
   /**
-   * The key of an endpoint. An endpoint is gossiped only within its network, but is dialed for all
-   * networks.
+   * The key under which the address book stores a validator's endpoint. An endpoint is gossiped
+   * only to peers of its own network, but this node may dial it for chains of any network.
    */
   record Entry(NetworkId network, PublicKey validator) implements Comparable<Entry> {
     private static final Comparator<Entry> ORDER =
@@ -97,8 +99,8 @@ final class AddressBook {
   }
 
   /**
-   * Returns freshly signed endpoints of this validator if they are due for renewal or the served
-   * networks have changed. Otherwise returns an empty list.
+   * Signs this validator's own endpoints again and returns them, if the renewal interval has passed
+   * or the set of networks that this node serves has changed. Otherwise returns an empty list.
    */
   List<SignedEndpoint> renewal(long nowMillis) {
     if (nowMillis - renewedMillis < KnownEndpoint.RENEWAL.toMillis()
@@ -128,7 +130,10 @@ final class AddressBook {
         && (known.isPresent() || isPreferred(validator) || hasRoom(sender, nowMillis));
   }
 
-  /** Stores and returns the endpoints that are new. Their signatures must already be verified. */
+  /**
+   * Stores the gossiped endpoints that are new to the address book, and returns them. The caller
+   * must already have verified their signatures.
+   */
   List<SignedEndpoint> learn(List<SignedEndpoint> valid, Object sender, long nowMillis) {
     List<SignedEndpoint> learned = new ArrayList<>();
     for (SignedEndpoint gossiped : valid) {
@@ -162,8 +167,10 @@ final class AddressBook {
   }
 
   /**
-   * Chooses the endpoint to evict when the book is full. It is the oldest endpoint of the peer that
-   * has sent the most, provided that this peer has sent at least two more than {@code sender}.
+   * Chooses an endpoint to evict from the full address book, to make space for an endpoint from
+   * {@code sender}. Finds the peer that supplied the most stored endpoints and returns its oldest
+   * endpoint. Returns empty unless that peer supplied at least two more endpoints than {@code
+   * sender}.
    */
   private Optional<Entry> evictionCandidate(Object sender) {
     List<Map.Entry<Entry, KnownEndpoint>> others = others();
@@ -186,8 +193,9 @@ final class AddressBook {
   }
 
   /**
-   * Records that the node at this address has moved to a later network. Its host may still serve
-   * the old chains on the archive port.
+   * Records that the node at this address has been upgraded to another network, such as mainnet.
+   * Its host may still serve the old chains on {@link #ARCHIVE_PORT}, so that port is dialed from
+   * now on.
    */
   void handedOver(ListenAddress node) {
     if (archives.size() < MAX_OTHERS) {
@@ -196,8 +204,8 @@ final class AddressBook {
   }
 
   /**
-   * Returns the addresses to dial for a chain pair: configured peers, committee members and
-   * archives.
+   * Returns the addresses to dial for the chains of this committee: configured peers, the
+   * committee's members, and hosts that may still serve these chains after an upgrade.
    */
   List<ListenAddress> ofMembers(Committee committee, long nowMillis) {
     return Stream.concat(dialable(committee::contains, nowMillis).stream(), archives.stream())
@@ -206,14 +214,17 @@ final class AddressBook {
   }
 
   /**
-   * Returns the addresses of configured peers and pinned governors, which are dialed while no
-   * committee is known.
+   * Returns the addresses of configured peers and of the validators that the operator trusts. A
+   * node dials these addresses while it is searching for the genesis and knows no committee.
    */
   List<ListenAddress> trusted(long nowMillis) {
     return dialable(environment.pins().governors()::contains, nowMillis);
   }
 
-  /** Returns all other gossiped addresses. Addresses that have been reached before come first. */
+  /**
+   * Returns the addresses learned through gossip, except those that {@link #trusted} returns.
+   * Addresses that this node has reached before come first.
+   */
   List<ListenAddress> gossiped(long nowMillis) {
     Set<ListenAddress> trusted = Set.copyOf(trusted(nowMillis));
     return dialable(validator -> true, nowMillis).stream()
@@ -235,7 +246,10 @@ final class AddressBook {
     return List.copyOf(targets);
   }
 
-  /** Returns the endpoints to send to peers of a network, members first. */
+  /**
+   * Returns the validator endpoints to send to a peer of this network. This validator's own
+   * endpoint comes first, then those of committee members and trusted validators, then the rest.
+   */
   List<SignedEndpoint> shared(NetworkId network, long nowMillis) {
     List<SignedEndpoint> all = new ArrayList<>();
     Optional.ofNullable(own.get(network)).ifPresent(all::add);
@@ -246,7 +260,10 @@ final class AddressBook {
     return all;
   }
 
-  /** Returns the hosts of configured peers, pinned governors and members. DNS names are skipped. */
+  /**
+   * Returns the IP ranges of configured peers, committee members and validators that the operator
+   * trusts. Addresses that are DNS names are skipped.
+   */
   Set<AddressRange> knownHosts(long nowMillis) {
     Set<AddressRange> known = new HashSet<>();
     dialable(this::isPreferred, nowMillis)
@@ -254,7 +271,10 @@ final class AddressBook {
     return known;
   }
 
-  /** Records the node key at an address. Only an outbound connection can prove it. */
+  /**
+   * Records which node key answered at an address. Call this only for outbound connections, because
+   * an inbound peer can claim any listen address.
+   */
   void found(ListenAddress address, PublicKey node) {
     nodeAt.put(address, node);
   }
@@ -263,7 +283,10 @@ final class AddressBook {
     return nodeAt.get(address);
   }
 
-  /** Updates a peer's class (member, pinned or untrusted). */
+  /**
+   * Determines whether a peer is now a committee member, a configured peer or an untrusted peer,
+   * and stores the result in its connection.
+   */
   void classify(PeerConnection peer) {
     peer.standing().become(classOf(peer));
   }

@@ -17,9 +17,9 @@ import org.alphadelta.wire.SignedEndpoint;
  * Gossips validators' addresses. Each address is verified, stored in the {@link AddressBook} and
  * forwarded once.
  *
- * <p>Addresses of unknown validators that come from untrusted peers are sent only to newly
- * connected peers. Keys are free to create, so forwarding them all would let an attacker flood the
- * network.
+ * <p>There is one exception. If an untrusted peer sends the address of an unknown validator, the
+ * address is stored but not forwarded, and only peers that connect later receive it. Otherwise an
+ * attacker could flood the network with addresses of made-up validators.
  */
 record AddressGossip(AddressBook book, SignatureChecks checks) {
   /** A peer's message and the result of verifying the new endpoints in it. */
@@ -72,8 +72,9 @@ record AddressGossip(AddressBook book, SignatureChecks checks) {
   }
 
   /**
-   * Identifies the sender for its quota. An untrusted peer is identified by its IP range, because
-   * it can change its key at will.
+   * Returns the identity under which a peer's gossiped endpoints count towards its quota in the
+   * address book. This is normally its node key. For an untrusted inbound peer it is the IP range,
+   * because such a peer can change its key at will.
    */
   private static Object sender(PeerConnection from) {
     Optional<AddressRange> range = from.standing().range();
@@ -87,7 +88,10 @@ record AddressGossip(AddressBook book, SignatureChecks checks) {
     tell(connections, book.renewal(nowMillis));
   }
 
-  /** Sends each peer the endpoints of its own network. */
+  /**
+   * Sends validator endpoints to the given peers. Each peer receives only the endpoints of the
+   * network that it is connected for.
+   */
   private static void tell(List<PeerConnection> connections, List<SignedEndpoint> endpoints) {
     Map<NetworkId, List<SignedEndpoint>> networks =
         endpoints.stream()

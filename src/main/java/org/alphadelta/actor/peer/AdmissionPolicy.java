@@ -17,9 +17,11 @@ import org.alphadelta.wire.Wanted;
 /**
  * Decides whether to accept an inbound handshake, and explains a refusal to the dialer.
  *
- * @param networks the networks whose genesis peers may request
- * @param scopes the access that is granted for each served chain pair
- * @param activations the activation heights of upgrades that are certain
+ * @param networks the networks whose genesis a peer may request from this node
+ * @param scopes the set of messages that is allowed for each chain pair (Alpha and Delta) that this
+ *     node serves
+ * @param activations for each chain pair with a scheduled upgrade, the height at which the upgrade
+ *     takes effect
  */
 record AdmissionPolicy(
     Set<NetworkId> networks,

@@ -4,15 +4,16 @@ import java.time.Duration;
 import org.alphadelta.actor.BoundedMap;
 
 /**
- * Temporarily banned hosts, which are neither accepted nor dialed. A single malicious TLS record
- * can cost as much CPU as ten handshakes, so limiting the handshake rate is not enough.
+ * The hosts that are banned for a minute because they flooded this node with TLS control records.
+ * They are neither accepted nor dialed. Limiting the handshake rate would not be enough, because
+ * one malicious TLS record can take as much CPU time as ten handshakes.
  */
 final class Bans {
   static final long MILLIS = Duration.ofMinutes(1).toMillis();
 
   /**
-   * The maximum number of banned hosts. It exceeds the number of handshakes that are possible
-   * during one ban period.
+   * The maximum number of banned hosts. Fewer handshakes than this are possible while a ban lasts,
+   * so an attacker cannot push a ban out of the map early.
    */
   private static final int MAX = 4_096;
 

@@ -12,17 +12,20 @@ sealed interface ConnectionOrigin {
   String address();
 
   /**
-   * Returns the account to which this connection's CPU and memory use is charged while the peer is
-   * untrusted.
+   * Returns the account to which this connection's CPU and memory use is charged if the peer is
+   * untrusted. The account is based on the peer's address.
    */
   CostAccount account();
 
   Side side();
 
-  /** Returns the chain pair or genesis that this node asks for in its hello message. */
+  /**
+   * Returns what this node asks for in its first handshake message: specific chains, or help in
+   * finding a genesis.
+   */
   Wanted wanted(Pins pins);
 
-  /** Returns the node key that the operator pinned for this address, if any. */
+  /** Returns the node key that the operator configured for the remote address, if any. */
   Optional<PublicKey> expected();
 
   record Listened(String address, AddressRange range) implements ConnectionOrigin {

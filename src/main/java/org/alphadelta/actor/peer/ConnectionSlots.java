@@ -12,12 +12,12 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 
 /**
- * Limits the number of peer connections by deciding which ones keep a connection slot after a
+ * Limits the number of peer connections by deciding which connections keep a slot after a
  * handshake. The caller closes the evicted connections. The rules are:
  *
  * <ul>
- *   <li>If two nodes have two connections, both nodes keep the same one.
- *   <li>Committee members and pinned (configured) peers may evict untrusted peers.
+ *   <li>If two nodes are connected twice, both nodes choose the same connection to keep.
+ *   <li>Committee members and configured peers may evict untrusted peers.
  *   <li>Some slots are reserved for joiners, which are nodes that still need the genesis.
  *   <li>An IP range or subnet may use only a fraction of the slots.
  *   <li>When all slots are taken, the oldest untrusted connection is evicted after a grace period,
@@ -29,13 +29,16 @@ import org.alphadelta.wire.Scope;
  */
 record ConnectionSlots(PublicKey self, int limit) {
   /**
-   * The number of nodes per validator that may connect even when the connection limit is reached. A
-   * validator key can authenticate any number of nodes, so without this limit one member could take
-   * every connection slot.
+   * The number of nodes with the same validator key that may connect even when the connection limit
+   * is reached. Any number of nodes can use one validator key, so without this limit a single
+   * committee member could take every connection slot.
    */
   static final int RESERVED_PER_VALIDATOR = 3;
 
-  /** How long an untrusted peer is safe from eviction by other untrusted peers. */
+  /**
+   * The time after connecting during which an untrusted peer cannot lose its connection slot to
+   * another untrusted peer.
+   */
   static final long STAY_MILLIS = 10_000;
 
   static final long JOINER_STAY_MILLIS = 20_000;
@@ -52,8 +55,9 @@ record ConnectionSlots(PublicKey self, int limit) {
   /**
    * An established connection that counts, or is about to count, towards the connection limit.
    *
-   * @param range the IP range whose quota it uses; empty for outbound connections and for hosts of
-   *     configured peers, pinned governors and members
+   * @param range the peer's IP range, which has a connection limit of its own. It is empty if no
+   *     such limit applies: for outbound connections, and for the hosts of configured peers,
+   *     trusted validators and committee members.
    */
   record Slot(PeerConnection connection, Optional<AddressRange> range, long sinceMillis) {
     private boolean isUntrusted() {
@@ -152,7 +156,10 @@ record ConnectionSlots(PublicKey self, int limit) {
     return taken(newcomer, oldest(contested, newcomer), evictions, "another peer needs the slot");
   }
 
-  /** Returns the untrusted peers in the same IP range or subnet as the newcomer. */
+  /**
+   * Returns the slots of untrusted peers that are in the same IP range or subnet as the new
+   * connection. {@code shared} selects which of the two is compared.
+   */
   private static List<Slot> rivals(
       Slot newcomer, List<Slot> others, Function<AddressRange, Object> shared) {
     Optional<Object> wanted = newcomer.range().map(shared);
@@ -163,8 +170,9 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   /**
-   * Returns whether a connection slot is free for the new connection. Outbound connections may use
-   * the slots reserved for joining nodes, because they may lead to this node's only honest peer.
+   * Returns whether a connection slot is free for the new connection. Some slots are reserved for
+   * inbound nodes that still need the genesis. An outbound connection may use those slots too,
+   * because it may be this node's only connection to an honest peer.
    */
   private boolean hasFree(Slot newcomer, List<Slot> others) {
     return others.size() < limit
@@ -210,8 +218,8 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   /**
-   * Returns whether this duplicate connection is kept. Both nodes keep the connection that the node
-   * with the smaller key dialed.
+   * If two nodes are connected twice, returns whether this is the connection to keep. Both nodes
+   * keep the connection that was dialed by the node with the smaller node key.
    */
   private boolean isPreferred(PeerConnection connection) {
     boolean smaller = self.compareTo(connection.nodeKey()) < 0;

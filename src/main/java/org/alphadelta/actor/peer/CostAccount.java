@@ -1,17 +1,27 @@
 package org.alphadelta.actor.peer;
 
 /**
- * The account to which a peer's resource use is charged: a holder (such as an IP range) within a
- * group (such as a subnet). Groups get equal shares, and each group's share is divided among its
- * holders. An attacker therefore gains nothing from many addresses in one subnet.
+ * The account to which a peer's CPU and memory use is charged. A budget is first divided equally
+ * among groups of accounts, and then among the accounts in each group. An attacker therefore gains
+ * nothing from having many addresses in one subnet.
+ *
+ * @param group the group that the account belongs to, such as a subnet
+ * @param holder identifies the account within its group, such as an IP range
  */
 public record CostAccount(Object group, Object holder) {
-  /** Returns the account of an untrusted peer's IP range, grouped by its subnet. */
+  /**
+   * Returns the account to which the resource use of untrusted peers in this IP range is charged.
+   * Accounts in the same subnet form one group and split that group's budget.
+   */
   public static CostAccount of(AddressRange range) {
     return new CostAccount(range.network(), range);
   }
 
-  /** Returns an account that forms its own group. */
+  /**
+   * Returns an account for resource use that is alone in its group, so it does not split the
+   * group's budget with other accounts. {@code holder} identifies the account, for example by a
+   * node key.
+   */
   static CostAccount single(Object holder) {
     return new CostAccount(holder, holder);
   }

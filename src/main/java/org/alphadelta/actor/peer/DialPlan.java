@@ -12,14 +12,15 @@ import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Wanted;
 
 /**
- * Decides which addresses to dial. It dials the committee members of the served chain pairs. During
- * the search for a genesis it also dials configured peers, pinned governors and a few gossiped
- * addresses.
+ * Decides which addresses to dial. A node dials its configured peers and the committee members of
+ * the chains that it runs. While a node is searching for a genesis, it also dials the validators
+ * that the operator trusts and a few addresses learned through gossip.
  */
 final class DialPlan {
   /**
-   * The maximum number of gossiped addresses in use at once during the search for a genesis. Their
-   * responses cost CPU to verify, and they may all belong to one attacker.
+   * The maximum number of addresses learned through gossip that a node dials or stays connected to
+   * while it searches for a genesis. The limit is low because all these peers may belong to one
+   * attacker, and verifying their responses takes CPU time.
    */
   static final int MAX_GOSSIPED = 8;
 
@@ -30,7 +31,9 @@ final class DialPlan {
   private static final int MAX_AT_ONCE = 16;
 
   /**
-   * The time after which a peer at a gossiped address is dropped in favour of an untried address.
+   * How long a node that is searching for a genesis stays connected to a peer that it learned of
+   * through gossip. After this time, the node may disconnect in order to try another gossiped
+   * address.
    */
   static final long GOSSIPED_STAY_MILLIS = 5_000;
 
@@ -54,7 +57,9 @@ final class DialPlan {
     this.dialing = dialing;
   }
 
-  /** Returns the dial attempts to start now, least often tried first. */
+  /**
+   * Returns the dial attempts to start now. Addresses that have been dialed least often come first.
+   */
   List<Dialing.Attempt> due(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     return all(connected, nowMillis).stream()
         .sorted(Comparator.comparingInt(dialing::tries))
@@ -83,8 +88,9 @@ final class DialPlan {
   }
 
   /**
-   * Returns the peers at gossiped addresses that should be dropped so that untried addresses can be
-   * dialed.
+   * Returns the connections to close so that the search for a genesis can try other addresses.
+   * These are connections to gossiped addresses that have been open for longer than {@link
+   * #GOSSIPED_STAY_MILLIS}.
    */
   List<PeerConnection> exhausted(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     boolean others =
@@ -126,8 +132,8 @@ final class DialPlan {
   }
 
   /**
-   * Returns whether the address leads to this node itself, or to a node that is already connected
-   * for the same purpose.
+   * Returns whether dialing is unnecessary, because the address belongs to this node itself or to a
+   * node that is already connected for the requested chains or genesis.
    */
   boolean isConnected(Dialing.Attempt attempt, Collection<ConnectionSlots.Slot> connected) {
     return book.nodeAt(attempt.address())

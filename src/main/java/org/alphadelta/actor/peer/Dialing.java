@@ -10,7 +10,10 @@ import org.alphadelta.wire.Wanted;
 
 /** Tracks the dial attempts in progress and the exponential backoff of failed attempts. */
 final class Dialing {
-  /** An address and the chain pair or genesis for which it is dialed. */
+  /**
+   * An address to dial, and what this node will ask for there: specific chains, or help in finding
+   * a genesis.
+   */
   record Attempt(ListenAddress address, Wanted wanted) {}
 
   private record Backoff(int failures, long notBeforeMillis) {}
@@ -18,7 +21,10 @@ final class Dialing {
   static final long FIRST_BACKOFF_MILLIS = 250;
   static final long LONGEST_BACKOFF_MILLIS = 5_000;
 
-  /** The maximum number of remembered failures. An evicted attempt is retried without backoff. */
+  /**
+   * The maximum number of failed dial attempts whose backoff is remembered. If the backoff of an
+   * attempt is forgotten, its address is dialed again without delay.
+   */
   static final int MAX_BACKOFFS = 4_096;
 
   private final Map<Attempt, ActorRef<Peer.Command>> dialing = new LinkedHashMap<>();
@@ -34,7 +40,10 @@ final class Dialing {
     return dialing.containsKey(attempt);
   }
 
-  /** Returns how often this attempt has been made, as far as it is remembered. */
+  /**
+   * Returns how often this dial attempt has been started. The count restarts at 0 if it was evicted
+   * from the bounded map.
+   */
   int tries(Attempt attempt) {
     return tries.get(attempt).orElse(0);
   }
@@ -45,8 +54,8 @@ final class Dialing {
   }
 
   /**
-   * Resets the backoff of the attempt that created this peer and returns the attempt. Returns empty
-   * for an inbound peer.
+   * Records that a peer's handshake has succeeded. If this node dialed the peer, clears the backoff
+   * of that dial attempt and returns the attempt. Returns empty for an inbound peer.
    */
   Optional<Attempt> established(ActorRef<Peer.Command> peer) {
     Optional<Attempt> attempt =
@@ -58,7 +67,10 @@ final class Dialing {
     return attempt;
   }
 
-  /** Records that the attempt's connection has closed. */
+  /**
+   * Records that a dial attempt is no longer in progress, because it failed or its connection has
+   * closed.
+   */
   void ended(Attempt attempt) {
     dialing.remove(attempt);
   }

@@ -42,7 +42,10 @@ final class FrameReceiver {
     reader.feed(Bytes.of(bytes.toArray()));
   }
 
-  /** Records a sent frame. If it is a request, a large response is accepted from now on. */
+  /**
+   * Records that this node has sent a frame of this kind. If the frame is a request, the peer is
+   * now allowed to send a large response.
+   */
   void asked(FrameKind sent) {
     expected.asked(sent);
   }
@@ -56,20 +59,25 @@ final class FrameReceiver {
     return read;
   }
 
-  /** Returns whether the last frame was a response to a request from this node. */
+  /**
+   * Returns whether the most recently received frame was a response to a request from this node.
+   */
   boolean wasAsked() {
     return asked;
   }
 
   /**
-   * Returns whether a frame is waiting for a memory reservation. The caller must not pass more
-   * bytes until it is granted.
+   * Returns whether a large incoming frame is waiting for memory. While this is true, the caller
+   * must not feed this receiver more bytes.
    */
   boolean waits() {
     return reserved.filter(lease -> !lease.isHeld()).isPresent();
   }
 
-  /** Removes and returns the memory reservation of the last frame. The caller must release it. */
+  /**
+   * Hands over the memory reservation of the most recent incoming frame, if it has one. The caller
+   * must release the reservation.
+   */
   Optional<PeerMemory.Lease> takeLease() {
     Optional<PeerMemory.Lease> taken = reserved;
     reserved = Optional.empty();

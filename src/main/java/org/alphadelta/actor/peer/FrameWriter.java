@@ -60,7 +60,10 @@ final class FrameWriter {
     return true;
   }
 
-  /** Charges a large response to the peer's memory budget until the peer has read it. */
+  /**
+   * If the frame is a large response, counts its size against the memory limit for peers until the
+   * socket has taken it. Returns empty for all other frames.
+   */
   private Optional<PeerMemory.Lease> leaseFor(SharedFrame frame) {
     int bytes = frame.bytes().length();
     return frame.message().frameKind().question().isPresent() && bytes > Limits.UNASKED_BYTES
@@ -79,7 +82,10 @@ final class FrameWriter {
     }
   }
 
-  /** Ends a monitoring interval. Returns whether the peer has read nothing for two intervals. */
+  /**
+   * Returns whether the peer has stopped reading. Call this periodically. It returns true if a
+   * socket write has been pending, without any write completing, for two periods in a row.
+   */
   boolean isStuck() {
     if (socket.isWritable()) {
       progress.heard();
@@ -87,7 +93,10 @@ final class FrameWriter {
     return progress.ended() == IdleDetector.Interval.SILENT;
   }
 
-  /** Releases the memory of the frames that will never be written. */
+  /**
+   * Releases the memory reserved for queued frames. Called when the connection has closed and the
+   * frames will never be written.
+   */
   void release() {
     leases.forEach(PeerMemory.Lease::release);
     leases.clear();

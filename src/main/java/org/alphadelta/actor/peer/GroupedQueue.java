@@ -9,8 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A queue that is served round-robin on two levels: over groups (such as subnets), and over the
- * holders within each group (such as IP ranges). Each item's {@link CostAccount} names both.
+ * A fair queue with two levels of round-robin. It rotates over groups (such as subnets), and within
+ * each group over accounts (such as IP ranges). Each item is added with a {@link CostAccount} that
+ * names its group and account.
  */
 public final class GroupedQueue<T> {
   private final Map<Object, Map<Object, Deque<T>>> groups = new LinkedHashMap<>();
@@ -76,8 +77,9 @@ public final class GroupedQueue<T> {
   }
 
   /**
-   * Removes the newest item of the account with the most items, in the group with the most items.
-   * Ties go to the candidate that is last in the queue.
+   * Removes an item from the heaviest user of the queue. It picks the group with the most items,
+   * then that group's account with the most items, and removes the account's newest item. In a tie,
+   * it picks the group or account that would be served last.
    */
   T removeFromLargest() {
     Map.Entry<Object, Map<Object, Deque<T>>> group =

@@ -10,16 +10,17 @@ import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Rate-limits inbound handshakes, which cost this node more than they cost the dialer. Untrusted
- * hosts are served round-robin by subnet and IP range. {@link KnownHosts} do not wait behind them.
+ * Rate-limits inbound handshakes, because a handshake takes more CPU time on this node than on the
+ * dialer. Connections from untrusted hosts wait in a queue that is served round-robin by subnet and
+ * IP range. Connections from {@link KnownHosts}, such as committee members, bypass the queue.
  *
  * @param <C> a queued connection
  * @param <P> a connection whose handshake has started
  */
 final class Handshakes<C, P> {
   /**
-   * The maximum number of concurrent handshakes. It applies separately to untrusted hosts and to
-   * known hosts.
+   * The maximum number of concurrent handshakes with untrusted hosts. {@link KnownHosts} have a
+   * separate limit of the same size.
    */
   static final int MAX_PER_KIND = 32;
 
@@ -33,13 +34,16 @@ final class Handshakes<C, P> {
   /** A handshake that takes longer than this is aborted if other connections are queued. */
   static final long GRACE_MILLIS = 2_500;
 
-  /** The interval between untrusted handshakes that keeps them within the untrusted CPU budget. */
+  /**
+   * The time between the starts of two handshakes with untrusted hosts. It is chosen so that
+   * handshakes stay within the CPU budget for untrusted peers.
+   */
   static final long PACE_MILLIS =
       Cost.HANDSHAKE.toMillis() * 1_000 / WorkBudget.share(PeerClass.STRANGER);
 
   /**
-   * The number of handshakes that a known host may start in a burst. After that it is limited to
-   * one per {@link #PACE_MILLIS}.
+   * The number of handshakes that one of the {@link KnownHosts} may start in a burst. After that,
+   * the host may start one handshake per {@link #PACE_MILLIS}.
    */
   static final int BURST_OF_KNOWN = 128;
 
@@ -55,7 +59,8 @@ final class Handshakes<C, P> {
   }
 
   /**
-   * Queues a connection from an untrusted host. Returns a connection to close if the queue is full.
+   * Queues a connection from an untrusted host for its handshake. If the queue is full, returns a
+   * connection that the caller must close, which may be the new connection.
    */
   Optional<C> offer(AddressRange range, C connection) {
     CostAccount account = CostAccount.of(range);
@@ -69,8 +74,9 @@ final class Handshakes<C, P> {
   }
 
   /**
-   * Returns whether a known host's handshake may start immediately, and if so counts it. Known
-   * hosts are rate-limited too, because untrusted peers may share their address.
+   * Returns whether a handshake with one of the {@link KnownHosts} may bypass the queue. If so,
+   * counts the handshake against that host's rate limit. Known hosts need a rate limit too, because
+   * an untrusted peer may have the same IP address.
    */
   boolean admitsKnown(AddressRange host, long nowMillis) {
     paidMillis.values().removeIf(until -> until <= nowMillis);
@@ -100,7 +106,10 @@ final class Handshakes<C, P> {
     return Optional.of(waiting.remove());
   }
 
-  /** Returns the slow untrusted handshakes that should be aborted because others are queued. */
+  /**
+   * Returns the handshakes with untrusted hosts that should be aborted, because they are slow and
+   * other connections are waiting to start a handshake.
+   */
   List<P> late(long nowMillis) {
     List<P> late = new ArrayList<>();
     if (!waiting.isEmpty() && count(false) >= MAX_PER_KIND) {

@@ -4,8 +4,9 @@ import java.util.Optional;
 import org.alphadelta.wire.Limits;
 
 /**
- * Divides the share of the heap that peers' data may occupy. Each connection gets a fixed
- * allowance. Half of the rest is for members and pinned peers, and half is for untrusted peers.
+ * Divides the part of the Java heap that is set aside for peer messages. Each connection gets a
+ * fixed allowance for small messages. The rest is split into two equal pools for large messages:
+ * one for committee members and configured peers, and one for untrusted peers.
  */
 public record HeapShare(long heapBytes, int percent, int maxPeers) {
   /**

@@ -2,7 +2,7 @@ package org.alphadelta.actor.peer;
 
 /** Detects an idle connection. The caller ends each measuring interval with {@link #ended}. */
 final class IdleDetector {
-  /** The activity during an interval. */
+  /** Whether the connection was active during a measuring interval. */
   enum Interval {
     HEARD,
     /** Nothing was received in this interval, so a ping is due. */
@@ -18,7 +18,10 @@ final class IdleDetector {
     heard = true;
   }
 
-  /** Ends the current interval, starts the next, and returns the activity. */
+  /**
+   * Ends the current measuring interval and starts the next. Returns whether the connection was
+   * active in the interval that just ended.
+   */
   Interval ended() {
     Interval interval = heard ? Interval.HEARD : quietBefore ? Interval.SILENT : Interval.QUIET;
     quietBefore = !heard;

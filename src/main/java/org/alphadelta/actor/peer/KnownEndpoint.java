@@ -5,19 +5,24 @@ import java.util.Optional;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * A validator's newest signed endpoint, the peer that sent it, and the time of arrival.
+ * A validator's newest signed endpoint (address and node key), with the peer that sent it and its
+ * time of arrival.
  *
- * <p>The endpoint with the highest serial (its signing time) wins. To limit the harm of a wrong
- * clock, an endpoint expires unless it is renewed. Any other endpoint may then replace it, and it
- * is not accepted again.
+ * <p>An endpoint's serial is its signing time, and a higher serial replaces a lower serial. A
+ * validator with a wrong clock could sign a serial far in the future. To limit that harm, a stored
+ * endpoint expires after an hour and can then be replaced even by a lower serial.
  *
- * @param outdated the serial of the expired endpoint that was replaced
+ * @param outdated the serial of an expired endpoint that a lower serial replaced; it is not
+ *     accepted again
  */
 record KnownEndpoint(
     SignedEndpoint signed, Object sender, long sinceMillis, Optional<Long> outdated) {
   static final Duration LIFE = Duration.ofHours(1);
 
-  /** The interval at which a validator signs its endpoint again. */
+  /**
+   * The interval at which a validator signs and gossips its endpoint again, so that the endpoint
+   * does not expire in its peers' address books.
+   */
   static final Duration RENEWAL = LIFE.dividedBy(3);
 
   static KnownEndpoint first(SignedEndpoint signed, Object sender, long nowMillis) {

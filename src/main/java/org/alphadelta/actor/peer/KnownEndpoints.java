@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The entries of the {@link AddressBook}, kept across node restarts within a process. A machine
- * that takes over signing in a cluster needs them, because its only configured peer may be the
- * machine that failed.
+ * Holds the entries of the {@link AddressBook}, so that they survive when the node's actors restart
+ * within the same process. This matters for a validator that runs on several machines. When one
+ * machine takes over signing, its only configured peer may be the machine that just failed.
  */
 public final class KnownEndpoints {
   final Map<AddressBook.Entry, KnownEndpoint> entries = new TreeMap<>();

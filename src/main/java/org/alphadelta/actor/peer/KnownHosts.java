@@ -9,18 +9,23 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Tracks the hosts whose connections share no thread or queue with untrusted peers. These are the
- * hosts of configured peers, pinned governors and members, and other hosts from which a member has
- * connected.
+ * Tracks the hosts that get preferred treatment: their connections share no thread or handshake
+ * queue with untrusted peers. These are the hosts of configured peers, trusted validators and
+ * committee members. A host from which a committee member has connected counts too, even if the
+ * member advertises another address.
  */
 final class KnownHosts {
   /**
-   * The maximum number of hosts per validator that are learned from its connections instead of its
-   * advertised address. It equals the number of connection slots reserved for a validator.
+   * A committee member may connect from hosts other than its advertised address. This is the
+   * maximum number of such hosts that are remembered per validator. It equals the number of
+   * connection slots reserved for a validator.
    */
   static final int MAX_PER_VALIDATOR = ConnectionSlots.RESERVED_PER_VALIDATOR;
 
-  /** How long a learned host is remembered. It is learned again when it next connects. */
+  /**
+   * How long this node remembers a host from which a committee member connected. After that, the
+   * host is learned again when the member next connects.
+   */
   static final long STAY_MILLIS = Duration.ofHours(1).toMillis();
 
   private final AddressBook book;
@@ -47,8 +52,8 @@ final class KnownHosts {
   }
 
   /**
-   * Remembers the host of a member that connected from an unknown host. Returns whether the host
-   * was added.
+   * If the peer is a committee member that connected from an unknown host, adds that host to the
+   * known hosts. Returns whether the host was added.
    */
   boolean learn(PeerConnection peer, long nowMillis) {
     Optional<AddressRange> range = peer.standing().range().filter(from -> !isKnown(from));

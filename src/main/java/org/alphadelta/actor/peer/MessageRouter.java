@@ -11,16 +11,19 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Routes a connection's incoming messages to actors, according to {@link
- * org.alphadelta.wire.FrameKind}. Messages without a recipient are dropped, and so are consensus
- * messages from non-members.
+ * Routes a connection's incoming messages to actors, according to their {@link
+ * org.alphadelta.wire.FrameKind}. It drops messages that no actor receives, and consensus messages
+ * from peers outside the committee.
  *
- * <p>A request with a potentially large response is held back until the recipient's previous
- * response to this peer has been written and memory is available. A peer therefore cannot tie up
- * memory by not reading its responses.
+ * <p>A request whose response may be large is held back until memory is available and the receiving
+ * actor's previous response to this peer has been written. A peer therefore cannot tie up memory by
+ * sending requests without reading the responses.
  */
 final class MessageRouter {
-  /** The maximum number of held-back requests before the node stops reading the connection. */
+  /**
+   * The maximum number of a peer's requests that may wait for memory or for an earlier response to
+   * be written. At this limit, the node stops reading from the peer.
+   */
   static final int MAX_WAITING = 16;
 
   /** A message, its size on the wire, and the memory that is reserved for it. */
@@ -86,7 +89,10 @@ final class MessageRouter {
     return reserved.filter(PeerMemory.Lease::isHeld).isPresent();
   }
 
-  /** Drops the held-back requests, because the connection has closed. */
+  /**
+   * Drops the requests that have not been delivered to an actor yet. Called when the connection has
+   * closed.
+   */
   void dropWaiting() {
     waiting.clear();
     reserved.ifPresent(PeerMemory.Lease::release);

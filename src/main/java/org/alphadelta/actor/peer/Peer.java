@@ -36,10 +36,16 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Queues a message in its priority lane. {@code written} runs once the socket has taken it. */
+  /**
+   * Queues a frame for sending to the peer. {@code written} runs once the frame has been written to
+   * the socket.
+   */
   public record Send(SharedFrame frame, Optional<Runnable> written) implements Command {}
 
-  /** A recipient has handled the message with this delivery number. */
+  /**
+   * An actor has finished handling a message from this peer. {@code delivery} is the number that
+   * the message was delivered with.
+   */
   public record Handled(long delivery) implements Command {}
 
   /** Sends a goodbye and closes the connection. */
@@ -55,7 +61,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   /** The socket is ready for reading or writing. */
   private record SocketDue() implements Command {}
 
-  /** The throttling delay for incoming TLS records is over. */
+  /**
+   * The peer's TLS records exceeded its CPU budget, and the resulting pause in reading is now over.
+   */
   private record RecordsPaid() implements Command {}
 
   private record GoodbyeOver() implements Command {}
@@ -68,18 +76,26 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   private record RecipientStopped(ActorRef<?> recipient) implements Command {}
 
-  /** The recipients have not handled the last messages of a closed connection in time. */
+  /**
+   * The connection has closed, and the actors that received its last messages have not finished
+   * handling them within {@link #HANDLING_TIME}.
+   */
   private record HandlingLate() implements Command {}
 
   private record HandshakeLate() implements Command {}
 
   private record Quiet() implements Command {}
 
-  /** The time that the peer gets to read a goodbye. */
+  /**
+   * The delay between sending a goodbye message and closing the socket, so that the peer can read
+   * the message.
+   */
   static final Duration GOODBYE_TIME = Duration.ofMillis(500);
 
   /**
-   * The maximum time for which a closed connection's unhandled messages count against the limits.
+   * How long this actor stays alive after its socket has closed, waiting for other actors to handle
+   * the peer's last messages. Until it stops, those messages still count against the limits for
+   * peers.
    */
   private static final Duration HANDLING_TIME = Duration.ofMinutes(1);
 
@@ -269,8 +285,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   }
 
   /**
-   * Runs the keep-alive check. A throttled peer is also pinged, because its own pings are not read
-   * and it would consider this node dead.
+   * Runs the periodic keep-alive check: pings an idle peer, and disconnects a peer that sends
+   * nothing or reads nothing. It also pings a peer from which this node has paused reading. That
+   * peer's own pings go unanswered, so it would otherwise consider this node dead.
    */
   private void quiet() {
     IdleDetector.Interval interval = reader.heard();
@@ -305,8 +322,8 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   }
 
   /**
-   * Closes the socket. The actor stays alive until the peer's messages are handled, so that they
-   * still count against the limits.
+   * Closes the socket. The actor stays alive until other actors have handled the peer's messages,
+   * so that those messages still count against the memory and connection limits.
    */
   private Behavior<Command> gone(String reason) {
     log.gone(reason);

@@ -4,8 +4,9 @@ import java.util.Optional;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * The mutable facts about a connected peer: its class, which changes with the committees, and the
- * upgrade that it announces. Any thread may read them.
+ * The facts about a connected peer that can change: its trust level ({@link PeerClass}), which
+ * depends on the current committees, and the upgrade height that it has announced. Any thread may
+ * read them.
  */
 public final class PeerClassification {
   private final Optional<AddressRange> range;

@@ -13,8 +13,8 @@ import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 
 /**
- * An established connection to another node. It serves either one chain pair or the search for a
- * genesis.
+ * An established connection to another node. It is used either for one pair of Alpha and Delta
+ * chains, or by a joining node to search for a genesis.
  */
 public record PeerConnection(
     ActorRef<Peer.Command> peer,
@@ -32,7 +32,9 @@ public record PeerConnection(
     return peer.hashCode();
   }
 
-  /** Returns the peer's current class: member, pinned or untrusted. */
+  /**
+   * Returns the peer's current trust level: committee member, configured peer or untrusted peer.
+   */
   public PeerClass peerClass() {
     return standing.current();
   }
@@ -42,9 +44,12 @@ public record PeerConnection(
   }
 
   /**
-   * Sends a message, and sends {@code written} to {@code to} once the socket has taken it. Servers
-   * wait for this before they build the next response, so a peer that does not read holds only one
-   * response in memory. If the connection closes first, only {@link Closed} is sent.
+   * Sends a message to the peer. Once the message has been written to the socket, the actor {@code
+   * to} receives {@code written}. If the connection closes first, the actor receives only {@link
+   * Closed}.
+   *
+   * <p>Actors that answer requests wait for {@code written} before they build the next response. A
+   * peer that does not read therefore ties up the memory of only one response.
    */
   public <T> void send(PeerMessage message, ActorRef<T> to, T written) {
     peer.tell(new Peer.Send(new SharedFrame(message), Optional.of(() -> to.tell(written))));

@@ -19,7 +19,10 @@ import org.alphadelta.wire.ListenAddress;
  * limits on handshakes. It runs inside the {@link Peers} actor.
  */
 final class PeerConnector {
-  /** Untrusted hosts have their own thread, so that their TLS and frames never delay a vote. */
+  /**
+   * The dispatcher for connections from untrusted hosts. It has its own thread, so that decrypting
+   * and decoding their traffic never delays a vote.
+   */
   private static final String UNTRUSTED_DISPATCHER = "adn-strangers-dispatcher";
 
   private static final String MEMBERS_DISPATCHER = "adn-members-dispatcher";
@@ -81,7 +84,10 @@ final class PeerConnector {
     }
   }
 
-  /** Closes connections that block other peers, and starts the next queued handshake. */
+  /**
+   * Starts the next queued inbound handshake. Before that, it closes slow connections that occupy a
+   * handshake slot or memory for which other peers are waiting.
+   */
   void beginHandshakes() {
     handshakes
         .late(now())

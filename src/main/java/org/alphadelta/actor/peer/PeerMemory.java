@@ -14,15 +14,20 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Limits the memory that peers' large messages occupy, beyond each connection's fixed allowance.
- * Thread-safe.
+ * Limits the total memory that large messages from and to peers occupy. Small messages fit in each
+ * connection's fixed allowance and are not counted here. Thread-safe.
  *
- * <p>A large frame is counted from its first byte until it has been handled. A large response is
- * counted from the request until the socket has taken it. Untrusted peers have a separate pool from
- * members and pinned peers. When a pool is exhausted, requests wait and are served round-robin.
+ * <p>An incoming frame is counted from its first byte until an actor has handled it. An outgoing
+ * response is counted from the arrival of the request until the response is written to the socket.
+ *
+ * <p>Untrusted peers share one memory pool, and all other peers share a second pool. When a pool is
+ * exhausted, reservations wait and are granted round-robin.
  */
 final class PeerMemory {
-  /** The two memory pools. */
+  /**
+   * The two memory pools for large messages: one for committee members and configured peers, and
+   * one for untrusted peers.
+   */
   enum Part {
     TRUSTED,
     UNTRUSTED;
@@ -65,7 +70,10 @@ final class PeerMemory {
       }
     }
 
-    /** Records that the frame has fully arrived, so further delay is not the peer's fault. */
+    /**
+     * Records that the frame for which this memory is reserved has fully arrived. From now on, the
+     * peer is not disconnected for holding the memory too long.
+     */
     void arrived() {
       synchronized (PeerMemory.this) {
         awaitsPeer = false;
@@ -108,8 +116,9 @@ final class PeerMemory {
   }
 
   /**
-   * Charges a response that is already built to the peer's memory until the peer has read it. This
-   * never waits, because the memory was reserved when the request arrived.
+   * Counts a response that is already built against the memory pool, until the response is written
+   * to the socket. This call never waits, because the same memory was reserved when the request
+   * arrived.
    */
   synchronized Lease ofAnswer(CostOwner holder, long bytes) {
     Lease lease = new Lease(holder, bytes, () -> {});
@@ -183,8 +192,8 @@ final class PeerMemory {
   }
 
   /**
-   * Returns the connection to close because it holds memory that other peers are waiting for. This
-   * is the slow peer with the largest reservation.
+   * Returns a connection to close, if slow peers hold memory that other peers are waiting for.
+   * Among the slow peers, it picks the peer with the largest reservation.
    */
   synchronized Optional<ActorRef<Peer.Command>> slowest() {
     long now = clock.millis();

@@ -108,7 +108,10 @@ public final class PeerPort {
     }
   }
 
-  /** Closes the port and waits until it is free, so that a clustered machine can bind it again. */
+  /**
+   * Closes the listening port and waits until it is free, so that this process can bind the port
+   * again when it restarts the node.
+   */
   void end() {
     // Do not interrupt the thread: the JDK would leak a connection that it accepts at that moment.
     close(port);

@@ -36,8 +36,9 @@ final class PeerReader {
   }
 
   /**
-   * The CPU cost of a long frame is charged each time this many bytes have arrived. A single large
-   * charge would delay all untrusted peers, because they share one budget.
+   * While a long frame is arriving, its CPU time is charged to the peer's budget in portions of
+   * this many bytes. Charging the whole frame at once would pause all untrusted peers for a long
+   * time, because they share one budget.
    */
   private static final int INSTALMENT_BYTES = 16 * 1024;
 
@@ -53,8 +54,9 @@ final class PeerReader {
   private boolean stopped;
 
   /**
-   * The received bytes whose CPU cost has not been charged to the peer yet. Untrusted inbound peers
-   * are charged for all bytes, even if they never complete a frame.
+   * The number of received bytes whose processing time has not been charged to the peer's CPU
+   * budget yet. This is counted only for untrusted inbound peers, which pay for every byte even if
+   * they never complete a frame.
    */
   private long unpaidBytes;
 
@@ -85,9 +87,9 @@ final class PeerReader {
   }
 
   /**
-   * Sets the recipients of messages and starts routing. Reading first pauses for any CPU time that
-   * the peer still owes from earlier connections, or it could send one expensive message for free
-   * on each reconnection.
+   * Sets the actors that receive this connection's messages, and starts routing to them. If the
+   * peer exceeded its CPU budget on an earlier connection, reading first pauses until the budget
+   * has recovered. Otherwise a peer could escape its budget by reconnecting.
    */
   void route(List<Recipient<?>> recipients) {
     router.open(recipients);
@@ -115,8 +117,9 @@ final class PeerReader {
   }
 
   /**
-   * Accounts for an outgoing frame. A request permits a large response, and a response is charged
-   * to the peer.
+   * Records that this node is sending a frame. If the frame is a request, the peer may now send a
+   * large response. If it is a response, the CPU time for producing it is charged to the peer's
+   * budget.
    */
   void sending(SharedFrame frame) {
     FrameKind kind = frame.message().frameKind();
@@ -137,8 +140,8 @@ final class PeerReader {
   }
 
   /**
-   * Ends an idle-detection interval. Only complete frames count, so trickling bytes cannot keep a
-   * connection open.
+   * Ends the current interval of idle detection and returns whether the peer was active in it. Only
+   * complete frames count as activity, so a peer cannot keep a connection open by trickling bytes.
    */
   IdleDetector.Interval heard() {
     if (isWaitedFor()) {
@@ -152,7 +155,7 @@ final class PeerReader {
     stopped = true;
   }
 
-  /** Returns whether the recipients have handled all messages. */
+  /** Returns whether the receiving actors have handled all messages from this connection. */
   boolean isIdle() {
     return gate.isIdle();
   }
@@ -163,7 +166,10 @@ final class PeerReader {
     router.dropWaiting();
   }
 
-  /** Releases all memory, including that of delivered but unhandled messages. */
+  /**
+   * Releases all memory reserved for this connection's incoming messages, even for messages that an
+   * actor is still handling.
+   */
   void giveUp() {
     release();
     gate.giveUp();
@@ -223,8 +229,9 @@ final class PeerReader {
   }
 
   /**
-   * Returns the CPU cost of a message in nanoseconds. A requested response costs only the base
-   * price of a frame, except from untrusted inbound peers, which could provoke requests at will.
+   * Returns the CPU time, in nanoseconds, to charge to the peer's budget for a message. A response
+   * that this node requested is charged only {@link Cost#FRAME}. Untrusted inbound peers do not get
+   * this discount, because they can provoke requests at will.
    */
   private long price(PeerMessage message, int bytes) {
     if (other.isUntrustedInbound()) {
@@ -235,7 +242,10 @@ final class PeerReader {
         : message.costNanos() + bytes * Cost.BYTE.toNanos();
   }
 
-  /** Charges the peer for CPU time. Returns how long reading from it must pause. */
+  /**
+   * Charges CPU time to the peer's budget. Returns how long this node must pause reading from the
+   * peer, which is zero while the peer is within its budget.
+   */
   Duration spend(long workNanos) {
     CostOwner holder = other.holder();
     return budgets.work().spend(holder.peerClass(), holder.account(), workNanos, clock.nanos());

@@ -48,8 +48,9 @@ public record PeerSettings(
   }
 
   /**
-   * Returns this validator's signed endpoint for a network. Its serial is the current time, so that
-   * it supersedes older endpoints.
+   * Signs this validator's endpoint (advertised address and node key) for a network. The endpoint's
+   * serial number is the current time, so it supersedes older endpoints. Returns empty if this node
+   * has no validator key or advertises no address.
    */
   Optional<SignedEndpoint> ownEndpoint(Optional<Signer> validator, NetworkId network) {
     return validator.flatMap(

@@ -18,8 +18,9 @@ import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.wire.Side;
 
 /**
- * The non-blocking TLS 1.3 socket of a {@link Peer}. It reads on demand and writes one piece at a
- * time. Only the owning actor may call it, and that actor must run on a {@link SocketLoop}.
+ * The non-blocking TLS 1.3 socket of a {@link Peer} actor. It delivers incoming bytes only when
+ * asked, and allows one pending write at a time. Only the owning actor may call it, and that actor
+ * must run on a {@link SocketLoop}.
  */
 final class PeerSocket {
   /** A TCP connection that is open or still being dialed. */
@@ -42,7 +43,8 @@ final class PeerSocket {
   record Writable() implements Event {}
 
   /**
-   * The peer's TLS records have exceeded its CPU budget. Call {@link #pauseOver} after the delay.
+   * Decrypting the peer's TLS records has used up the peer's CPU budget, so reading is paused. The
+   * actor must call {@link #pauseOver} after {@code pause}.
    */
   record Paused(Duration pause) implements Event {}
 
@@ -182,8 +184,8 @@ final class PeerSocket {
   }
 
   /**
-   * Decrypts the buffered records, unless the peer is throttled or earlier data is undelivered.
-   * Returns whether no complete record is left.
+   * Decrypts the buffered TLS records. Does nothing while the peer is throttled or earlier data has
+   * not been delivered. Returns true if all complete records have been decrypted.
    */
   private boolean decrypt(TlsChannel tls, List<Event> events) throws IOException {
     if (ahead.nonEmpty() || records.isPaused()) {

@@ -33,11 +33,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Serves a chain pair to peers. The command can be repeated to add recipients.
+   * Makes a chain pair (an Alpha and a Delta chain) available to peers. Send the command again to
+   * add recipients.
    *
-   * @param dial whether to dial the pair's committee
+   * @param dial whether this node dials the committee members of these chains
    * @param members the committee, whose members get reserved connection slots
-   * @param recipients the actors that receive the pair's messages
+   * @param recipients the actors that receive peer messages about these chains
    */
   public record Serve(
       GenesisPairId pair,
@@ -55,35 +56,43 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   public record Bootstrap(Optional<Recipient<?>> to) implements Command {}
 
   /**
-   * Registers the genesis store, which takes part in every connection. {@code refusals} receives
-   * the upgrade certificates that peers attach when they refuse a handshake.
+   * Registers the actor that answers peers' requests for genesis data, on all connections. {@code
+   * refusals} receives any upgrade certificates that a peer sends when it refuses this node's
+   * handshake.
    */
   public record ServeGenesis(Recipient<?> store, Consumer<List<UpgradeCertificate>> refusals)
       implements Command {}
 
   /**
-   * Sets the chain pair that this node runs. When the node refuses a peer of another chain, the
-   * refusal names this pair.
+   * Sets the chains that this node currently runs. If a peer asks for chains that this node does
+   * not have, the handshake refusal names the current chains.
    */
   public record Run(GenesisPairId current) implements Command {}
 
-  /** Sets the upgrade certificates that are attached when a peer of another chain is refused. */
+  /**
+   * Sets the upgrade certificates that this node knows. If a peer asks for chains that this node
+   * does not have, the handshake refusal includes the certificates that show which chains replaced
+   * them.
+   */
   public record Explain(List<UpgradeCertificate> certificates) implements Command {
     public Explain {
       certificates = List.copyOf(certificates);
     }
   }
 
-  /** Announces to peers that this chain pair will activate an upgrade at the given Alpha height. */
+  /**
+   * Announces to the peers of a chain pair that an upgrade of these chains will take effect at
+   * Alpha height {@code activation}.
+   */
   public record Schedule(GenesisPairId pair, long activation) implements Command {}
 
   public record Connected(ActorRef<Connections> replyTo) implements Command {}
 
   /**
-   * The established connections.
+   * The established connections, in reply to {@link Connected}.
    *
-   * @param upgrade the peers' announcements of an upgrade of the current chain pair; empty if no
-   *     pair runs yet
+   * @param upgrade what the peers have announced about an upgrade of the chains that this node
+   *     runs; empty if the node runs no chains yet
    */
   public record Connections(List<PeerConnection> all, Optional<UpgradeAnnouncements> upgrade) {
     public Connections {
@@ -105,10 +114,16 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private record AddressesChecked(AddressGossip.Checked checked) implements Command {}
 
-  /** A peer of another chain refused the handshake and attached these upgrade certificates. */
+  /**
+   * A peer refused this node's handshake because it does not have the requested chains. It sent
+   * these upgrade certificates as an explanation.
+   */
   record RefusedWith(List<UpgradeCertificate> certificates) implements Command {}
 
-  /** The node at this address refused the handshake because it has moved to a later network. */
+  /**
+   * The node at this address refused the handshake because it has been upgraded to another network,
+   * for example from testnet to mainnet.
+   */
   record MovedToLaterNetwork(ListenAddress address) implements Command {}
 
   record Ban(ConnectionOrigin origin) implements Command {}
@@ -235,7 +250,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
   }
 
-  /** Notifies new recipients of a connection before any of its messages is routed to them. */
+  /**
+   * Adds actors as recipients of a connection's messages. Each new recipient is told that the
+   * connection is open before it receives any message from it.
+   */
   private void introduce(PeerConnection connection, List<Recipient<?>> fresh) {
     fresh.stream()
         .filter(to -> to.hears(connection.scope()))

@@ -9,15 +9,20 @@ import org.alphadelta.wire.FrameKind;
 
 /**
  * Applies backpressure to a connection. Reading pauses while the peer is over its CPU budget or has
- * too many unhandled messages. A message's memory is released when its last recipient has handled
- * it or has stopped.
+ * too many messages that actors have not handled yet. The memory of a message is released once
+ * every actor that received it has handled it or has stopped.
  */
 final class ReadGate {
-  /** The maximum size of unhandled messages before reading pauses. */
+  /**
+   * The maximum total size of a peer's messages that actors have not handled yet. Above this size,
+   * the node pauses reading from the peer.
+   */
   static final int WINDOW_BYTES = 64 * 1024;
 
   /**
-   * The maximum number of unhandled messages. Small messages cost more than their size suggests.
+   * The maximum number of a peer's messages that actors have not handled yet. Above this number,
+   * the node pauses reading from the peer. A limit in bytes is not enough, because even a tiny
+   * message has a fixed overhead.
    */
   static final int WINDOW_MESSAGES = 256;
 
@@ -37,7 +42,10 @@ final class ReadGate {
     paused = false;
   }
 
-  /** Records a delivery to a recipient. Returns the delivery number for {@link #handled}. */
+  /**
+   * Records that a peer's message was delivered to an actor. Returns the number to pass to {@link
+   * #handled} when the actor has finished with the message.
+   */
   long delivered(
       ActorRef<?> recipient, FrameKind kind, int size, Optional<PeerMemory.Lease> lease) {
     last++;
@@ -46,7 +54,10 @@ final class ReadGate {
     return last;
   }
 
-  /** Records that a delivery has been handled. Repeated calls have no effect. */
+  /**
+   * Records that an actor has finished with a delivered message. Repeated calls for the same
+   * delivery have no effect.
+   */
   void handled(long delivery) {
     Delivery done = unhandled.remove(delivery);
     if (done != null) {
@@ -59,8 +70,8 @@ final class ReadGate {
   }
 
   /**
-   * Releases the memory reserved for a response to this kind of request, because the response is
-   * now built.
+   * Records that the response to a request of this kind has been built. Releases the memory that
+   * was reserved for building it.
    */
   void answered(FrameKind question) {
     unhandled.values().stream()
@@ -71,13 +82,16 @@ final class ReadGate {
         .ifPresent(PeerMemory.Lease::release);
   }
 
-  /** Returns whether this recipient has a request whose response has not been written yet. */
+  /**
+   * Returns whether this actor has received a request from the peer and its response has not been
+   * written to the socket yet.
+   */
   boolean awaitsAnswer(ActorRef<?> recipient) {
     return unhandled.values().stream()
         .anyMatch(d -> d.recipient().equals(recipient) && d.kind().answerBytes() > 0);
   }
 
-  /** Treats all deliveries to a stopped recipient as handled. */
+  /** Records that an actor has stopped. All messages that were delivered to it count as handled. */
   void stopped(ActorRef<?> recipient) {
     List.copyOf(unhandled.entrySet()).stream()
         .filter(entry -> entry.getValue().recipient().equals(recipient))
@@ -88,12 +102,15 @@ final class ReadGate {
     return !paused && bytes <= WINDOW_BYTES && unhandled.size() <= WINDOW_MESSAGES;
   }
 
-  /** Returns whether all deliveries have been handled. */
+  /** Returns whether the receiving actors have handled all delivered messages. */
   boolean isIdle() {
     return unhandled.isEmpty();
   }
 
-  /** Treats all outstanding deliveries as handled. */
+  /**
+   * Stops waiting for actors to handle the delivered messages, and releases the memory of those
+   * messages.
+   */
   void giveUp() {
     List.copyOf(unhandled.keySet()).forEach(this::handled);
   }

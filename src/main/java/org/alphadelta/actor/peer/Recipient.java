@@ -11,9 +11,10 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Scope;
 
 /**
- * An actor that receives a certain group of peer messages. It is notified of each connection before
- * any message from that connection. {@code as} wraps events in the actor's command type and may be
- * called on any thread.
+ * An actor that receives one category of peer messages, such as Alpha's consensus messages. The
+ * actor is told that a connection is open before it receives any message from that connection.
+ *
+ * @param as wraps a connection event in the actor's command type; may be called on any thread
  */
 public record Recipient<T>(
     Destination destination,
@@ -21,7 +22,10 @@ public record Recipient<T>(
     ActorRef<T> actor,
     Function<PeerConnection.Event, T> as) {
 
-  /** Returns a recipient that is not restricted to one chain. */
+  /**
+   * Returns a recipient that receives the messages for this destination, whether they concern Alpha
+   * or Delta.
+   */
   public static <T> Recipient<T> of(
       Destination destination, ActorRef<T> actor, Function<PeerConnection.Event, T> as) {
     return new Recipient<>(destination, Optional.empty(), actor, as);
@@ -44,8 +48,9 @@ public record Recipient<T>(
   }
 
   /**
-   * Returns whether peers with this scope may send messages to this recipient. If not, the
-   * recipient is not notified of them, because they would reject its messages too.
+   * Returns whether a connection with this scope (its set of allowed messages) can carry any
+   * message for this actor. If it cannot, the actor is not told about the connection, because the
+   * peer would reject whatever the actor sent.
    */
   boolean hears(Scope scope) {
     return Arrays.stream(FrameKind.values())

@@ -39,7 +39,7 @@ final class RemotePeer {
     return connection;
   }
 
-  /** Returns the peer's class. Every peer is untrusted until its handshake is complete. */
+  /** Returns the peer's trust level. Every peer is untrusted until its handshake is complete. */
   PeerClass peerClass() {
     return connection.map(PeerConnection::peerClass).orElse(PeerClass.STRANGER);
   }
@@ -49,7 +49,11 @@ final class RemotePeer {
     return origin.side() == Side.LISTENER && peerClass() == PeerClass.STRANGER;
   }
 
-  /** Returns the owner of the budget to which this connection's CPU and memory use is charged. */
+  /**
+   * Identifies the budget to which this connection's CPU and memory use is charged. An untrusted
+   * peer is charged by address, a configured peer by node key, and a committee member by validator
+   * key.
+   */
   CostOwner holder() {
     PeerClass current = peerClass();
     CostAccount account =

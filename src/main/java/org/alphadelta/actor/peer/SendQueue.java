@@ -10,11 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.wire.Lane;
 
-/** Queues a peer's outgoing frames in priority lanes. Each lane has a limit in bytes. */
+/**
+ * Queues the frames to be sent to one peer. There is a separate queue for each priority ({@link
+ * Lane}), and each has a size limit in bytes.
+ */
 final class SendQueue {
   /**
-   * The maximum size of one write. Small frames are batched, and large frames are split so that a
-   * slow reader is noticed.
+   * The maximum size of one socket write. Small frames are combined into one write. Large frames
+   * are split over several writes, so that this node can see whether the peer is still reading.
    */
   static final int PIECE_BYTES = 64 * 1024;
 
@@ -31,7 +34,10 @@ final class SendQueue {
 
   private int size;
 
-  /** Queues a frame. Returns false if its lane is full because the peer is not reading. */
+  /**
+   * Queues a frame. Returns false if the queue for the frame's priority is full, which means that
+   * the peer is not reading.
+   */
   boolean put(SharedFrame frame, Runnable then) {
     Lane lane = frame.message().frameKind().lane();
     int bytes = held.getOrDefault(lane, 0) + frame.bytes().length();

@@ -17,8 +17,8 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Scope;
 
 /**
- * Tracks the chain pairs that this node serves, their committees, and the recipients of their
- * messages.
+ * Tracks the chain pairs (each an Alpha and a Delta chain) that this node serves to peers. For each
+ * pair, it stores the committee and the actors that receive peer messages.
  */
 final class ServedPairs {
   private final Map<GenesisPairId, Peers.Serve> served = new LinkedHashMap<>();
@@ -29,13 +29,17 @@ final class ServedPairs {
   private final Map<GenesisPairId, Long> activations = new LinkedHashMap<>();
   private final NetworkId pinned;
 
-  /** Creates the registry. {@code pinned} is the pin file's network, which is always served. */
+  /**
+   * Creates the registry. {@code pinned} is the network that the operator configured. Peers may
+   * always ask this node for that network's genesis.
+   */
   ServedPairs(NetworkId pinned) {
     this.pinned = pinned;
   }
 
   /**
-   * Adds or updates a served chain pair. Returns the recipients that were not registered before.
+   * Adds a chain pair to those that this node serves, or updates its entry. Returns the receiving
+   * actors that were not yet registered for this pair.
    */
   List<Recipient<?>> serve(Peers.Serve serve) {
     Optional<Peers.Serve> before = Optional.ofNullable(served.put(serve.pair(), serve));
@@ -69,14 +73,20 @@ final class ServedPairs {
     return !Long.valueOf(activation).equals(activations.put(pair, activation));
   }
 
-  /** Sends a peer the activation height of its chain pair's upgrade, if an upgrade is scheduled. */
+  /**
+   * Tells a peer the height at which an upgrade takes effect, if an upgrade is scheduled on the
+   * chains that the peer is connected for.
+   */
   void announceUpgrade(PeerConnection to) {
     to.pair()
         .map(activations::get)
         .ifPresent(activation -> to.send(new PeerMessage.UpgradeScheduled(activation)));
   }
 
-  /** Returns the peers' announcements of an upgrade of the current chain pair. */
+  /**
+   * Returns what the connected peers have announced about an upgrade of the chains that this node
+   * runs. Returns empty if the node runs no chains yet.
+   */
   Optional<UpgradeAnnouncements> announcements(Collection<PeerConnection> connections) {
     return current
         .flatMap(pair -> Optional.ofNullable(served.get(pair)))
@@ -95,9 +105,9 @@ final class ServedPairs {
   }
 
   /**
-   * Visits the chain pairs for which this node dials peers. A pair that the validator has left is
-   * included until its successor runs, because a blocked upgrade may need a parameter file from a
-   * peer.
+   * Calls {@code action} for each chain pair whose peers this node dials. After this validator has
+   * left its old chains in an upgrade, they are still included until the new chains run. Until
+   * then, the upgrade may have to fetch a missing genesis parameter file from a peer.
    */
   void forEachDialed(BiConsumer<GenesisPairId, Peers.Serve> action) {
     served.forEach(
@@ -109,8 +119,9 @@ final class ServedPairs {
   }
 
   /**
-   * Returns the networks of the pin file, the served chain pairs and the sources of known upgrades.
-   * There are several only after an upgrade to another network.
+   * Returns the networks that this node serves: the configured network, the networks of its chains,
+   * and the networks from which known upgrades started. There is more than one only after an
+   * upgrade to another network.
    */
   Set<NetworkId> networks() {
     Set<NetworkId> networks = EnumSet.of(pinned);

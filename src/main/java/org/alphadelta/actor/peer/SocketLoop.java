@@ -73,8 +73,9 @@ public final class SocketLoop extends AbstractExecutorService {
   }
 
   /**
-   * Registers a channel with the calling actor's loop. {@code ready} is called repeatedly while the
-   * channel is ready for an operation of interest, and must do nothing but send a message.
+   * Registers a channel with the selector of the thread on which the calling actor runs. {@code
+   * ready} is called repeatedly while the channel is ready for an operation in the returned key's
+   * interest set. The callback must do nothing but send an actor message.
    */
   static SelectionKey watch(SelectableChannel channel, Runnable ready)
       throws ClosedChannelException {

@@ -9,8 +9,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Produces one warning for each node that does not know of a scheduled upgrade. A node first gets
- * some time to execute the block that schedules the upgrade. Untrusted peers are not reported.
+ * Produces a warning when this node or a peer does not know of a scheduled upgrade. Each node is
+ * reported once, after a grace period in which it can execute the block that schedules the upgrade.
+ * Untrusted peers are not reported.
  */
 final class StaleNodes {
   static final long GRACE_MILLIS = 2_000;

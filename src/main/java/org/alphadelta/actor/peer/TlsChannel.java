@@ -36,22 +36,27 @@ final class TlsChannel {
   }
 
   /**
-   * The size in bytes of a padded TLS key update or alert. Records this short do not count towards
-   * {@link #MAX_CONTROL_BYTES}, because {@link TlsRecords} charges their CPU cost.
+   * The size in bytes of a padded TLS key update or alert. Records up to this size do not count
+   * towards {@link #MAX_CONTROL_BYTES}. They are limited by {@link TlsRecords} instead, which
+   * charges them to the peer's CPU budget.
    */
   private static final int SHORT_RECORD_BYTES = 64;
 
   /**
-   * The limit on the total size of longer records without application data. A handshake with its
-   * session tickets needs less than half of it. Without a limit, the JDK would store every ticket
-   * and derive keys for up to 3,000 key updates per record.
+   * The maximum total size of TLS records without application data that a peer may send, not
+   * counting records of up to {@link #SHORT_RECORD_BYTES}. A handshake with its session tickets
+   * needs less than half of this limit. Without a limit, a peer could make the JDK store any number
+   * of tickets, or derive keys for 3,000 key updates per record.
    */
   static final int MAX_CONTROL_BYTES = 6 * 1024;
 
   private final SocketChannel channel;
   private final SSLEngine engine;
 
-  /** The encrypted input. Like the other buffers, it is flipped for reading between calls. */
+  /**
+   * The encrypted bytes that were read from the socket and not yet decrypted. Between method calls,
+   * the buffer is flipped for reading.
+   */
   private final ByteBuffer in;
 
   private final ByteBuffer out;
@@ -135,7 +140,8 @@ final class TlsChannel {
   }
 
   /**
-   * Decrypts the next record. Returns empty if it is incomplete or TLS must send something first.
+   * Decrypts the next TLS record. Returns empty if the record has not fully arrived, or if the TLS
+   * engine must first send a message of its own.
    */
   Optional<Decrypted> next() throws SSLException {
     // Otherwise the engine would queue a reply to every key update from a peer that never reads.

@@ -5,16 +5,17 @@ import java.util.function.LongFunction;
 import org.alphadelta.wire.Cost;
 
 /**
- * Charges a connection's incoming TLS records (RFC 8446, 5.1) to the peer's CPU budget. This covers
- * records that contain no frame, such as key updates. Not thread-safe.
+ * Charges the time for decrypting a connection's TLS records (RFC 8446, 5.1) to the peer's CPU
+ * budget. This also covers records without application data, such as key updates. Not thread-safe.
  *
- * <p>A peer that is over budget waits first and is charged afterwards. Otherwise it could reconnect
- * repeatedly and run up a debt that all untrusted peers would share.
+ * <p>If the peer is already over its budget, reading pauses first and the records are charged after
+ * the pause. All untrusted peers share one budget. If the charge came first, a peer could skip each
+ * pause by reconnecting and overdraw the shared budget without limit.
  */
 final class TlsRecords {
   /**
-   * The number of TLS records whose CPU cost is charged to the peer at once. An honest peer seldom
-   * reaches it, and the amount of uncharged work stays small.
+   * TLS records are charged to the peer's CPU budget in batches of this size. A batch is small
+   * enough that a peer can cause only a little work before it is charged.
    */
   static final int PAID_TOGETHER = 64;
 
@@ -26,14 +27,19 @@ final class TlsRecords {
   private boolean paused;
 
   /**
-   * Creates the counter. {@code charge} takes CPU time in nanoseconds and returns how long reading
-   * must pause.
+   * Creates the counter of TLS records. {@code charge} charges CPU time in nanoseconds to the
+   * peer's budget, and returns how long reading from the peer must pause.
    */
   TlsRecords(LongFunction<Duration> charge) {
     this.charge = charge;
   }
 
-  /** Counts a record whose size includes its header. Returns how long reading must pause. */
+  /**
+   * Counts a received TLS record against the peer's CPU budget. Returns how long reading from the
+   * peer must pause.
+   *
+   * @param bytes the size of the record, including its header
+   */
   Duration add(int bytes) {
     unpaidNanos += Cost.recordNanos(bytes - HEADER_BYTES);
     if (++unpaid < PAID_TOGETHER) {

@@ -12,11 +12,12 @@ import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Compares the upgrade that this node and its peers know of. A node is stale if an upgrade is
- * certain but the node does not know its activation height. Such a node is behind or runs different
- * software.
+ * Compares what this node and its peers know about a scheduled upgrade. A node is called stale if
+ * an upgrade is certain to happen but the node does not know its activation height. A stale node is
+ * either behind or runs different software.
  *
- * @param own the activation height according to the local chain state
+ * @param own the activation height according to this node's chain state; empty if it shows no
+ *     upgrade
  * @param members the chain's committee
  * @param peers the connections for this chain
  */
@@ -27,9 +28,9 @@ public record UpgradeAnnouncements(
   }
 
   /**
-   * Returns the activation height from the local chain state. If there is none, returns a height
-   * that more than a third of the committee announces, because at least one announcer is then
-   * honest.
+   * Returns the activation height of the scheduled upgrade, according to this node's chain state.
+   * If the chain state shows no upgrade, returns a height that more than a third of the committee
+   * announces, since at least one of those validators is honest.
    */
   public Optional<Long> activation() {
     Map<Long, SortedSet<PublicKey>> said = new TreeMap<>();
@@ -51,12 +52,18 @@ public record UpgradeAnnouncements(
                 .map(Map.Entry::getKey));
   }
 
-  /** Returns whether enough members announce an upgrade that the local chain does not show yet. */
+  /**
+   * Returns whether more than a third of the committee announces an upgrade that this node's chain
+   * state does not show yet.
+   */
   public boolean isStale() {
     return own.isEmpty() && activation().isPresent();
   }
 
-  /** Returns whether a peer does not know of this chain's upgrade. */
+  /**
+   * Returns whether an upgrade is scheduled and the peer has not announced its correct activation
+   * height.
+   */
   public boolean isStale(PeerConnection peer) {
     return peers.contains(peer)
         && activation().isPresent()

@@ -10,16 +10,17 @@ import org.alphadelta.core.TimeDebt;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Limits the CPU time that peers can make this node spend. A peer that is over its budget is read
- * more slowly, but none of its messages is dropped. Thread-safe.
+ * Limits the CPU time that peers can make this node spend. The node reads more slowly from a peer
+ * that is over its budget, but drops none of its messages. Thread-safe.
  *
- * <p>Time is charged to a {@link CostAccount}, so reconnecting does not reset a budget. Busy
- * accounts share their class's budget equally, so a single peer cannot starve its class.
+ * <p>Time is charged to a {@link CostAccount}, such as an IP range, so reconnecting does not reset
+ * a budget. All untrusted peers share one budget, and all configured peers share another. A shared
+ * budget is divided among the active accounts, so a single peer cannot starve the others.
  */
 final class WorkBudget {
   /**
-   * The maximum unused CPU time, in nanoseconds, that an idle account or peer class can save up for
-   * a burst.
+   * The maximum unused CPU time, in nanoseconds, that a budget can save up while its peers are
+   * idle. The saved time allows a later burst.
    */
   static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -28,8 +29,8 @@ final class WorkBudget {
   private final Map<PeerClass, Spending> classes = new EnumMap<>(PeerClass.class);
 
   /**
-   * Returns the budget in thousandths of one core. Untrusted peers share one budget, pinned peers
-   * share another, and each committee member has its own.
+   * Returns the CPU budget for this class of peer, in thousandths of one core. All untrusted peers
+   * share one budget, all configured peers share another, and each committee member has its own.
    */
   static int share(PeerClass peerClass) {
     return switch (peerClass) {
@@ -40,8 +41,8 @@ final class WorkBudget {
   }
 
   /**
-   * Charges CPU time to an account. Returns how long the account must wait before it may cause more
-   * work.
+   * Charges CPU time to a peer's budget. Returns how long the node must pause before it does more
+   * work for that peer, which is zero while the peer is within its budget.
    */
   synchronized Duration spend(
       PeerClass peerClass, CostAccount holder, long workNanos, long nowNanos) {
@@ -55,7 +56,10 @@ final class WorkBudget {
     return Duration.ofNanos(Math.max(0, owed));
   }
 
-  /** The CPU time used by one peer class as a whole, and by each account in that class. */
+  /**
+   * The CPU time used by one class of peers (such as all untrusted peers), in total and per {@link
+   * CostAccount}.
+   */
   private static final class Spending {
     private final Map<CostAccount, TimeDebt> accounts = new HashMap<>();
     private final TimeDebt all;
@@ -65,8 +69,8 @@ final class WorkBudget {
     }
 
     /**
-     * Charges CPU time to an account and to its peer class. The account must wait at least until
-     * the class is within its budget again.
+     * Charges CPU time both to a peer's own account and to the budget that its whole class of peers
+     * shares. Returns the nanoseconds that the peer must wait until neither is overdrawn.
      */
     long shared(CostAccount holder, long slice, long now) {
       TimeDebt own = of(holder, now);
@@ -81,8 +85,9 @@ final class WorkBudget {
     }
 
     /**
-     * Returns the number by which the class's CPU budget is divided to get this account's share. It
-     * is the number of busy groups times the number of busy accounts in this account's group.
+     * Returns the divisor that turns a shared CPU budget into this account's part of it. The budget
+     * is split equally among the active groups (such as subnets), and a group's part is split
+     * equally among its active accounts. The divisor is the product of the two counts.
      */
     private long sharers(CostAccount holder, long now) {
       Set<Object> groups = new HashSet<>(Set.of(holder.group()));

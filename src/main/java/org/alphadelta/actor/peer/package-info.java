@@ -3,8 +3,9 @@
  * and message routing. Other packages use a connection through {@link
  * org.alphadelta.actor.peer.PeerConnection}.
  *
- * <p>Peers fall into three classes: committee members, pinned peers (configured by the operator)
- * and untrusted peers ({@code STRANGER}). Each class has its own limits.
+ * <p>Peers fall into three classes: committee members ({@code MEMBER}), peers that the operator
+ * configured ({@code PINNED}) and untrusted peers ({@code STRANGER}). Each class has its own
+ * limits.
  *
  * <p>This package must not depend on the other actor subpackages or interpret chain and genesis
  * messages. Start reading at {@link org.alphadelta.actor.peer.Peers}, then {@link

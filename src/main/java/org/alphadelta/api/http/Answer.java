@@ -14,8 +14,8 @@ import org.alphadelta.core.Sha256;
  * An HTTP response. If the resource never changes, the response has an ETag, and a client that
  * presents that tag gets a 304.
  *
- * @param sequel present if this response is a batch of an event stream; it says where the stream
- *     continues
+ * @param sequel present only if the response is one batch of a stream of server-sent events; holds
+ *     the position at which the next batch starts
  */
 public record Answer(
     Status status,

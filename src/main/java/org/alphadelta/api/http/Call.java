@@ -19,8 +19,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * An HTTP request, with methods that parse its parts. They throw a {@link ProblemException} for a
- * malformed part.
+ * An HTTP request, with methods that parse its parts. These methods throw a {@link
+ * ProblemException} for a malformed part.
  *
  * @param segments the decoded path, split at slashes
  * @param path the path parameters by name; empty until a route has matched
@@ -68,7 +68,10 @@ public record Call(
         .orElseThrow(() -> unknownChain(Status.NOT_FOUND, pathParam("chain")).exception());
   }
 
-  /** Returns the network named in the path or by {@code ?network=}, if any. */
+  /**
+   * Returns the name of the blockchain network, such as {@code testnet}, that the request gives in
+   * its path or in {@code ?network=}, if any.
+   */
   public Optional<String> network() {
     return Optional.ofNullable(path.get("network")).or(() -> text("network"));
   }
@@ -102,7 +105,10 @@ public record Call(
     return Optional.ofNullable(query.get(name));
   }
 
-  /** Parses the JSON body. An invalid field is reported with the code {@code malformed-FIELD}. */
+  /**
+   * Parses the JSON request body into a record. An invalid field causes an error response with the
+   * code {@code malformed-FIELD}, where FIELD is the field's name.
+   */
   public <T extends Record> T json(Class<T> type) {
     JsonNode json = MissingNode.getInstance();
     try {
@@ -121,7 +127,10 @@ public record Call(
     }
   }
 
-  /** Parses a key: an address of the network, or 64 hexadecimal digits. */
+  /**
+   * Parses a public key from a request. The text is either an account address of {@code network} or
+   * 64 hexadecimal digits.
+   */
   public static PublicKey key(String name, NetworkId network, String text) {
     return text.length() == 2 * PublicKey.LENGTH && text.chars().allMatch(HexFormat::isHexDigit)
         ? PublicKey.ofHex(text)

@@ -37,7 +37,10 @@ import org.jspecify.annotations.Nullable;
  * during HANDLING.
  */
 final class ClientConnection extends SocketChannelEndPoint {
-  /** The number of bytes read that count as one request against the client's rate limit. */
+  /**
+   * Each time this many bytes have been read from a client, they count as one request against the
+   * client's rate limit.
+   */
   static final int BYTES_PER_CHARGE = 1024;
 
   /** How long a connection that is about to end stays open so that the client gets the response. */
@@ -53,7 +56,7 @@ final class ClientConnection extends SocketChannelEndPoint {
     CLOSING
   }
 
-  /** Work that may block on behalf of this connection. */
+  /** A task that serves this connection and may block. */
   interface Work {
     void run() throws IOException;
   }
@@ -96,7 +99,10 @@ final class ClientConnection extends SocketChannelEndPoint {
     return slot;
   }
 
-  /** Records that the client is authorized, so that this connection is evicted last. */
+  /**
+   * Records that the client is authorized. When the server must close a connection to make room for
+   * a new client, it picks authorized connections last.
+   */
   void trust() {
     slot = slot.trusted();
   }
@@ -203,8 +209,8 @@ final class ClientConnection extends SocketChannelEndPoint {
   }
 
   /**
-   * Runs work that is interrupted if the connection closes, so that a closed connection does not
-   * keep waiting in any queue.
+   * Runs {@code work}, and interrupts it if the connection closes meanwhile. The request of a
+   * closed connection therefore does not keep waiting in a queue.
    */
   private void interruptibly(Work work) throws IOException {
     Thread outer;

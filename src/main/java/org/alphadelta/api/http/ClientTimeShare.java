@@ -13,32 +13,36 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.TimeDebt;
 
 /**
- * Limits the fraction of time that the node spends serving remote HTTP clients. One client is
- * served at a time, followed by a delay in proportion to the time it took. Waiting clients are
- * served round-robin, first by subnet and then by address. Clients on 127.0.0.1 or ::1 never wait.
- * This class is thread-safe.
+ * Limits the fraction of time that the node spends serving remote HTTP clients. The node serves one
+ * request at a time, and then pauses in proportion to the time that the request took. Waiting
+ * clients are served round-robin, first by subnet and then by address. Clients on 127.0.0.1 or ::1
+ * never wait. This class is thread-safe.
  */
 final class ClientTimeShare {
   /**
-   * The minimum time charged for a request, in nanoseconds. It covers reading from and writing to
-   * the socket.
+   * The rate limit counts every request as taking at least this many nanoseconds. The minimum
+   * accounts for reading from and writing to the socket.
    */
   static final long LEAST_NANOS = 125_000;
 
   /**
-   * The maximum unused time, in nanoseconds, that an idle port can save up for a burst of requests.
+   * The burst allowance of the rate limit, in nanoseconds. While a port is idle it saves up at most
+   * this much time, which later requests can use without a pause.
    */
   static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
-   * The longest time that clients wait for another client's request, and the longest delay after
-   * it. The cap keeps a slow node from blocking all clients.
+   * Caps two waits, in nanoseconds: the wait for another client's request to finish, and the rate
+   * limit's pause after that request. Without the cap, one slow request could block all clients.
    */
   static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final Set<String> OWN_HOST = Set.of("127.0.0.1", "0:0:0:0:0:0:0:1");
 
-  /** Permission to do one piece of work. Closing it charges the elapsed time. */
+  /**
+   * Permission to serve one request. Closing the permit counts the elapsed time against the rate
+   * limit, which may delay the next request.
+   */
   interface Permit extends AutoCloseable {
     @Override
     void close();
@@ -51,7 +55,10 @@ final class ClientTimeShare {
   private final TimeDebt debt;
   private long nextNanos;
 
-  /** Creates a limiter that gives remote clients {@code 1 / part} of the time. */
+  /**
+   * Creates a rate limiter under which the node spends at most {@code 1 / part} of its time on
+   * remote HTTP clients.
+   */
   ClientTimeShare(int part, MonotonicClock clock) {
     this.part = part;
     this.clock = clock;
@@ -60,7 +67,7 @@ final class ClientTimeShare {
   }
 
   /**
-   * Blocks until this client may proceed.
+   * Blocks until the rate limit allows a request from this client to be served.
    *
    * @throws InterruptedIOException if the client's connection is closed meanwhile
    */

@@ -10,15 +10,18 @@ import org.alphadelta.actor.peer.AddressRange;
 
 /**
  * Chooses the connection to close when a new client would exceed a connection limit. A new client
- * is always admitted, so holding connections open cannot lock others out. The victim belongs to the
- * new client's address if that address is at its limit, and otherwise to the address with the most
- * connections.
+ * is always admitted, so holding connections open cannot lock others out. If the new client's IP
+ * address is at its own limit, a connection from that address is closed. Otherwise the address with
+ * the most connections loses a connection.
  *
  * @param total the maximum number of connections to one port
  * @param perAddress the maximum number of connections from one address
  */
 public record ConnectionEviction(int total, int perAddress) {
-  /** The current activity of a connection. Earlier constants are evicted first. */
+  /**
+   * What an HTTP connection is currently doing. When the server must close a connection to make
+   * room, it prefers the activities that are declared first.
+   */
   enum Activity {
     /** The server is waiting for the client to send or to read. */
     AWAITING_CLIENT,
@@ -29,10 +32,11 @@ public record ConnectionEviction(int total, int perAddress) {
   }
 
   /**
-   * The state of one connection that matters for eviction.
+   * The facts about one connection from which the server decides which connection to close when it
+   * needs room.
    *
-   * @param isTrusted whether the client is authorized; authorized clients are evicted last
-   * @param sinceNanos when the activity began, on a monotonic clock
+   * @param isTrusted whether the client is authorized; authorized clients are closed last
+   * @param sinceNanos when the current activity began, on a monotonic clock
    */
   record Slot(AddressRange from, boolean isTrusted, Activity activity, long sinceNanos) {
     Slot now(Activity next, long nanos) {
@@ -54,7 +58,8 @@ public record ConnectionEviction(int total, int perAddress) {
   }
 
   /**
-   * Returns the connection to close for a new client, or empty if no connection limit is reached.
+   * Returns the connection that must be closed to make room for a new client, or empty if no
+   * connection limit is reached.
    */
   <C> Optional<C> victim(Map<C, Slot> taken, AddressRange newcomer) {
     Map<AddressRange, Integer> counts = new HashMap<>();
@@ -70,8 +75,9 @@ public record ConnectionEviction(int total, int perAddress) {
   }
 
   /**
-   * Returns the connection to close among those that have been waiting for their client to send or
-   * read since before the time {@code nanos}.
+   * Picks a stalled connection to close. A connection qualifies if the server has been waiting for
+   * its client to send or read since before the time {@code nanos}. Returns empty if no connection
+   * qualifies.
    */
   static <C> Optional<C> waitingSince(Map<C, Slot> taken, long nanos) {
     return taken.entrySet().stream()
@@ -88,8 +94,9 @@ public record ConnectionEviction(int total, int perAddress) {
   }
 
   /**
-   * The order in which connections are closed. Among idle connections the oldest goes first. Among
-   * queued requests the newest goes first, because older ones are about to be served.
+   * The order in which connections are closed to make room for new clients. Among idle connections,
+   * the oldest is closed first. Among connections with a queued request, the newest is closed
+   * first, because older requests are about to be served.
    */
   private static final Comparator<Slot> ORDER =
       Comparator.comparing(Slot::isTrusted)

@@ -9,7 +9,8 @@ import java.time.Duration;
  * @param idle the time until the first byte of the next request
  * @param head the time for the request line and the headers
  * @param body the time for the whole request body
- * @param write the time to read a response, plus one second for every {@code bytesPerSecond} bytes
+ * @param write the time for the client to read a response; one second is added for every {@code
+ *     bytesPerSecond} bytes of the response
  */
 record Deadlines(Duration idle, Duration head, Duration body, Duration write, int bytesPerSecond) {
   /**

@@ -9,9 +9,10 @@ import org.alphadelta.core.Bytes;
 import org.eclipse.jetty.util.BufferUtil;
 
 /**
- * Sends server-sent events until the client disconnects. Each batch is produced by repeating the
- * request with a later {@code Last-Event-ID}, so it is queued and limited like any other request.
- * Between batches, the client holds only its connection slot.
+ * Sends server-sent events to one client until it disconnects. To get each new batch of events, the
+ * server internally repeats the client's request with a later {@code Last-Event-ID}. Each batch is
+ * therefore queued and rate-limited like any other request. Between batches, the client occupies
+ * nothing but its connection.
  */
 public record EventStream(HttpGateway gateway, Exchange exchange) {
   /**
@@ -26,10 +27,18 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
   private static final Bytes RECONNECT_AFTER_A_SECOND = Bytes.utf8("retry: 1000\n\n");
   private static final Bytes KEEP_ALIVE = Bytes.utf8(": keep-alive\n\n");
 
-  /** The position at which a stream continues. {@code hasNews} must not block or read the disk. */
+  /**
+   * The position at which a stream of server-sent events continues.
+   *
+   * @param lastEventId the id of the last event sent
+   * @param hasNews tells whether newer events may exist; must not block or read the disk
+   */
   public record Sequel(String lastEventId, BooleanSupplier hasNews) {}
 
-  /** Sends all batches after the first. Ends with an IOException when the client disconnects. */
+  /**
+   * Keeps sending batches of server-sent events, starting from the position at which the first
+   * batch ended. Throws an IOException when the client disconnects.
+   */
   void follow(Sequel first) throws IOException {
     exchange.write(RECONNECT_AFTER_A_SECOND, false);
     Sequel at = first;
@@ -58,7 +67,10 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
     }
   }
 
-  /** Sleeps for one poll interval, then checks that the client is still connected and silent. */
+  /**
+   * Sleeps for one poll interval. Then throws an IOException if the client has disconnected or has
+   * sent any data, which a client of an event stream must not do.
+   */
   private void pause() throws IOException {
     try {
       Thread.sleep(POLL_INTERVAL);

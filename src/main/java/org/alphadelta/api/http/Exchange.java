@@ -34,7 +34,10 @@ import org.eclipse.jetty.util.Fields;
 
 /** One Jetty request and its response, read and written by blocking calls with deadlines. */
 final class Exchange {
-  /** An unwanted body is discarded up to this size. A longer body ends the connection. */
+  /**
+   * The server reads and discards an unneeded request body up to this many bytes. If the body is
+   * longer, the server closes the connection.
+   */
   private static final long MAX_DISCARDED_BYTES = 4 << 20;
 
   /**
@@ -184,7 +187,10 @@ final class Exchange {
     throw tooSlow("body-too-slow", "body", connection.deadlines().body()).exception();
   }
 
-  /** Discards unread content. A client that is still sending might otherwise miss the response. */
+  /**
+   * Reads and discards the rest of the request body. A client that is still sending might otherwise
+   * miss the response.
+   */
   private void discardBody() throws IOException {
     if (body == BodyState.PARTLY_READ || (body == BodyState.UNREAD && header("Expect").isEmpty())) {
       try {
@@ -211,7 +217,10 @@ final class Exchange {
     send(problem.answer());
   }
 
-  /** Sends a response. If it starts an event stream, {@link #write} sends the further parts. */
+  /**
+   * Sends a response. If the response starts a stream of server-sent events, the caller sends later
+   * events with {@link #write}.
+   */
   void send(Answer answer) throws IOException {
     discardBody();
     boolean isStream = answer.sequel().isPresent();

@@ -28,10 +28,16 @@ public final class HttpGateway {
   private static final int MOST_SERVED = 4;
   private static final int QUEUE_SECONDS = 10;
 
-  /** The maximum number of pending requests with a body per address. */
+  /**
+   * The maximum number of requests with a body that one IP address may have pending. Further
+   * requests get status 429.
+   */
   static final int MOST_SUBMITTED = 50;
 
-  /** Reading the requests of all remote clients together may take at most an eighth of the time. */
+  /**
+   * The node spends at most {@code 1 / READING_PART} of its time on reading the requests of remote
+   * clients, counted over all those clients together.
+   */
   static final int READING_PART = 8;
 
   private static final int VITAL_PART = 16;
@@ -41,7 +47,10 @@ public final class HttpGateway {
   private final Gate gate;
   private final Semaphore served = new Semaphore(MOST_SERVED, true);
 
-  /** Requests with a body pass this extra queue first, so that they cannot crowd out queries. */
+  /**
+   * An extra queue that requests with a body must pass before they join the main request queue. It
+   * keeps them from crowding out read-only queries.
+   */
   private final Semaphore submitting = new Semaphore(MOST_SERVED, true);
 
   private final Map<InetAddress, Integer> submitted = new ConcurrentHashMap<>();
@@ -98,7 +107,10 @@ public final class HttpGateway {
     }
   }
 
-  /** Sends the events after {@code at}, if there are any, and returns the new position. */
+  /**
+   * Sends the client one batch of server-sent events: those after the position {@code at}, if there
+   * are any. Returns the position at which the next batch starts.
+   */
   EventStream.Sequel sendEvents(Exchange exchange, EventStream.Sequel at) throws IOException {
     try {
       Answer part = answer(exchange, Optional.of(at.lastEventId()));

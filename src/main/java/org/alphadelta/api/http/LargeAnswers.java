@@ -7,9 +7,9 @@ import java.util.Map;
 import org.alphadelta.core.MonotonicClock;
 
 /**
- * Limits how many large responses are being sent at once, so that slow readers cannot fill the
- * heap. At the limit, a new response evicts the oldest connection, unless that connection has had
- * less than two seconds to read.
+ * Limits how many large HTTP responses are being sent at once, so that slow readers cannot fill the
+ * heap. At the limit, the server makes room by closing the connection of the oldest large response.
+ * If that response is less than two seconds old, the server refuses the new response instead.
  */
 final class LargeAnswers {
   /** A response with more bytes than this is large. */
@@ -26,8 +26,8 @@ final class LargeAnswers {
   }
 
   /**
-   * Returns whether this large response may be sent. If so, {@link #sent} must be called
-   * afterwards.
+   * Asks for permission to send a large response, since only a few may be in progress at once. If
+   * the result is true, the caller must call {@link #sent} after sending.
    */
   synchronized boolean begin(Exchange exchange) {
     long now = clock.nanos();

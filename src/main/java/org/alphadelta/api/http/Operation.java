@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One route: method, path template, description and handler. The same value serves requests and
- * generates the OpenAPI document.
+ * One HTTP route: method, path template, description and handler. Both request routing and the
+ * OpenAPI document are derived from this record.
  *
  * @param template a path with its parameters in braces: {@code /{network}/{chain}/height/latest}
  * @param queries the allowed query parameters, each with its meaning
@@ -47,10 +47,11 @@ public record Operation(
   }
 
   /**
-   * The name and the types of an operation in the OpenAPI document.
+   * Describes one route for the OpenAPI document: its operation id and the types of its request and
+   * response.
    *
-   * @param request the record of the JSON request body
-   * @param responses the records that a successful JSON response may consist of
+   * @param request the Java record type of the JSON request body
+   * @param responses the Java record types that a successful JSON response may have
    * @param mediaType the media type of a successful response that is not JSON
    */
   public record Contract(
@@ -77,19 +78,19 @@ public record Operation(
         Method.POST, template, summary, List.of(), body, false, handler, Contract.NONE);
   }
 
-  /** Sets the OpenAPI operation id and the records of the JSON response. */
+  /** Sets the OpenAPI operation id, and the Java record types that the JSON response may have. */
   public Operation named(String id, Class<?>... responses) {
     return with(new Contract(id, contract.request(), List.of(responses), contract.mediaType()));
   }
 
-  /** Declares the record of the JSON request body. */
+  /** Declares the Java record type of the JSON request body, for the OpenAPI document. */
   public Operation accepting(Class<?> request) {
     return with(
         new Contract(
             contract.id(), Optional.of(request), contract.responses(), contract.mediaType()));
   }
 
-  /** Declares a response that is not JSON. */
+  /** Declares the media type of a response that is not JSON, for the OpenAPI document. */
   public Operation producing(String type) {
     return with(
         new Contract(contract.id(), contract.request(), contract.responses(), Optional.of(type)));
@@ -106,8 +107,8 @@ public record Operation(
   }
 
   /**
-   * Adds the query parameter {@code generation}, which selects an earlier chain pair of the network
-   * in the path.
+   * Adds the query parameter {@code generation} to a route whose path names a network. With it, a
+   * client can query the chains that the network ran before an upgrade.
    */
   public Operation ofGeneration() {
     return with(
@@ -115,8 +116,8 @@ public record Operation(
   }
 
   /**
-   * Adds the query parameters {@code generation} and {@code network}, which select an earlier chain
-   * pair.
+   * Adds the query parameters {@code generation} and {@code network} to this route. With them, a
+   * client can query the chains that the node ran before an upgrade.
    */
   public Operation ofPair() {
     return ofGeneration()
@@ -139,7 +140,10 @@ public record Operation(
         .toList();
   }
 
-  /** Returns the path parameters if the path matches the template, and empty otherwise. */
+  /**
+   * Matches the segments of a request path against those of a route's template, {@code wanted}.
+   * Returns the values of the path parameters, or empty if the path does not match.
+   */
   public static Optional<Map<String, String>> match(List<String> wanted, List<String> segments) {
     if (wanted.size() != segments.size()) {
       return Optional.empty();

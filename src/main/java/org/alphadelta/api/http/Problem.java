@@ -63,7 +63,10 @@ public record Problem(
     return Answer.of(status, Answer.PROBLEM_JSON, Json.write(json));
   }
 
-  /** Replaces the detail with a sentence; {@code actual} and {@code expected} stay for programs. */
+  /**
+   * Returns a copy of this problem with {@code text} as its human-readable detail. The
+   * machine-readable fields {@code actual} and {@code expected} are unchanged.
+   */
   public Problem withDetail(String text) {
     return new Problem(status, code, text, actual, expected, hint);
   }

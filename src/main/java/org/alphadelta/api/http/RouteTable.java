@@ -34,7 +34,7 @@ public final class RouteTable {
     this.templates = operations.stream().map(Operation::templateSegments).toList();
   }
 
-  /** Result of looking up a request's path. */
+  /** The result of looking up a request's path in the route table. */
   sealed interface Found {
     record Route(Operation operation, Map<String, String> parameters) implements Found {}
 

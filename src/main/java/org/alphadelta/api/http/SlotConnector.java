@@ -35,7 +35,10 @@ final class SlotConnector extends ServerConnector {
   /** The delay before the next accept after the system refused a file descriptor. */
   private static final Duration BACKOFF = Duration.ofMillis(100);
 
-  /** When descriptors run out, a client that has been silent this long loses its connection. */
+  /**
+   * When the process runs out of file descriptors, the server may close the connection of a client
+   * that has been silent for this long.
+   */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   final HttpGateway gateway;
@@ -45,7 +48,10 @@ final class SlotConnector extends ServerConnector {
   private final RateLimitedLog acceptFailures = new RateLimitedLog(clock);
   private final Semaphore admitted = new Semaphore(0);
 
-  /** An unused descriptor that is released for a client when the process has no others. */
+  /**
+   * A file descriptor held in reserve. When the process runs out of descriptors, the server closes
+   * this channel so that it can accept a client.
+   */
   private @Nullable SocketChannel spare;
 
   SlotConnector(Server jetty, HttpGateway gateway, ConnectionEviction slots, Deadlines deadlines) {

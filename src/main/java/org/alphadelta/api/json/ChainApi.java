@@ -29,8 +29,9 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Blocks, transactions and committees. A {@code canonical} component holds the value's canonical
- * encoding, from which a client can recompute its hash and verify its signatures.
+ * The JSON records for blocks, transactions and committees. A field named {@code canonical} holds
+ * the value's canonical binary encoding. From those bytes, a client can recompute the hash and
+ * verify the signatures.
  */
 public interface ChainApi {
   /** The identity of one chain. */
@@ -53,8 +54,8 @@ public interface ChainApi {
   record MemberJson(Address address, PublicKey key, Role role) {}
 
   /**
-   * A validator set. {@code tolerates} is the number of Byzantine validators that it tolerates, or
-   * "none".
+   * A validator set. {@code tolerates} is the number of Byzantine validators that the set can
+   * withstand, or "none" for zero.
    */
   record CommitteeJson(Hash hash, int size, String tolerates, List<MemberJson> members) {
     public static CommitteeJson of(NetworkId network, Committee committee) {

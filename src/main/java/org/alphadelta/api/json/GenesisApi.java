@@ -25,11 +25,14 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 
-/** Genesis blocks, and the governors' attestations and upgrade certificates that vouch for them. */
+/**
+ * The JSON records for genesis blocks and for the two kinds of proof that a genesis is authentic:
+ * governors' signatures (attestations) and upgrade certificates.
+ */
 public interface GenesisApi {
   /**
-   * The genesis hashes of an Alpha and a Delta chain. {@code name} is the name of their data
-   * directory.
+   * The genesis hashes of an Alpha chain and of the Delta chain that runs with it. {@code name} is
+   * the name of the directory in which a node stores both chains.
    */
   record PairJson(NetworkId network, int generation, Hash alpha, Hash delta, String name) {
     public static PairJson of(GenesisPairId id) {
@@ -61,7 +64,7 @@ public interface GenesisApi {
     }
   }
 
-  /** The genesis blocks of both chains. */
+  /** The genesis blocks of the Alpha chain and the Delta chain. */
   record GenesisPairJson(NetworkId network, int generation, GenesisJson alpha, GenesisJson delta) {
     public static GenesisPairJson of(GenesisPair pair) {
       GenesisJson alpha = GenesisJson.of(pair.of(ChainKind.ALPHA));
@@ -73,8 +76,10 @@ public interface GenesisApi {
   /**
    * The genesis block of one chain.
    *
-   * @param canonical absent if the genesis lists more than 1,000 accounts; fetch it from peers then
-   * @param accountsRoot present if the accounts are stored outside the genesis block
+   * @param canonical the encoded block. It is absent if the block lists more than 1,000 accounts;
+   *     such a block must be fetched over the peer-to-peer protocol.
+   * @param accountsRoot the Merkle root of the accounts; present only if they are stored outside
+   *     the genesis block
    * @param accounts the first 1,000 accounts that the genesis block lists
    */
   record GenesisJson(
@@ -131,7 +136,10 @@ public interface GenesisApi {
     }
   }
 
-  /** The governors of a genesis pair, and how many of them have attested it. */
+  /**
+   * The governors (the validators that decide on upgrades) named in a network's genesis. {@code
+   * attested} counts the governors that have signed the genesis hashes.
+   */
   record GovernorsJson(
       NetworkId network,
       int generation,
@@ -143,12 +151,13 @@ public interface GenesisApi {
   record GovernorJson(Address address, PublicKey key, boolean attested) {}
 
   /**
-   * The attestations and upgrade certificates that a joining node needs to trust a genesis pair.
+   * The proofs that a joining node needs before it trusts a network's genesis: the governors'
+   * signatures over the genesis hashes (attestations), and the certificates of past upgrades.
    */
   record GenesisCertificateJson(
       PairJson pair, List<AttestationJson> attestations, List<UpgradeCertificateJson> upgrades) {}
 
-  /** A governor's signature on the two genesis hashes. */
+  /** A governor's signature over the genesis hashes of the Alpha and Delta chains. */
   record AttestationJson(
       Address governor, Hash alpha, Hash delta, Bytes signature, Bytes canonical) {
     public static AttestationJson of(SignedAttestation signed) {
@@ -159,7 +168,10 @@ public interface GenesisApi {
     }
   }
 
-  /** The proof that a source chain approved the upgrade to a target chain. */
+  /**
+   * The proof that an existing chain ({@code source}) approved an upgrade to a new chain ({@code
+   * target}).
+   */
   record UpgradeCertificateJson(
       ChainIdJson source,
       Hash proposalId,

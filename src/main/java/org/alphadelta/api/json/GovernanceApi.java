@@ -25,14 +25,14 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Readiness;
 import org.alphadelta.governance.Tally;
 
-/** Upgrade proposals, their votes and tallies, and the current validators. */
+/** The JSON records for upgrade proposals, their votes and tallies, and the current validators. */
 public interface GovernanceApi {
-  /** All proposals in Alpha's state at {@code height}. */
+  /** All upgrade proposals in the state of the Alpha chain at {@code height}. */
   record ProposalsJson(long height, List<ProposalJson> proposals) {}
 
   /**
-   * A proposal with its vote counts. The fields of its terms appear directly in the same JSON
-   * object.
+   * An upgrade proposal with its vote counts. The fields of the proposal's terms appear directly in
+   * the same JSON object, not in a nested object.
    */
   record ProposalJson(
       Hash proposalId,
@@ -67,7 +67,10 @@ public interface GovernanceApi {
     }
   }
 
-  /** The terms of a proposal. Both {@code params_hash} keys hold IPFS content ids. */
+  /**
+   * The terms of an upgrade proposal. Despite their names, the two {@code params_hash} JSON keys
+   * hold IPFS content ids, which identify the genesis parameter files of the new chains.
+   */
   record TermsJson(
       NetworkId sourceNetwork,
       NetworkId targetNetwork,
@@ -107,7 +110,11 @@ public interface GovernanceApi {
   /** All votes on a proposal at {@code height}. */
   record VotesJson(Hash proposalId, long height, List<VoteJson> votes) {}
 
-  /** A ballot, with the voter's role and its readiness attestation if it has sent one. */
+  /**
+   * A validator's vote on an upgrade proposal, with the validator's role. {@code readiness} is
+   * present if the validator has reported on chain which genesis hashes it computed for the new
+   * chains.
+   */
   record VoteJson(
       @JsonUnwrapped BallotJson cast, Optional<Role> role, Optional<ReadinessJson> readiness) {}
 
@@ -119,7 +126,10 @@ public interface GovernanceApi {
     }
   }
 
-  /** The genesis hashes that a voter computed, and whether they match the proposal's. */
+  /**
+   * The genesis hashes that a voter computed for the new chains of an upgrade. {@code matches} is
+   * true if they equal the hashes in the upgrade proposal.
+   */
   record ReadinessJson(Hash alpha, Hash delta, long height, boolean matches)
       implements StateValueJson {
     public static ReadinessJson of(ProposalTerms terms, Readiness r) {
@@ -131,10 +141,11 @@ public interface GovernanceApi {
   }
 
   /**
-   * The state of the vote on a proposal, and the committees that would result from it.
+   * The current vote count of an upgrade proposal, and how the validators would split if it were
+   * approved.
    *
-   * @param divergent voters that computed other genesis hashes than the proposal's
-   * @param stayers the validators that would remain on the source chain
+   * @param divergent the voters whose computed genesis hashes differ from those in the proposal
+   * @param stayers the validators that would remain on the old (source) chain
    */
   record TallyJson(
       Hash proposalId,
@@ -153,7 +164,10 @@ public interface GovernanceApi {
       List<Address> divergent,
       List<ValidatorJson> stayers,
       ToleranceJson tolerates) {
-    /** Creates the response; {@code lastSeen} maps validators to the last height they signed. */
+    /**
+     * Converts a tally to JSON. {@code lastSeen} maps each validator to the last height that it
+     * signed.
+     */
     public static TallyJson of(
         Proposal proposal, Tally t, long freezeHeight, Map<PublicKey, Long> lastSeen) {
       NetworkId source = proposal.terms().sourceNetwork();
@@ -181,7 +195,10 @@ public interface GovernanceApi {
     }
   }
 
-  /** The vote counts of one role. {@code silent} validators have not voted. */
+  /**
+   * The vote counts of one group of voters: either the governors or the public validators. {@code
+   * silent} counts those that have not voted.
+   */
   record ElectorateJson(int yes, int no, int abstain, int silent, int total) {
     static ElectorateJson of(Tally.Electorate e) {
       BallotCount votes = e.votes();
@@ -189,21 +206,37 @@ public interface GovernanceApi {
     }
   }
 
-  /** One condition for approval, with the required and the current count. */
+  /**
+   * One condition for approving an upgrade proposal, with the required count ({@code need}) and the
+   * current count ({@code have}).
+   */
   record RuleJson(String name, @Numeric long need, @Numeric long have, boolean ok) {}
 
-  /** The fault tolerance and size of the source and target committees after the upgrade. */
+  /**
+   * The two committees that an upgrade would leave: the one that stays on the old chains, and the
+   * one of the new chains. For each, gives its size and the number of Byzantine validators that it
+   * tolerates.
+   */
   record ToleranceJson(
       String staying, int stayingMembers, @JsonProperty("new") String target, int newMembers) {}
 
-  /** The validators of both chains. A chain that is not open yet is empty. */
+  /**
+   * The validators of the Alpha and Delta chains. A field is empty if the node has not started that
+   * chain yet.
+   */
   record ValidatorsJson(Optional<ChainValidatorsJson> alpha, Optional<ChainValidatorsJson> delta) {}
 
-  /** The validators of one chain's next block, which has the given height. */
+  /**
+   * The validators that sign the next block of one chain. {@code height} is the height of that
+   * block.
+   */
   record ChainValidatorsJson(
       ChainIdJson chain, long height, String tolerates, List<ValidatorJson> validators) {}
 
-  /** A validator. {@code lastSeen} is the latest recent height at which this node saw it sign. */
+  /**
+   * A validator. {@code lastSeen} is the height of the newest block that this node saw the
+   * validator sign. It is empty if the validator has signed no recent block.
+   */
   record ValidatorJson(Address address, PublicKey key, Role role, Optional<Long> lastSeen) {
     public static List<ValidatorJson> all(
         NetworkId network, Committee committee, Map<PublicKey, Long> lastSeen) {

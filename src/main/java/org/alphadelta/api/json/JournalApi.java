@@ -9,11 +9,14 @@ import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 
-/** The streams and events of a node's journal. */
+/** The JSON records for a node's event journal and its streams. */
 public interface JournalApi {
   record StreamsJson(List<String> streams) {}
 
-  /** A page of events. Request the following page with {@code ?from=next}. */
+  /**
+   * A page of journal events. To get the following page, pass the value of {@code next} as the
+   * query parameter {@code from}.
+   */
   record EventsJson(String stream, long next, List<EventJson> events) {}
 
   /** A page of canonically encoded journal records, for clients that verify the hash chain. */
@@ -22,8 +25,9 @@ public interface JournalApi {
   /**
    * A journal record with a description for the operator.
    *
-   * @param reading "known", "unknown" (this build has no codec for it) or "malformed"
-   * @param stream present only in server-sent events
+   * @param reading whether the payload could be decoded: "known", "unknown" (this build has no
+   *     codec for the event type) or "malformed"
+   * @param stream the name of the journal stream; present only in server-sent events
    */
   record EventJson(
       long sequence,
@@ -41,8 +45,9 @@ public interface JournalApi {
   record StreamStatesJson(List<StreamStateJson> streams) {}
 
   /**
-   * The sequence number and hash ({@code link}) of a stream's latest record, and the hash of the
-   * actor's state after that record.
+   * The current end of one journal stream. {@code sequence} and {@code link} are the number and
+   * hash of the stream's latest record. {@code stateHash} is the hash of the state that results
+   * from replaying the stream up to that record.
    */
   record StreamStateJson(String stream, long sequence, Hash link, Hash stateHash) {}
 }

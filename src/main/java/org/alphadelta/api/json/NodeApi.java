@@ -16,8 +16,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * A node's identity, status, peers, upgrades and health. A {@code sentence} is text for the
- * operator, and its wording may change.
+ * The JSON records for a node's identity, status, peers, upgrades and health. A field named {@code
+ * sentence} holds text for the operator, and its wording may change.
  */
 public interface NodeApi {
   /** The node's keys. {@code validator} is empty if the node has no validator key. */
@@ -30,10 +30,11 @@ public interface NodeApi {
   /**
    * The node's overall status.
    *
-   * @param pair the chain pair that the node runs; empty until it has accepted a genesis
+   * @param pair the Alpha and Delta chains that the node runs; empty until it has accepted a
+   *     genesis
    * @param stalePeers the network addresses of the peers that do not know of the scheduled upgrade
    * @param evidence the number of stored proofs of misbehaviour
-   * @param seat present only on a machine of a clustered validator
+   * @param seat says which machine signs; present only if the validator runs on several machines
    */
   record StatusJson(
       NetworkId network,
@@ -55,7 +56,8 @@ public interface NodeApi {
       List<String> warnings,
       @JsonInclude(NON_ABSENT) Optional<SeatJson> seat) {
     /**
-     * Returns the status of a chain of the current chain pair, or empty if that chain is not open.
+     * Returns the status of the node's current Alpha or Delta chain, or empty if the node has not
+     * started that chain.
      */
     public Optional<ChainStatusJson> chain(ChainKind kind) {
       Optional<Hash> hash = pair.map(p -> kind == ChainKind.ALPHA ? p.alpha() : p.delta());
@@ -63,7 +65,11 @@ public interface NodeApi {
     }
   }
 
-  /** How many attestations the node has and needs, out of the {@code pinned} governors. */
+  /**
+   * The node's progress in verifying its genesis. The operator has configured {@code pinned}
+   * trusted governors. Of these, {@code needed} must sign the genesis hashes, and the node has the
+   * signatures of {@code have}.
+   */
   record GenesisStatusJson(
       boolean verified,
       @Numeric long have,
@@ -73,10 +79,11 @@ public interface NodeApi {
       String source) {}
 
   /**
-   * The progress of one open chain.
+   * The progress of one chain that the node runs.
    *
    * @param role "governor", "public" or "observer"
-   * @param signedHeight the latest block whose certificate contains this node's signature
+   * @param signedHeight the height of the latest block whose commit certificate contains this
+   *     node's signature
    * @param concluded whether the chain has produced its last block
    */
   record ChainStatusJson(
@@ -95,17 +102,30 @@ public interface NodeApi {
       boolean concluded,
       LivenessJson liveness) {}
 
-  /** Whether a chain makes progress. {@code inSight} counts the validators that are not missing. */
+  /**
+   * Whether a chain is making progress. {@code missing} lists the validators from which this node
+   * has received nothing recently, and {@code inSight} counts the other validators.
+   */
   record LivenessJson(
       boolean stalled, @Numeric long idleSeconds, int inSight, List<MissingJson> missing) {}
 
-  /** A silent validator. {@code silentSeconds} is empty if no message ever arrived from it. */
+  /**
+   * A validator from which this node has received nothing recently. {@code silentSeconds} is the
+   * time since its last message, or empty if no message ever arrived.
+   */
   record MissingJson(Address validator, @Numeric Optional<Long> silentSeconds) {}
 
-  /** An approved upgrade. It is {@code stale} if peers announce it but the local chain lacks it. */
+  /**
+   * An approved upgrade and its activation height. {@code stale} is true if peers announce the
+   * upgrade but this node's own copy of the chain does not contain it yet.
+   */
   record ScheduledJson(long activationHeight, boolean stale) {}
 
-  /** The seat of a clustered validator: the exclusive right of one machine to sign. */
+  /**
+   * Says which machine signs for a validator that runs on several machines. Only one machine at a
+   * time has the right to sign, which is called the seat. {@code holder} names the machine that has
+   * it.
+   */
   record SeatJson(
       String machine,
       Optional<String> holder,
@@ -116,7 +136,10 @@ public interface NodeApi {
 
   record PeersJson(List<PeerJson> peers) {}
 
-  /** A connected peer. {@code address} is its host and port; {@code pair} names its chain pair. */
+  /**
+   * A connected peer. {@code address} is its host and port, and {@code pair} names the Alpha and
+   * Delta chains that it runs.
+   */
   record PeerJson(
       PublicKey nodeKey,
       Optional<Address> validator,
@@ -128,7 +151,10 @@ public interface NodeApi {
 
   record UpgradesJson(List<UpgradeJson> upgrades) {}
 
-  /** The progress of an upgrade on this node. {@code blocked} says why it needs the operator. */
+  /**
+   * The progress of an upgrade on this node. If the upgrade cannot continue without the operator,
+   * {@code blocked} gives the reason.
+   */
   record UpgradeJson(
       Hash proposalId,
       String step,
@@ -138,7 +164,10 @@ public interface NodeApi {
 
   record LiveJson(boolean live) {}
 
-  /** Whether the node is ready. The conditions are listed only if {@code ?verbose} is set. */
+  /**
+   * The response of the health check {@code /readyz}. The individual conditions are listed only if
+   * the request has {@code ?verbose}.
+   */
   record ReadyJson(
       boolean ready, @JsonInclude(NON_ABSENT) Optional<List<ConditionJson>> conditions) {}
 
@@ -148,10 +177,13 @@ public interface NodeApi {
   record EvidenceJson(int count, List<KeyJson> offenders, List<OffenceJson> evidence) {}
 
   /**
-   * A proof of misbehaviour. A double attestation has no chain, height or round.
+   * A proof that a validator misbehaved. The fields {@code chain}, {@code height} and {@code round}
+   * are empty if the offence is signing two conflicting genesis attestations.
    *
-   * @param second the conflicting message; empty if the offender signed after leaving the committee
-   * @param lastHeight the last height at which such an offender was a member
+   * @param second the message that conflicts with {@code first}; empty if the offence is signing
+   *     after leaving the committee
+   * @param lastHeight for signing after leaving, the last height at which the offender was in the
+   *     committee
    */
   record OffenceJson(
       Optional<ChainKind> chain,
@@ -166,7 +198,8 @@ public interface NodeApi {
       Bytes canonical) {}
 
   /**
-   * A signed vote, proposal or attestation.
+   * One signed message in a proof of misbehaviour: a consensus vote, a block proposal or a genesis
+   * attestation.
    *
    * @param value a block hash, "ALPHA_HASH/DELTA_HASH" for an attestation, or empty for a nil vote
    * @param validRound present for proposals only; -1 if the proposal has no valid round

@@ -14,13 +14,19 @@ public interface RequestApi {
   /** Asks the node to sign and submit a vote. */
   record VoteRequestJson(Hash proposal, Ballot ballot) {}
 
-  /** Asks the node to sign and submit a proposal with these canonically encoded terms. */
+  /**
+   * Asks the node to sign and submit an upgrade proposal. {@code terms} is the content of the
+   * proposal in its canonical encoding.
+   */
   record ProposalRequestJson(Bytes terms) {}
 
   /** Asks the node to sign and submit a transfer. {@code to} is an address or a hexadecimal key. */
   record TransferRequestJson(ChainKind chain, String to, long amount) {}
 
-  /** The id of the accepted item, usually a transaction that is not in a block yet. */
+  /**
+   * The response to an accepted POST request. {@code id} identifies what was submitted, usually a
+   * transaction that is not in a block yet.
+   */
   record AcceptedJson(Hash id) {}
 
   /** An error response (RFC 9457). Programs should test {@code code}; the wording may change. */

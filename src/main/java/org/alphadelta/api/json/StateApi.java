@@ -15,8 +15,8 @@ import org.alphadelta.core.Hash;
 /** Entries of the chain state and their Merkle proofs. */
 public interface StateApi {
   /**
-   * One entry of the chain state at one height, identified by program, mapping and key. Read it
-   * with {@link Json#readEntry}.
+   * One entry of the chain state at one height. The state consists of key-value tables (mappings),
+   * each of which belongs to a program. Parse the JSON with {@link Json#readEntry}.
    *
    * @param value empty only if a proof was requested and the key has no value
    */
@@ -28,7 +28,10 @@ public interface StateApi {
       Optional<T> value,
       @JsonInclude(NON_ABSENT) Optional<ProofJson> proof) {}
 
-  /** The value of an entry. The mapping determines its type. */
+  /**
+   * The value of an entry in the chain state. Its type depends on the key-value table (mapping)
+   * that holds the entry.
+   */
   sealed interface StateValueJson
       permits AccountJson, ClosureJson, ProposalJson, BallotJson, ReadinessJson {}
 
@@ -37,7 +40,10 @@ public interface StateApi {
   /** The height at which a proposal was closed. */
   record ClosureJson(long height) implements StateValueJson {}
 
-  /** A Merkle proof of a value or of its absence. Verify it against a certified header's root. */
+  /**
+   * A Merkle proof that a key in the chain state has a given value, or has none. Verify it against
+   * the state root of a block header that has a valid commit certificate.
+   */
   record ProofJson(
       ChainIdJson chain,
       long height,

@@ -26,7 +26,10 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.wire.Limits;
 
-/** Routes of the admin port. The node signs these transactions with its validator key. */
+/**
+ * The routes of the admin port, through which the operator makes the node sign transactions with
+ * its validator key.
+ */
 public record AdminRoutes(NodePort node, ValidatorPort validator) {
   private static final Operation.Body SMALL = new Operation.Body(List.of(Answer.JSON), 4 * 1024);
   private static final Operation.Body TERMS =

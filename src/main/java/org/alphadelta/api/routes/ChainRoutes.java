@@ -195,7 +195,10 @@ public record ChainRoutes(NodeClient client) {
     return result.orThrow(why -> Refusals.malformed(why).exception());
   }
 
-  /** Returns 202 with the id of the accepted item, or a problem if the node refused it. */
+  /**
+   * Converts the node's answer to a submission into an HTTP response. The response is 202 with the
+   * id of the submitted item, or an error if the node refused the item.
+   */
   static Answer verdict(CommandResult result) {
     return switch (result) {
       case CommandResult.Accepted(Hash id) ->

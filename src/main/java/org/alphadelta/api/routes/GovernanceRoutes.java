@@ -68,7 +68,10 @@ public record GovernanceRoutes(NodeClient client) {
         });
   }
 
-  /** Returns a route below {@code /v1/proposals/{proposal}} that looks the proposal up first. */
+  /**
+   * Creates a GET route below {@code /v1/proposals/{proposal}}. The route looks up the proposal
+   * named in the path and passes it to {@code response}.
+   */
   private Operation ofProposal(
       String suffix, String summary, BiFunction<LedgerView, Proposal, Record> response) {
     Operation.Handler handler =
@@ -136,8 +139,9 @@ public record GovernanceRoutes(NodeClient client) {
   }
 
   /**
-   * Returns the latest recent height that each validator signed. This is only a hint, because other
-   * nodes may store certificates with other signers.
+   * Returns, for each validator, the newest height at which it appears in a recent commit
+   * certificate. This is only a hint, because another node's certificate for the same block may
+   * list different signers.
    */
   private static Map<PublicKey, Long> lastSeen(LedgerView view) {
     Map<PublicKey, Long> seen = new TreeMap<>();

@@ -48,8 +48,8 @@ final class Health {
   }
 
   /**
-   * Returns the readiness condition for one chain, which fails if the chain is stalled. A chain
-   * with no block due is healthy.
+   * Returns the {@code /readyz} condition for one chain. The condition fails if the chain is
+   * stalled. A chain that is idle because no block is due does not count as stalled.
    */
   private static ConditionJson progress(NodeStatus status, ChainKind kind) {
     Optional<ChainProgress> stalled =
@@ -64,8 +64,8 @@ final class Health {
   }
 
   /**
-   * Returns the readiness condition that fails while an upgrade is blocked, so that the operator
-   * notices before activation.
+   * Returns the {@code /readyz} condition that fails while an upgrade cannot continue on this node.
+   * The failing health check alerts the operator before the activation height.
    */
   private static ConditionJson upgrade(NodeStatus status) {
     Optional<String> blocked = status.upgrade().flatMap(NodeStatus.UpgradeProgress::blocked);

@@ -16,14 +16,17 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
   /** The maximum number of records in a page. */
   private static final int MAX_RECORDS = 1_000;
 
-  /** A page ends early at this many payload bytes. The client continues at {@code next}. */
+  /**
+   * A page of journal records ends early once its payloads reach this many bytes. The client
+   * requests the remaining records as the next page.
+   */
   private static final long MAX_BYTES = 1024 * 1024;
 
   JournalPage {
     records = List.copyOf(records);
   }
 
-  /** Declares the query parameters that {@link #read} understands. */
+  /** Adds the paging query parameters, which {@link #read} parses, to a route. */
   static Operation paged(Operation operation) {
     return operation
         .with("from", "The first sequence number to return. Default: 1.")

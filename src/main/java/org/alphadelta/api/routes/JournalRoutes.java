@@ -43,13 +43,16 @@ public final class JournalRoutes {
   /** The maximum number of events in one batch of the live feed. */
   private static final int MAX_EVENTS = 200;
 
-  /** The event id that replays the journal from its start. */
+  /** A client sends this value as {@code Last-Event-ID} to receive the journal from its start. */
   private static final String BEGINNING = "0";
 
   private final NodePort node;
   private final EventCodecs codecs;
 
-  /** Caches each stream's latest state hash, so that repeated requests do not recompute it. */
+  /**
+   * Caches, for each journal stream, the hash of the state that results from replaying the stream.
+   * Repeated requests therefore do not recompute the hash.
+   */
   private final Map<String, Digest> digests = new ConcurrentHashMap<>();
 
   private record Digest(LinkChain position, Hash state) {}
@@ -129,8 +132,9 @@ public final class JournalRoutes {
   }
 
   /**
-   * Returns one batch of the live feed: the events after {@code Last-Event-ID}. Without that
-   * header, the batch holds only the id of the journal's current end.
+   * Returns one batch of the live feed of journal events: the events after the request's {@code
+   * Last-Event-ID}. Without that header, the batch has no events and only tells the client the id
+   * of the journal's current end.
    */
   private CompletionStage<Answer> follow(Call call) {
     String topics = call.text("topics").orElse("");
@@ -171,7 +175,10 @@ public final class JournalRoutes {
         });
   }
 
-  /** Returns the records after the given positions, in the order in which they were written. */
+  /**
+   * Returns the next journal records of the given streams, in the order in which they were written.
+   * {@code seen} maps each stream to the last sequence number that the client already has.
+   */
   private CompletionStage<List<JournalRecord>> since(Map<String, Long> seen, List<String> streams) {
     SortedMap<String, Long> from = new TreeMap<>();
     CompletionStage<List<JournalRecord>> all = CompletableFuture.completedFuture(List.of());

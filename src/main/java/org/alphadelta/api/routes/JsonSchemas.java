@@ -28,7 +28,10 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.governance.Ballot;
 import org.jspecify.annotations.Nullable;
 
-/** Derives JSON schemas from the records, following the mapping rules of {@link Json}. */
+/**
+ * Derives JSON schemas from the API's Java record types, following the mapping rules of {@link
+ * Json}.
+ */
 final class JsonSchemas {
   private static final Map<Class<?>, String> PATTERNS =
       Map.of(
@@ -66,7 +69,10 @@ final class JsonSchemas {
     builder = new SchemaGenerator(config.build()).buildMultipleSchemaDefinitions();
   }
 
-  /** Returns a reference to a record's schema. It is filled in by {@link #definitions}. */
+  /**
+   * Returns a JSON Schema reference for a record type. The schema itself is generated later, by
+   * {@link #definitions}.
+   */
   ObjectNode of(Class<?> type) {
     return builder.createSchemaReference(type);
   }
@@ -80,7 +86,10 @@ final class JsonSchemas {
     return schema;
   }
 
-  /** Returns the schemas of all referenced records. Call it once, after the last reference. */
+  /**
+   * Returns the schemas of all record types that were passed to {@link #of}. Call this method once,
+   * after the last call of {@link #of}.
+   */
   ObjectNode definitions() {
     return builder.collectDefinitions("components/schemas");
   }
@@ -98,7 +107,8 @@ final class JsonSchemas {
   }
 
   /**
-   * Unwraps an {@code Optional}, and replaces a {@code long} with a string unless it is numeric.
+   * Returns the type that a field has in JSON. An {@code Optional} is unwrapped, and a {@code long}
+   * becomes a string unless it is marked as {@link Json.Numeric}.
    */
   private static @Nullable List<ResolvedType> writtenType(FieldScope field) {
     ResolvedType type = field.getType();

@@ -33,8 +33,9 @@ import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.tree.StateKey;
 
 /**
- * The route that reads chain state by program, mapping and key. On request it adds a Merkle proof,
- * so that a client only has to trust a certified header.
+ * The route that reads one entry of the chain state, identified by program, mapping (a key-value
+ * table) and key. On request, the response includes a Merkle proof. A client can then check the
+ * value against a signed block header instead of trusting this node.
  */
 public record MappingRoutes(NodeClient client) {
   private static final List<String> NAMES =
@@ -45,7 +46,7 @@ public record MappingRoutes(NodeClient client) {
           Mappings.READINESS,
           Mappings.CLOSURES);
 
-  /** The state after the block at a height. */
+  /** A chain's state after the block at {@code height} was executed. */
   private record Version(ChainId chain, long height, Hash block, ChainState state) {}
 
   /** A key in its normalised form, and its value if it has one. */
@@ -109,7 +110,10 @@ public record MappingRoutes(NodeClient client) {
             at.program(), at.mapping(), at.key(), version.height(), entry.value(), proven));
   }
 
-  /** Looks a key up in a mapping, whose name must be in {@link #NAMES}. */
+  /**
+   * Looks up a key in one key-value table (mapping) of the chain state. The table's {@code name}
+   * must be in {@link #NAMES}.
+   */
   private static Entry lookUp(ChainState state, String name, String key) {
     NetworkId network = state.network();
     GovernanceState governance = state.governance();

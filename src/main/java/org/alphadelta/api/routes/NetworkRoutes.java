@@ -24,7 +24,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 
-/** Routes for the network's genesis blocks and the governors' attestations of them. */
+/**
+ * The routes that serve the network's genesis blocks and the governors' signatures over the genesis
+ * hashes.
+ */
 public record NetworkRoutes(NodeClient client) {
   private static final String CHAIN = "alpha or delta. Limits the response to that chain.";
   private static final String IGNORED = "Ignored: the response is the same for both chains.";

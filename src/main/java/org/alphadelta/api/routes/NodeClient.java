@@ -17,9 +17,15 @@ import org.alphadelta.api.http.Status;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 
-/** Queries the node, and reports a chain that is unknown or not open yet as an HTTP problem. */
+/**
+ * Queries the node on behalf of the HTTP routes. If a request names a chain that is unknown or not
+ * started yet, the query fails with an HTTP error response.
+ */
 public final class NodeClient {
-  /** The placeholder in a path for the network that this node currently runs. */
+  /**
+   * A client may write this word in a URL path instead of a network name. It stands for the network
+   * that this node currently runs.
+   */
   private static final String ANY = "network";
 
   private static final String GENERATION = "generation";
@@ -59,13 +65,17 @@ public final class NodeClient {
         .exception();
   }
 
-  /** Runs a query on the chain and chain pair that the request names. */
+  /**
+   * Runs a query on the ledger of the chain that the HTTP request selects by network, generation
+   * and kind (Alpha or Delta).
+   */
   <T> CompletionStage<T> chainOf(Call call, Function<LedgerView, T> query) {
     return chain(call, call.chain(), query);
   }
 
   /**
-   * Runs a query on a chain of the requested chain pair. Fails with a problem if it is not open.
+   * Runs a query on the Alpha or Delta chain ({@code kind}) of the network and generation that the
+   * HTTP request selects. Fails with an error response if the node does not have that chain open.
    */
   <T> CompletionStage<T> chain(Call call, ChainKind kind, Function<LedgerView, T> query) {
     PairName pair = pair(call);
@@ -91,8 +101,9 @@ public final class NodeClient {
   }
 
   /**
-   * Returns the chain pair that a request selects. The network comes from the path or from {@code
-   * ?network=}, and the generation from {@code ?generation=}.
+   * Returns the network and generation that a request selects, which together identify one Alpha
+   * and one Delta chain. The network comes from the path or from {@code ?network=}, and the
+   * generation from {@code ?generation=}.
    */
   private PairName pair(Call call) {
     Optional<Integer> generation =
@@ -106,7 +117,10 @@ public final class NodeClient {
     return new PairName(network, generation);
   }
 
-  /** Returns the accepted genesis. Fails with a 503 problem until the node has accepted one. */
+  /**
+   * Returns the genesis that the node has verified and accepted. Fails with status 503 if the node
+   * has no such genesis yet.
+   */
   CompletionStage<ServedGenesis> genesis() {
     return node.genesis()
         .thenCombine(
@@ -120,7 +134,10 @@ public final class NodeClient {
         .exception();
   }
 
-  /** Throws a problem unless {@code {network}} names the network that this node runs. */
+  /**
+   * Fails with an error response unless the path parameter {@code network} names the network that
+   * this node runs.
+   */
   void requireNetwork(Call call) {
     String named = call.pathParam("network");
     if (!named.equals(ANY) && !named.equals(node.network().label())) {

@@ -31,7 +31,10 @@ public final class OpenApi {
             .producing(Answer.JSON));
   }
 
-  /** Returns the route that serves the public port's document, which describes that route too. */
+  /**
+   * Returns the route {@code /openapi.json} of the public port. The document that it serves
+   * describes the routes in {@code others} and the route {@code /openapi.json} itself.
+   */
   public static Operation endpoint(List<Operation> others) {
     return new OpenApi("/openapi.json", false, others).operations.getLast();
   }
@@ -40,7 +43,10 @@ public final class OpenApi {
     return new OpenApi("/v1/admin/openapi.json", true, others).operations.getLast();
   }
 
-  /** Generates the document on the first request, which keeps the generator out of start-up. */
+  /**
+   * Returns the OpenAPI document. It is generated on the first request, so that generating it does
+   * not slow down the node's start-up.
+   */
   private synchronized Answer answer() {
     if (cached == null) {
       cached = Answer.ok(document());
@@ -126,7 +132,7 @@ public final class OpenApi {
     message.withObjectProperty("content").putObject(mediaType).set("schema", schema);
   }
 
-  /** Returns the schema of a body that has no record. */
+  /** Returns the OpenAPI schema for a request or response body that no Java record describes. */
   private static ObjectNode raw(String mediaType) {
     ObjectNode schema = JsonNodeFactory.instance.objectNode();
     return mediaType.equals(Answer.JSON)

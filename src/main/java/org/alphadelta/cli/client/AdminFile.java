@@ -17,8 +17,8 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
 /**
- * The content of {@code run/admin.json}, which tells commands how to reach the node that runs in a
- * home. The file can remain after a crash.
+ * The content of {@code run/admin.json}, which tells commands how to reach a running node. The file
+ * can remain after a crash.
  *
  * @param port the admin port on loopback
  * @param token the bearer token for the admin port
@@ -42,7 +42,8 @@ public record AdminFile(int port, String token, @Json.Numeric long pid, Optional
   }
 
   /**
-   * Reads the home's admin file. Returns empty if the file is missing or its process has exited.
+   * Reads {@code run/admin.json}, in which a running node publishes its admin port and token.
+   * Returns empty if the file is missing or the node's process has exited.
    */
   public static Optional<AdminFile> ofRunning(Home home) throws IOException {
     try {
@@ -54,8 +55,8 @@ public record AdminFile(int port, String token, @Json.Numeric long pid, Optional
   }
 
   /**
-   * Returns a client for the admin port of the home's node. Fails with exit code 5 if the node is
-   * not running.
+   * Returns a client for the admin port of the node that runs in the directory {@code home}. Fails
+   * with exit code 5 if the node is not running.
    */
   public static NodeHttpClient node(Home home) throws IOException {
     AdminFile admin = ofRunning(home).orElseThrow(() -> notRunning(home));

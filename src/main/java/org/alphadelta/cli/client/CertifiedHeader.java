@@ -26,8 +26,8 @@ public record CertifiedHeader(Header claimed, CommitCertificate certificate) {
   }
 
   /**
-   * Returns the block's header. Fails with exit code 3 unless {@code committee} certified it for
-   * this chain and height.
+   * Returns the block's header. Fails with exit code 3 unless {@code committee} signed its commit
+   * certificate for this chain and height.
    *
    * @param source the node or file that supplied the block, for error messages
    */
@@ -56,11 +56,14 @@ public record CertifiedHeader(Header claimed, CommitCertificate certificate) {
   }
 
   /**
-   * Returns whether the genesis committee passed the chain on to the committee {@code remaining}.
-   * This holds if its certified header {@code last} names {@code remaining} as the next committee,
-   * and {@code later} is a later block of that committee.
+   * Returns whether a chain has passed from its genesis committee to the committee {@code
+   * remaining} in an upgrade. A chain has at most one approved upgrade, so its committee changes
+   * only once.
    *
-   * <p>A chain has at most one approved upgrade, so its committee changes only once.
+   * @param last the verified header of the genesis committee's last block; must name {@code
+   *     remaining} as the next committee
+   * @param later a header that must be higher than {@code last} and have {@code remaining} as its
+   *     committee
    */
   public static boolean handsOver(Header last, Committee remaining, Header later) {
     return last.height() < later.height()

@@ -19,11 +19,11 @@ import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.tree.StateKey;
 
 /**
- * Reads Alpha's state from an untrusted node. A value is accepted only with a Merkle proof against
- * the state root of a certified header.
+ * Reads the state of the Alpha chain from an untrusted node. A value is accepted only with a Merkle
+ * proof against a block header, and the header only with a valid commit certificate.
  *
- * <p>The genesis names the first committee. After an upgrade, the block at the activation height
- * names the next committee.
+ * <p>Certificates are verified against the committee in the genesis. After an upgrade, they are
+ * verified against the committee that the block at the activation height names.
  */
 public final class CertifiedState {
   private final NodeHttpClient node;
@@ -64,8 +64,9 @@ public final class CertifiedState {
   }
 
   /**
-   * Returns the committee that remains after the upgrade, verified against the block at the
-   * activation height. No other block can change the committee.
+   * Returns the committee that continues the chain after an upgrade. The node's answer is verified
+   * against the block at the upgrade's activation height, which is the only block that can change
+   * the committee.
    */
   private Committee remaining(Header later, long height) {
     long split = activationHeight();
@@ -83,8 +84,8 @@ public final class CertifiedState {
   }
 
   /**
-   * Returns the activation height that the node reports. The caller verifies it against the
-   * certified block at that height.
+   * Returns the activation height of the approved upgrade, as reported by the untrusted node. The
+   * caller must verify it against the block at that height.
    */
   private long activationHeight() {
     for (ProposalJson proposal : node.get("/v1/proposals", ProposalsJson.class).proposals()) {

@@ -44,11 +44,11 @@ public final class NodeOption {
   }
 
   /**
-   * Returns a client for the public port of a home's node.
+   * Returns a client for the public port of the node whose directory is {@code home}.
    *
-   * <p>The address in the running node's admin file takes precedence over the configuration,
-   * because the node may have taken its port from an environment variable or from the operating
-   * system.
+   * <p>A running node publishes its actual address in {@code run/admin.json}. That address takes
+   * precedence over the configuration, because the node may have taken its port from an environment
+   * variable or from the operating system.
    */
   public static NodeHttpClient publicPort(Path home, CliContext context)
       throws ConfigException, IOException {
@@ -68,8 +68,8 @@ public final class NodeOption {
   }
 
   /**
-   * Returns a client for the admin port under {@code --home}, or for the public port under {@code
-   * --node}.
+   * Returns a client for the node's admin port if {@code --home} was given, or for its public port
+   * if {@code --node} was given.
    */
   public NodeHttpClient adminOrPublic() throws IOException {
     requireOne();

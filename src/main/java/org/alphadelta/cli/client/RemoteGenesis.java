@@ -27,15 +27,15 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 
 /**
- * Fetches a genesis pair from a node's public port. The pair is decoded from the canonical bytes in
- * the response.
+ * Fetches the genesis blocks of Alpha and Delta from a node's public port. The blocks are decoded
+ * from the canonical bytes in the response.
  */
 public final class RemoteGenesis {
   private RemoteGenesis() {}
 
   /**
-   * Returns the genesis pair that the node runs. Fails with exit code 3 if the pair is
-   * inconsistent.
+   * Fetches the genesis blocks of the Alpha and Delta chains that the node runs. Fails with exit
+   * code 3 if the blocks are inconsistent.
    */
   public static GenesisPair pair(NodeHttpClient node) {
     GenesisPairJson json = node.get("/network/genesis", GenesisPairJson.class);
@@ -48,8 +48,9 @@ public final class RemoteGenesis {
   }
 
   /**
-   * Returns the genesis pair that the node runs. With a pin file, fails with exit code 3 unless
-   * enough of the pinned governors have attested the pair.
+   * Fetches the genesis blocks of the Alpha and Delta chains that the node runs. {@code pins}
+   * optionally names a file that lists trusted governors. If it is given, fails with exit code 3
+   * unless enough of those governors have signed the genesis hashes.
    */
   public static GenesisPair pair(NodeHttpClient node, Optional<Path> pins, Shell shell)
       throws IOException, ConfigException {

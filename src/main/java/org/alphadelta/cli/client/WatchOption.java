@@ -23,8 +23,8 @@ public final class WatchOption {
   private int interval = 1;
 
   /**
-   * Polls until a response satisfies {@code last}. Prints each response whose text differs from the
-   * previous response.
+   * Polls a node until a response satisfies {@code last}. A response is printed only if its text
+   * differs from that of the previous response.
    */
   public <T> void until(
       Predicate<T> last,

@@ -25,7 +25,10 @@ import org.alphadelta.core.PublicKey;
  * fit in memory.
  */
 final class AccountSorter implements AutoCloseable {
-  /** The number of accounts in one sorted run. Each account takes about 100 bytes of memory. */
+  /**
+   * The number of accounts that the external merge sort sorts in memory at a time (one run). Each
+   * account takes about 100 bytes.
+   */
   static final int RUN = 100_000;
 
   private static final int RECORD = Hash.LENGTH + PublicKey.LENGTH + 2 * Long.BYTES;
@@ -58,7 +61,10 @@ final class AccountSorter implements AutoCloseable {
   private final List<Path> files = new ArrayList<>();
   private final List<Run> runs = new ArrayList<>();
 
-  /** Creates a sorter that writes its runs to {@code directory}. The caller deletes the files. */
+  /**
+   * Creates a sorter that writes its temporary files to {@code directory}. The caller deletes the
+   * files.
+   */
   AccountSorter(Path directory) {
     this.directory = directory;
   }
@@ -82,7 +88,10 @@ final class AccountSorter implements AutoCloseable {
     records.clear();
   }
 
-  /** Returns all accounts in path order. Call it once, after adding the last account. */
+  /**
+   * Returns all accounts, sorted by their path in the state tree. Call this method once, after
+   * adding the last account.
+   */
   Iterator<Account> sorted() throws IOException {
     spill();
     PriorityQueue<Run> next = new PriorityQueue<>(Comparator.comparing(run -> run.head, BY_PATH));
@@ -96,7 +105,7 @@ final class AccountSorter implements AutoCloseable {
     return new Merge(next);
   }
 
-  /** Reads one sorted run from its file. */
+  /** Reads one temporary file of sorted accounts during the merge phase of the sort. */
   private static final class Run {
     private final InputStream in;
     private byte[] head = new byte[0];

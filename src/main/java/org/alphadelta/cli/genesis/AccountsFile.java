@@ -35,7 +35,9 @@ import org.alphadelta.store.disk.FileDisk;
  * @param more additional accounts from the command line
  */
 public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> more) {
-  /** The subdirectory to which {@link #divide} writes the chunks. */
+  /**
+   * The subdirectory in which {@link #divide} stores the genesis accounts, split into chunk files.
+   */
   public static final String STATE = "state";
 
   /** An amount has at most 18 digits, so that it always fits in a {@code long}. */
@@ -61,8 +63,8 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
   }
 
   /**
-   * Writes the accounts as state chunks to the scratch directory, and returns their Merkle root and
-   * count.
+   * Splits the genesis accounts into chunk files in the scratch directory. Returns the Merkle root
+   * and the number of the accounts.
    */
   AccountsRoot divide(ScratchFolder scratch, ProgressLine progress) throws IOException {
     if (Files.isDirectory(file)) {
@@ -88,8 +90,8 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
   }
 
   /**
-   * Adds every line to the sorter. Invalid UTF-8 is replaced, so that it is reported as a malformed
-   * account with its line number.
+   * Adds the account on each line of the file to the sorter. Invalid UTF-8 bytes are decoded as
+   * replacement characters, so that the error reports a malformed account with its line number.
    */
   private void read(AccountSorter sorter, ProgressLine progress) throws IOException {
     try (BufferedReader lines =

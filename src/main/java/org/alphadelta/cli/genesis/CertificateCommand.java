@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code adn certificate}: shows and verifies upgrade certificates. It needs neither a node nor a
- * home.
+ * {@code adn certificate}: shows and verifies upgrade certificates. It works offline and needs no
+ * node directory.
  */
 @Command(
     name = "certificate",
@@ -175,8 +175,8 @@ public final class CertificateCommand extends CommandGroup {
   }
 
   /**
-   * Reads a certificate, either as plain canonical bytes or in the file format of a home's {@code
-   * signing/certificates}.
+   * Reads an upgrade certificate from a file. The file holds either plain canonical bytes or the
+   * format in which a node stores certificates under {@code signing/certificates}.
    */
   private static UpgradeCertificate read(Path file) throws IOException {
     Bytes found = InputFile.bytes(file, CertificateStore.MAX_FILE_BYTES);

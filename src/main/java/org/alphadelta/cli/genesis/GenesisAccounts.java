@@ -21,8 +21,9 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * Verifies and copies genesis accounts that are stored outside the genesis, which then holds only
- * their Merkle root. They are in a home, or in a {@code state} directory next to the genesis file.
+ * Verifies and copies the initial accounts of a genesis that holds only their Merkle root. The
+ * accounts themselves are in separate files, either in a node's home directory or in a {@code
+ * state} directory next to the genesis file.
  */
 public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, Shell shell) {
   static GenesisAccounts of(GenesisPair pair, StateFiles files, Shell shell) {
@@ -35,16 +36,19 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
         new FileDisk(), genesis.toAbsolutePath().resolveSibling(AccountsFile.STATE));
   }
 
-  /** Returns the distinct account roots. Alpha and Delta may share the same accounts. */
+  /**
+   * Returns the Merkle roots of the separately stored genesis accounts, without duplicates. Alpha
+   * and Delta may have the same root.
+   */
   private List<AccountsRoot> named() {
     return chains.stream().flatMap(parameters -> parameters.stored().stream()).distinct().toList();
   }
 
   /**
-   * Verifies the stored accounts against the genesis, and copies them to {@code copy} if it is
-   * given. Fails with exit code 3 if they do not match.
+   * Verifies the account files against the Merkle roots in the genesis, and copies the files to
+   * {@code copy} if it is given. Fails with exit code 3 if they do not match.
    *
-   * @return the roots of the accounts that are missing from this directory
+   * @return the roots for which no account files were found
    */
   public List<AccountsRoot> check(Optional<StateFiles> copy) {
     List<AccountsRoot> missing =

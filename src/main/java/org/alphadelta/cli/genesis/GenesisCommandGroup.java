@@ -5,7 +5,10 @@ import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code adn genesis}: creates, imports, shows and compares genesis pairs. */
+/**
+ * {@code adn genesis}: creates, imports, shows and compares genesis pairs. A genesis pair consists
+ * of the genesis blocks of the Alpha and Delta chains.
+ */
 @Command(
     name = "genesis",
     description =

@@ -39,8 +39,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn genesis create}: writes the parameter files of Alpha and Delta, their genesis pair,
- * and a pin file that lists the governors.
+ * {@code adn genesis create}: writes the genesis blocks of Alpha and Delta and the parameter files
+ * from which they are generated. It also writes a pin file, which tells nodes which governors to
+ * trust.
  */
 @Command(
     name = "create",

@@ -13,7 +13,10 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 
-/** Flattens a genesis pair into named fields in a fixed order, for display and comparison. */
+/**
+ * Flattens the genesis blocks of Alpha and Delta into named fields in a fixed order, for display
+ * and comparison.
+ */
 final class GenesisFields {
   private static final String ABSENT = "absent";
 
@@ -29,7 +32,10 @@ final class GenesisFields {
     return fields;
   }
 
-  /** Returns the fields that differ between the genesis pairs or that exist in only one of them. */
+  /**
+   * Compares two sets of genesis blocks field by field. Returns the fields that differ or that
+   * exist on only one side.
+   */
   static List<Difference> differences(GenesisPair a, GenesisPair b) {
     Map<String, String> left = of(a);
     Map<String, String> right = of(b);

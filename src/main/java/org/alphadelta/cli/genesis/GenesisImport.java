@@ -47,12 +47,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code adn genesis import}: stores a genesis pair from a file in a home.
+ * {@code adn genesis import}: copies the genesis blocks of Alpha and Delta from a file into a
+ * node's home directory.
  *
- * <p>The pair is fully verified before anything is signed, and every write is idempotent. The
- * command writes the accounts, the signing state of both chains, the attestation and the genesis
- * cache, in that order. At its next start, the node journals the import and creates the chain
- * directories.
+ * <p>The command verifies both blocks before it signs anything, and every write is idempotent. It
+ * writes, in this order: the accounts, the signing state of both chains, the attestation (a
+ * governor's signature over the genesis hashes), and the cached genesis. At its next start, the
+ * node records the import in its journal and creates the chain directories.
  */
 @Command(
     name = "import",
@@ -122,7 +123,7 @@ final class GenesisImport extends ContextCommand {
   }
 
   /**
-   * Fails with exit code 3 if the home already has a different genesis. Only an upgrade can replace
+   * Fails with exit code 3 if the node already has a different genesis. Only an upgrade can replace
    * a genesis.
    */
   private void requireNoOther(HomeLayout layout, GenesisPair pair, Pins pins) {

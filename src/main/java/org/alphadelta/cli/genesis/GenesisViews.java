@@ -45,11 +45,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The subcommands of {@code adn genesis} that show, verify, compare and export a genesis pair. */
+/**
+ * The subcommands of {@code adn genesis} that show, verify, compare and export the genesis blocks
+ * of Alpha and Delta.
+ */
 public final class GenesisViews {
   private GenesisViews() {}
 
-  /** The identity of a genesis pair in JSON output. */
+  /** Identifies the genesis blocks of Alpha and Delta in a command's JSON output. */
   record Summary(NetworkId network, int generation, Hash alphaHash, Hash deltaHash, String name) {}
 
   private static Summary json(GenesisPair pair) {
@@ -65,7 +68,10 @@ public final class GenesisViews {
         "delta " + id.delta().hex());
   }
 
-  /** Returns the genesis pair of a home. Fails with exit code 3 if the home has none. */
+  /**
+   * Returns the genesis blocks of Alpha and Delta that are stored in a node's home directory. Fails
+   * with exit code 3 if there are none.
+   */
   public static GenesisPair held(Home home, CliContext context)
       throws IOException, ConfigException {
     Pins pins = HomeFiles.pins(HomeFiles.config(home, context));
@@ -79,8 +85,9 @@ public final class GenesisViews {
   }
 
   /**
-   * Returns the genesis pair that the home runs, or else the pair in its genesis cache. Reading a
-   * damaged cache moves it to quarantine.
+   * Returns the genesis blocks of the chains that the node runs. If the node has no chains yet,
+   * returns the blocks in its genesis cache. A damaged cache file is moved to the quarantine
+   * directory.
    */
   private static Optional<GenesisPair> held(HomeLayout layout, Pins pins) throws IOException {
     Disk disk = new FileDisk();
@@ -103,7 +110,7 @@ public final class GenesisViews {
 
   @Command(
       name = "hash",
-      description = "Print the hashes of a genesis pair.",
+      description = "Print the genesis hashes of the Alpha and Delta chains.",
       footer = "  adn genesis hash genesis0/genesis.pair")
   static final class HashOf extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
@@ -123,7 +130,7 @@ public final class GenesisViews {
 
   @Command(
       name = "show",
-      description = "Show all fields of a genesis pair.",
+      description = "Show all fields of the Alpha and Delta genesis blocks.",
       footer = "  adn genesis show genesis0/genesis.pair -o json")
   static final class Show extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Genesis pair file.")

@@ -18,15 +18,18 @@ import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 
-/** Reads a file written by {@code adn journal checkpoint} and compares a journal with it. */
+/**
+ * Reads a file written by {@code adn journal checkpoint}, which holds a signed hash of each journal
+ * stream. Checks that a journal still matches those hashes.
+ */
 final class CheckpointFile {
   private static final long MAX_BYTES = 64 * 1024;
 
   private CheckpointFile() {}
 
   /**
-   * Returns the key that must have signed the checkpoint: {@code --node-key} if given, or else the
-   * home's node key.
+   * Returns the key that must have signed a journal checkpoint. This is {@code --node-key} if
+   * given, and otherwise the node key in the home directory.
    */
   static PublicKey key(Optional<String> named, Optional<Home> of) {
     try {
@@ -44,8 +47,8 @@ final class CheckpointFile {
   }
 
   /**
-   * Returns the file's checkpoint of one stream. Fails with exit code 3 if there is none signed by
-   * {@code key}.
+   * Reads the checkpoint of one journal stream from a file. Fails with exit code 3 unless the file
+   * has a checkpoint of that stream signed by {@code key}.
    */
   static Checkpoint of(Path file, PublicKey key, String stream) throws IOException {
     return notes(file).stream()

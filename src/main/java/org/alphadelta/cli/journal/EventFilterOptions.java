@@ -76,16 +76,16 @@ final class EventFilterOptions {
   }
 
   /**
-   * Returns the short name of a type. Also accepts the full name that {@code adn journal stats}
-   * prints.
+   * Returns the short name of an event type, such as {@code vote-cast}. The input is either the
+   * short name or the full name that {@code adn journal stats} prints.
    */
   private static String kind(String type) {
     return type.matches("[^.]+[.].+[.][0-9]+") ? EventCodecs.kind(type) : type;
   }
 
   /**
-   * Fails with exit code 3 if the journal has no such stream, unless damage could explain its
-   * absence.
+   * Fails with exit code 3 if the journal has no such stream. A damaged journal is exempt, because
+   * the stream may have been lost.
    */
   static void require(Journal journal, String stream) {
     List<String> known = journal.source().streams();

@@ -34,9 +34,10 @@ import org.alphadelta.store.disk.HomeLayout;
 /**
  * A journal that a command has opened for reading.
  *
- * @param findings problems found in the journal's files or in its anchor, the separate file with
- *     its newest record hashes
- * @param home the home that stores the journal; empty for an export, a remote node or a database
+ * @param findings problems found in the journal's files, or in the separate anchor file that holds
+ *     the newest record hashes
+ * @param home the node directory that stores the journal; empty for an export, a remote node or a
+ *     database
  * @param running whether the records come from a running node or a database
  */
 record Journal(RecordSource source, List<Finding> findings, Optional<Home> home, boolean running) {
@@ -44,12 +45,17 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     findings = List.copyOf(findings);
   }
 
-  /** Returns whether records are missing, damaged, or from another node. */
+  /**
+   * Returns whether any journal records are missing, are damaged, or were written by another node.
+   */
   boolean isDamaged() {
     return new VerificationReport(0, 0, findings).verdict() == VerificationReport.Verdict.WRONG;
   }
 
-  /** Returns one message for each stream that an operator has pruned. */
+  /**
+   * Returns one message for each journal stream from which an operator has deleted records with
+   * {@code adn journal prune}.
+   */
   List<String> deletions(EventCodecs codecs) {
     List<String> lines = new ArrayList<>();
     for (String stream : source.streams()) {
@@ -78,7 +84,9 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /**
-   * Reports pruned streams and all damage, including the faults that {@code read} has found so far.
+   * Passes messages about the journal's condition to {@code say}: the pruned streams ({@code
+   * deletions}), the faults that {@code read} has found so far, and the problems found when the
+   * journal was opened.
    *
    * @return whether the journal is damaged
    */
@@ -113,8 +121,9 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /**
-   * Opens the journal of a home. It is read from the files of a stopped node, through the admin
-   * port of a running node, or from the database of a clustered validator.
+   * Opens the journal of the node whose home is {@code directory}. A stopped node's journal is read
+   * from its files, and a running node's through its admin port. If the validator runs on several
+   * machines, the journal is read from their shared database.
    */
   static Journal ofHome(Path directory, CliContext context) throws IOException {
     Home home = HomeFiles.existing(directory);
@@ -135,8 +144,9 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /**
-   * Opens a running node's journal through the admin port. The anchor file (the newest record
-   * hashes) is read first, so that it cannot be ahead of the records.
+   * Opens a running node's journal through the admin port. The journal is checked against the
+   * anchor file, which holds the newest record hashes. That file is read first, so that it cannot
+   * name records that are newer than those read.
    */
   private static Journal ofRunning(Home home, HomeLayout layout) throws IOException {
     AnchorFindings.Comparison anchor = AnchorFindings.begin(layout);
@@ -145,8 +155,9 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /**
-   * Handles a home without a journal. If the anchor file in {@code signing/} shows that there were
-   * records, the journal was lost and is reported as damaged.
+   * Returns an empty journal for a node directory that has no journal files. The anchor file in
+   * {@code signing/} keeps the newest record hashes outside the journal. If it shows that records
+   * once existed, the journal was lost and is reported as damaged.
    */
   private static Journal ofNothing(Home home, HomeLayout layout, StoppedJournal.Missing missing) {
     RecordSource nothing = RecordSource.of(List.of());

@@ -17,7 +17,10 @@ import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 import picocli.CommandLine.Command;
 
-/** {@code adn journal checkpoint}: prints a signed commitment to the journal's current content. */
+/**
+ * {@code adn journal checkpoint}: prints a signed hash of each journal stream. The operator can use
+ * the output later to prove that the journal was not rewritten.
+ */
 @Command(
     name = "checkpoint",
     description =

@@ -25,7 +25,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that list events in the order in which they were written, one per line. */
+/**
+ * The {@code adn journal} subcommands that list events, one per line, in the order in which the
+ * events were written.
+ */
 final class JournalEventCommands {
   private JournalEventCommands() {}
 
@@ -184,8 +187,8 @@ final class JournalEventCommands {
     private final SortedMap<String, Long> next = new TreeMap<>();
 
     /**
-     * The home of a stopped node whose journal was read to the end. It need not be read again until
-     * a node starts there.
+     * Set once the journal of a stopped node has been read to its end, and holds that node's
+     * directory. Polls do not read the journal again until the node restarts.
      */
     private Optional<Home> settled = Optional.empty();
 
@@ -226,8 +229,8 @@ final class JournalEventCommands {
     }
 
     /**
-     * Skips all but the last {@code count} events of each stream, because older events cannot be
-     * among the newest.
+     * Moves the read position of each stream to its last {@code count} events. Only the newest
+     * {@code count} events of the whole journal are shown, so earlier events need not be read.
      */
     private void skipOlder(RecordSource source) {
       for (String stream : source.streams()) {
@@ -236,8 +239,9 @@ final class JournalEventCommands {
     }
 
     /**
-     * Prints the events written since the last poll, and returns false if stdout is closed. Read
-     * errors are only reported, because they are usually temporary while a node starts or stops.
+     * Prints the events written since the last poll, and returns false if stdout is closed. A read
+     * error is printed but does not end the command, because such errors are usually temporary
+     * while a node starts or stops.
      */
     private boolean poll(EventFilter filter) {
       try {

@@ -40,14 +40,15 @@ import picocli.CommandLine.Parameters;
 final class JournalExplain extends JournalVerb {
   /** The topics that can be explained. */
   enum Subject {
-    /** An upgrade, selected by proposal id. The default is the newest upgrade. */
+    /** Explains an upgrade, selected by its proposal id. The default is the newest upgrade. */
     UPGRADE,
     PROPOSAL,
-    /** How the node joined a network, optionally selected by Alpha's genesis hash. */
+    /** Explains how the node joined a network, optionally selected by Alpha's genesis hash. */
     JOIN,
     HEIGHT,
     /**
-     * Why the node stopped, selected by the id of the stop event. The default is the newest stop.
+     * Explains why the node stopped. An event id selects one stop from the journal, and the default
+     * is the newest stop.
      */
     STOP
   }

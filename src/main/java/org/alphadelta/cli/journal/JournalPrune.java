@@ -26,8 +26,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn journal prune}: deletes the vote records of proposals that ended without approval, if
- * a checkpoint covers them.
+ * {@code adn journal prune}: deletes the journal's vote records for proposals that ended without
+ * approval. It deletes only records that are covered by a signed checkpoint from {@code adn journal
+ * checkpoint}.
  */
 @Command(
     name = "prune",

@@ -50,7 +50,10 @@ final class JournalReader {
         : Journal.ofHome(home.orElseThrow(), context);
   }
 
-  /** Returns the home given with {@code --home}, even if its journal is stored in a database. */
+  /**
+   * Returns the node directory given with {@code --home}, if any. It is returned even if the node
+   * keeps its journal in a database instead of that directory.
+   */
   Optional<Home> home() {
     return home.map(HomeFiles::existing);
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands that repair a home whose journal prevents the node from starting. */
+/** The commands that repair a node's journal when damage to it prevents the node from starting. */
 final class JournalRepairCommands {
   private JournalRepairCommands() {}
 

@@ -11,7 +11,9 @@ import org.alphadelta.inspect.read.StreamSummary;
 abstract class JournalSummaryVerb extends JournalVerb {
   private final String none;
 
-  /** Creates a command that prints {@code none} as text if the journal is empty. */
+  /**
+   * Creates the command. {@code none} is the message that text output shows for an empty journal.
+   */
   JournalSummaryVerb(CliContext context, String none) {
     super(context);
     this.none = none;

@@ -12,7 +12,8 @@ import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Mixin;
 
 /**
- * Base class of the commands that read a journal from a home, a node or an export file.
+ * Base class of the commands that read a journal from a node directory, a running node or an export
+ * file.
  *
  * <p>After the command has run, any damage to the journal is reported and the exit code becomes 3.
  */

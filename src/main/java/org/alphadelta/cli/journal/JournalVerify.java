@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 
 /**
  * {@code adn journal verify}: verifies a journal. With {@code --home}, it also verifies the other
- * files of the home.
+ * files in the node's home directory.
  */
 @Command(
     name = "verify",
@@ -62,7 +62,10 @@ final class JournalVerify extends ContextCommand {
               + "home's node key).")
   private Optional<String> nodeKey = Optional.empty();
 
-  /** The kind and location of a finding in JSON output. Unknown parts are empty strings. */
+  /**
+   * The kind and location of a problem that {@code adn journal verify} has found, for JSON output.
+   * Parts of the location that are unknown are empty strings.
+   */
   record Location(
       String kind, String stream, String event, String file, @JsonProperty("byte") String offset) {
     static Location of(Finding finding) {
@@ -105,8 +108,9 @@ final class JournalVerify extends ContextCommand {
   }
 
   /**
-   * Checks the home of one machine of a clustered validator. It checks the files that the machine
-   * uses while it is not signing, because the local copies of the signing state may be out of date.
+   * Checks the local files on one machine of a validator that runs on several machines. Only the
+   * files that the machine uses as a non-signing follower are checked. Its local copies of the
+   * signing state are skipped, because they may be out of date.
    */
   private static List<Finding> ofMachine(Home machine) {
     HomeLayout own = HomeFiles.layout(machine).follower();

@@ -14,7 +14,9 @@ abstract class ObservedRecords implements RecordSource {
     this.source = source;
   }
 
-  /** Returns the consumer for the entries of one {@link #read} call, which it receives in order. */
+  /**
+   * Returns a consumer that sees, in order, every entry that one call of {@link #read} delivers.
+   */
   protected abstract Consumer<StoredEntry> observer(String stream, long from);
 
   @Override

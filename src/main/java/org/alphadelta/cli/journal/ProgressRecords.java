@@ -20,14 +20,17 @@ final class ProgressRecords extends ObservedRecords {
         source.streams().stream().mapToLong(stream -> source.highest(stream).orElse(0)).sum();
   }
 
-  /** Wraps the source if there is a terminal, and otherwise returns it unchanged. */
+  /**
+   * Returns a view of {@code source} that shows reading progress on the terminal. Without a
+   * terminal, returns {@code source} itself.
+   */
   static RecordSource of(RecordSource source, ProgressLine line) {
     return line.isWatched() ? new ProgressRecords(source, line) : source;
   }
 
   /**
-   * Returns the progress bar. It is empty if the total is unknown or the command reads records more
-   * than once.
+   * Returns the text of the progress bar. The text is empty if the total number of records is
+   * unknown, or if the command reads records more than once.
    */
   private String bar() {
     if (count > all) {

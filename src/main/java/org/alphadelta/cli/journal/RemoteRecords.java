@@ -30,8 +30,8 @@ public record RemoteRecords(NodeHttpClient node, String path, Page page, List<St
   }
 
   /**
-   * Returns the streams that the node serves on its public port. The record hashes are not
-   * verified.
+   * Returns a reader for the journal that a node serves on its public port. The reader does not
+   * verify the record hashes.
    */
   public static RecordSource ofPublicPort(NodeHttpClient node) {
     return of(node, "/v1/journal/streams", RemoteRecords::events);
@@ -45,7 +45,10 @@ public record RemoteRecords(NodeHttpClient node, String path, Page page, List<St
     return new RemoteRecords(node, path, page, node.get(path, StreamsJson.class).streams());
   }
 
-  /** Returns a source with the node's current list of streams, using the same connection. */
+  /**
+   * Fetches the node's list of journal streams again, and returns a reader for that list. The
+   * reader reuses this connection.
+   */
   RecordSource renewed() {
     return of(node, path, page);
   }

@@ -41,8 +41,8 @@ final class TypedIds {
   }
 
   /**
-   * Resolves a prefix of a proposal id or genesis hash by searching the journal. Text output
-   * abbreviates these hashes to eight digits.
+   * Expands an abbreviated proposal id or genesis hash to the full hash by searching the journal.
+   * Users type abbreviations because text output shows only eight digits of these hashes.
    */
   static Hash subject(String option, String text, RecordSource source, EventCodecs codecs) {
     if (!text.matches("[0-9a-fA-F]{4,64}")) {

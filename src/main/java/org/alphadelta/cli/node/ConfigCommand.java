@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn config}: shows and checks the effective configuration of a home. It changes nothing.
+ * {@code adn config}: shows and checks the effective configuration of a node. It changes nothing.
  */
 @Command(
     name = "config",

@@ -48,8 +48,8 @@ public final class KeysCommand extends CommandGroup {
   }
 
   /**
-   * A picocli mixin for {@code --network}, which limits the addresses shown for a key to one
-   * network.
+   * A picocli mixin for {@code --network}. A key has a different address on each network, and this
+   * option shows only the address for the given network.
    */
   static final class Addresses {
     @Option(
@@ -140,7 +140,7 @@ public final class KeysCommand extends CommandGroup {
 
   @Command(
       name = "list",
-      description = "List the keys of a home.",
+      description = "List the keys in a node's home directory.",
       footer = "  adn keys list --home node1 -o json")
   static final class ListOfHome extends ContextCommand {
 

@@ -56,8 +56,8 @@ public final class ProofCommand extends CommandGroup {
   }
 
   /**
-   * Verifies one proof. Exits with 4 if the file does not establish which committee certified the
-   * block.
+   * Verifies one Merkle proof of chain state. Exits with code 4 if the input file lacks the data
+   * needed to determine which committee had to sign the block.
    */
   @Command(
       name = "verify",
@@ -77,7 +77,7 @@ public final class ProofCommand extends CommandGroup {
         names = "--genesis",
         required = true,
         paramLabel = "FILE",
-        description = "Genesis pair that you trust. It names the first committee.")
+        description = "Genesis file that you trust. It names the chain's first committee.")
     private Path genesis = Path.of("");
 
     Verify(Shell shell) {
@@ -113,7 +113,10 @@ public final class ProofCommand extends CommandGroup {
       return ExitCode.DONE;
     }
 
-    /** The block whose state root is trusted, which is either a certified block or the genesis. */
+    /**
+     * The block against whose state root a Merkle proof is checked. It is either the genesis or a
+     * block with a verified commit certificate.
+     */
     private record Trusted(long height, Hash block, Hash stateRoot) {
       static Trusted of(Header header) {
         return new Trusted(header.height(), header.hash(), header.stateRoot());
@@ -171,7 +174,10 @@ public final class ProofCommand extends CommandGroup {
       return block.verified(block.claimed().height(), chain, committee, file);
     }
 
-    /** Reads only the canonical bytes, because a saved response may omit all other fields. */
+    /**
+     * Returns the bytes in the {@code canonical} field of a saved JSON response. No other field is
+     * read, because a saved response may omit all others.
+     */
     private Bytes canonical(JsonNode json) {
       try {
         return Bytes.ofHex(json.path("canonical").asText(""));

@@ -14,16 +14,17 @@ import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.tree.StateKey;
 
 /**
- * Checks that the readable fields of a node's response agree with its canonical proof. Users read
- * those fields, so a response in which they differ must be rejected.
+ * Checks that the human-readable JSON fields of a node's response agree with the encoded Merkle
+ * proof in the same response. Users rely on the readable fields, so a response is rejected if those
+ * fields contradict the proof.
  */
 final class ShownProof {
 
   private ShownProof() {}
 
   /**
-   * Returns a message about the first field that differs from the proof. Fields that the response
-   * omits are not compared.
+   * Compares the human-readable fields of a node's response with the Merkle proof in it. Returns a
+   * message about the first field that differs. Fields that the response omits are not compared.
    */
   static Optional<String> difference(JsonNode response, StateProof proof, Hash stateRoot) {
     record Parts(Hash stateRoot, Optional<Bytes> value, List<Hash> siblings, List<Hash> mappings) {}
@@ -37,8 +38,9 @@ final class ShownProof {
   }
 
   /**
-   * Returns the fields to compare for a value. Only accounts are decoded, and other values are only
-   * checked for presence.
+   * Returns the JSON fields that a node's response must show for a proven state value. For an
+   * account, these are the balance and the next sequence number. For any other value there are no
+   * fields, so only the value's presence is checked.
    */
   private static Object value(StateKey at, Bytes value) {
     return Account.CODEC

@@ -37,8 +37,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn signer}: shows what a home's keys have signed, and raises the watermark (the position
- * up to which a key refuses to sign). It never signs, and never lowers a watermark.
+ * {@code adn signer}: shows what a node's keys have signed, and raises a key's watermark. The
+ * watermark is the height, round and step up to which the key refuses to sign. The command never
+ * signs and never lowers a watermark.
  */
 @Command(
     name = "signer",
@@ -58,8 +59,8 @@ public final class SignerCommand extends CommandGroup {
   }
 
   /**
-   * Returns the entries of the signing directory, including those that should exist but are
-   * missing.
+   * Lists the files in the node's {@code signing} directory, which records what the keys have
+   * signed. The list also has an entry for each expected file that is missing.
    */
   private static List<SigningFolder.Entry> seen(HomeLayout layout) {
     SigningFolder folder = new SigningFolder(layout);

@@ -17,7 +17,10 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.store.signing.SigningFolder;
 
-/** Formats the signing states and attestations of a home as text and as JSON. */
+/**
+ * Formats what a node's keys have signed, as text and as JSON: the last consensus message on each
+ * chain, and the genesis attestations.
+ */
 final class SigningReport {
   private final List<SigningFolder.Entry> entries;
 
@@ -74,8 +77,8 @@ final class SigningReport {
   }
 
   /**
-   * Formats a position as text. A watermark that an operator has raised may cover every round of a
-   * height.
+   * Formats a consensus position (height, round and step) as text. The maximum round is printed as
+   * "every round". It occurs when an operator has forbidden signing for a whole height.
    */
   static String position(Position position) {
     return position.round() == Integer.MAX_VALUE

@@ -28,8 +28,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn status}: shows a summary of one node. For a stopped node, it reads the home without
- * changing it.
+ * {@code adn status}: shows a summary of one node. For a stopped node, it reads the node's files
+ * without changing them.
  */
 @Command(
     name = "status",

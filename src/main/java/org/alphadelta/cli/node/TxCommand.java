@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code adn tx}: sends transactions, which the running node of a home signs. */
+/** {@code adn tx}: asks a running node on this machine to sign and send transactions. */
 @Command(
     name = "tx",
     description = "Send transactions.",

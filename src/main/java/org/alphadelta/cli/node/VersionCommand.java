@@ -13,7 +13,10 @@ import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code adn version}: shows the version and kind of this build. */
+/**
+ * {@code adn version}: shows the version of this build and its variant (mainnet, network-upgrades
+ * or dev).
+ */
 @Command(
     name = "version",
     description = "Show the version and kind of this build.",

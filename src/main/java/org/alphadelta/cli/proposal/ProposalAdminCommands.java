@@ -34,8 +34,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The subcommands of {@code adn proposal} that send a transaction. The node of a home signs it on
- * request at its admin port.
+ * The subcommands of {@code adn proposal} that send a transaction. Each asks the local node,
+ * through its admin port, to sign the transaction.
  */
 final class ProposalAdminCommands {
   private ProposalAdminCommands() {}
@@ -44,7 +44,7 @@ final class ProposalAdminCommands {
     return List.of(new Submit(context), new Vote(context), new Withdraw(context));
   }
 
-  /** Base class of the commands that ask a home's node to sign a transaction. */
+  /** Base class of the commands that ask the local node to sign a transaction. */
   @Command
   abstract static class AdminRequest extends AdnCommand {
     @Mixin private final SigningNodeOption signer = new SigningNodeOption();
@@ -111,8 +111,8 @@ final class ProposalAdminCommands {
     }
 
     /**
-     * Copies the genesis accounts into the node's home. The other validators fetch them from this
-     * node, and cannot vote Yes without them.
+     * Copies the initial accounts of the proposed chains into the proposing node's directory. The
+     * other validators fetch the accounts from this node, and cannot vote Yes without them.
      */
     private void bringAccounts(Path directory, Collection<Bytes> files) {
       List<GenesisParameters> chains =

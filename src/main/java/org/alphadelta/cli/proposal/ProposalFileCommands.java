@@ -40,7 +40,9 @@ final class ProposalFileCommands {
   private ProposalFileCommands() {}
 
   /**
-   * Returns the terms as the node serves them, without the headers and with a plain member list.
+   * Returns a proposal's terms as JSON for printing. The format is that of the node's API, except
+   * that the genesis headers are omitted and the new committee is a plain list of addresses and
+   * roles.
    */
   private static ObjectNode json(TermsJson terms) {
     record Member(Address address, Role role) {}
@@ -52,8 +54,8 @@ final class ProposalFileCommands {
   }
 
   /**
-   * Fails with exit code 3 if the terms break a rule of the source chain. The activation height is
-   * checked only if the chain's current height is known.
+   * Fails with exit code 3 if a proposal's terms break a rule of the chain that is to be upgraded.
+   * The activation height is checked only if that chain's current height is known.
    */
   private static void requirePossible(String what, ProposalTerms terms, SourceChain.Source source) {
     GenesisPair pair = source.pair();

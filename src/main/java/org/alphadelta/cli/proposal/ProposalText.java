@@ -36,7 +36,10 @@ final class ProposalText {
         p.publicYes());
   }
 
-  /** Returns one line for each scalar field of a record and each member of the target committee. */
+  /**
+   * Formats a proposal as lines of text: one line for each scalar field of {@code json}, then one
+   * for each validator in {@code successor}, the committee of the new chains.
+   */
   static List<String> fields(Record json, CommitteeJson successor) {
     List<String> lines = new ArrayList<>(AdnCommand.fieldLines(json, "%-24s %s"));
     successor
@@ -87,7 +90,10 @@ final class ProposalText {
     return tally.canStillPass() ? "can still pass" : "can no longer pass";
   }
 
-  /** Formats a validator that will remain on the source chain unless it votes Yes. */
+  /**
+   * Formats one line of a tally. The line describes a validator that will stay on the old chain
+   * after the upgrade unless it votes Yes.
+   */
   private static String remaining(ValidatorJson v) {
     String seen =
         v.lastSeen().map(h -> "last signed height " + h).orElse("has not signed recently");

@@ -110,7 +110,8 @@ final class ProposalVerify extends ContextCommand {
   }
 
   /**
-   * Returns the genesis pair of the source chain, whose committee must have certified the proposal.
+   * Returns the genesis blocks of the chains that the proposal would upgrade. They name the
+   * committee against whose signatures the proposal is verified.
    */
   private GenesisPair source(NodeHttpClient client) throws IOException, ConfigException {
     Optional<Path> home = node.home();
@@ -152,7 +153,8 @@ final class ProposalVerify extends ContextCommand {
   }
 
   /**
-   * Fetches the proposal with a proof, and verifies that its content hashes to the requested id.
+   * Fetches the proposal from the node with a Merkle proof, and verifies that its content hashes to
+   * the requested id.
    */
   private Proposal proposal(NodeHttpClient client, GenesisPair source) {
     Bytes value = new CertifiedState(client, source).value(Mappings.proposal(ChainKind.ALPHA, id));

@@ -20,8 +20,8 @@ import org.alphadelta.genesis.GenesisPair;
 import picocli.CommandLine.Option;
 
 /**
- * A picocli mixin that selects a proposal's source chain, by its genesis file or by a node that
- * runs it.
+ * A picocli mixin that selects the chain that a proposal would upgrade (the source chain). The user
+ * names either the chain's genesis file or a node that runs the chain.
  */
 final class SourceChain {
   @Option(
@@ -42,7 +42,10 @@ final class SourceChain {
       description = "Home directory of a running node on the source chain.")
   private Optional<Path> home = Optional.empty();
 
-  /** The source chain's genesis pair, and Alpha's current height if a node was queried. */
+  /**
+   * The genesis blocks of the chains that a proposal would upgrade. {@code height} is Alpha's
+   * current height, and is present only if a node was queried.
+   */
   record Source(GenesisPair pair, OptionalLong height) {}
 
   Source source(CliContext context) throws IOException, ConfigException {

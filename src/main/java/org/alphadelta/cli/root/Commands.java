@@ -58,8 +58,8 @@ public final class Commands {
   }
 
   /**
-   * Returns a tree with only the named command, which is faster to build than the whole tree.
-   * Returns empty if this class does not know the name.
+   * Returns a picocli command tree with only the named subcommand, which is faster to build than
+   * the whole tree. Returns empty if this class does not know the name.
    */
   public static Optional<CommandLine> named(CliContext context, String name) {
     return Optional.ofNullable(byName(context).get(name))
@@ -154,7 +154,7 @@ public final class Commands {
     }
   }
 
-  /** Parses an address. Its prefix determines the network. */
+  /** Parses an account address. The prefix of the address determines its network. */
   static Address address(String text) {
     Optional<NetworkId> network =
         Bech32m.decode(text)

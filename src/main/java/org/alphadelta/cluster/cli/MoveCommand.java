@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
     footer = "  adn cluster seat move m2 --home node1")
 final class MoveCommand extends DatabaseCommand {
   /**
-   * The time that the holder has to release the seat (the right to sign) before it is taken away.
+   * How long the signing machine gets to release the seat (the right to sign) voluntarily. After
+   * that, the command takes the seat away from it.
    */
   private static final Duration HANDOFF_TIMEOUT = Duration.ofSeconds(6);
 

@@ -26,8 +26,9 @@ public interface ConsensusLog {
   }
 
   /**
-   * Drops all entries and starts this height. A crash leaves either the complete old height or the
-   * empty new height. The change need not be durable before the next {@link #sync()}.
+   * Drops all log entries and starts an empty log for the given height. A crash leaves either the
+   * complete old log or the new empty log. The change need not be durable before the next {@link
+   * #sync()}.
    */
   void startHeight(long height) throws IOException;
 

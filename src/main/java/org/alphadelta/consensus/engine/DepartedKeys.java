@@ -21,9 +21,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Finds evidence against validators that left the chain in an upgrade but still sign on it. Any of
- * their votes or proposals above the split height is an offence. Each offence is reported once, up
- * to {@link Evidence#MAX_PER_OFFENDER} per key.
+ * Finds evidence against validators that left this chain in an upgrade but still sign on it. A vote
+ * or proposal of such a validator is an offence if it is above the height at which the validator
+ * left. Each offence is reported once, up to {@link Evidence#MAX_PER_OFFENDER} per key.
  */
 final class DepartedKeys {
   private final ChainId chain;
@@ -37,16 +37,17 @@ final class DepartedKeys {
   }
 
   /**
-   * Records the committee split. From now on, signatures of departed keys above its height are
-   * evidence.
+   * Records which validators left the committee in an upgrade, and after which height. From now on,
+   * their signatures above that height are evidence of misbehaviour.
    */
   void split(EngineInput.CommitteeSplit now) {
     split = Optional.of(now);
   }
 
   /**
-   * Returns the new evidence in a message. The search stops at the first invalid signature, so a
-   * message full of forgeries costs only one verification.
+   * Searches a message for votes and proposals of validators that have left the chain, and returns
+   * those not reported before. The search stops at the first invalid signature, so a message full
+   * of forgeries costs only one verification.
    */
   List<Evidence> in(ConsensusMessage message) {
     List<Evidence> found = new ArrayList<>();
@@ -78,7 +79,8 @@ final class DepartedKeys {
   }
 
   /**
-   * Returns every signed vote and proposal in a message as candidate evidence, whoever signed it.
+   * Wraps every signed vote and proposal in a message as possible evidence that its signer has left
+   * the chain. The caller then filters by signer and height.
    */
   private Stream<Evidence> signatures(ConsensusMessage message, long last) {
     return switch (message) {
@@ -101,7 +103,10 @@ final class DepartedKeys {
     return new Evidence.DepartedSignature(chain, signed, last);
   }
 
-  /** Returns the proposal and each vote of its polka certificate as separate candidate evidence. */
+  /**
+   * Wraps a proposal, and each vote in its polka certificate, as possible evidence that the signer
+   * has left the chain.
+   */
   private Stream<Evidence> proposal(SignedProposal signed, long last) {
     SignedProposal alone =
         new SignedProposal(signed.proposal(), signed.signature(), Optional.empty());

@@ -11,8 +11,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 
 /**
- * An action that the engine asks its caller to perform, in order. A message is durable before the
- * engine returns the effect that sends it.
+ * An action that the consensus engine asks its caller to perform. The caller must perform effects
+ * in the order returned. If an effect sends a message, the engine has already made that message
+ * durable.
  */
 public sealed interface Effect {
   /** Sends a message to every connected validator of this chain. */
@@ -30,8 +31,8 @@ public sealed interface Effect {
   record BuildBlock(long height, int round) implements Effect {}
 
   /**
-   * Requests that a block be executed and validated. {@code fresh} means that no quorum has voted
-   * for it yet, so its timestamp must still be checked against the local clock.
+   * Asks the caller to execute and validate a block. {@code fresh} is true if no quorum has voted
+   * for the block yet; only then must its timestamp be checked against the local clock.
    */
   record ValidateBlock(long height, Hash value, Bytes body, boolean fresh) implements Effect {}
 
@@ -42,12 +43,15 @@ public sealed interface Effect {
   record Decided(long height, Hash value, Bytes body, CommitCertificate certificate)
       implements Effect {}
 
-  /** Reports that the signing state now durably forbids this key to sign above this height. */
+  /**
+   * Confirms an {@link EngineInput.StopAfter}: it is now stored on disk that this validator's key
+   * must never sign above {@code height} on this chain.
+   */
   record Marked(long height) implements Effect {}
 
   /**
-   * Reports verified evidence of misbehaviour, which the caller journals. Each offence is reported
-   * once.
+   * Reports verified evidence that a validator misbehaved, for the caller to write to the journal.
+   * Each offence is reported once.
    */
   record EvidenceFound(Evidence evidence) implements Effect {}
 
@@ -55,8 +59,8 @@ public sealed interface Effect {
   record PeerRefused(PeerIdentity peer, Rejection reason) implements Effect {}
 
   /**
-   * Reports that the signing state refused to sign a message. The engine continues without that
-   * message.
+   * Reports that the double-signing protection refused to sign a vote or proposal. The engine
+   * continues without that message.
    */
   record SigningRefused(Rejection reason) implements Effect {}
 

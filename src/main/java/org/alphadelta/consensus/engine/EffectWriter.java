@@ -19,8 +19,9 @@ import org.alphadelta.consensus.signing.MessageSigner;
 import org.alphadelta.consensus.signing.SafetyViolation;
 
 /**
- * Runs the driver of a height and turns its outputs into log entries, signatures and effects, in
- * the order that consensus rule 19 requires.
+ * Runs the consensus state machine of a height (the {@link Driver}) and turns its outputs into log
+ * entries, signatures and effects. It makes each message durable before it emits the effect that
+ * sends the message (consensus rule 19).
  */
 final class EffectWriter {
   private final EngineConfig config;
@@ -30,7 +31,10 @@ final class EffectWriter {
   private boolean unsynced;
   private boolean unsyncedOwn;
 
-  /** True if a pending effect sends a message, so that the log must be synced first. */
+  /**
+   * True if one of the collected effects sends a message to peers. The write-ahead log must then be
+   * synced before the effects are returned.
+   */
   private boolean leaving;
 
   EffectWriter(EngineConfig config, ConsensusLog log, Optional<MessageSigner> signer) {
@@ -44,7 +48,10 @@ final class EffectWriter {
     leaving = false;
   }
 
-  /** Returns the collected effects. Syncs the log first if any of them sends a message. */
+  /**
+   * Returns the effects collected while handling one input. If any effect sends a message, the
+   * write-ahead log is synced first.
+   */
   List<Effect> end() throws IOException {
     if (unsynced && leaving) {
       sync();
@@ -53,15 +60,18 @@ final class EffectWriter {
   }
 
   /**
-   * Passes an input to the driver and performs its outputs. The caller must already have logged the
-   * input.
+   * Passes an input to the consensus state machine and performs the resulting outputs. The caller
+   * must already have appended the input to the write-ahead log.
    */
   void drive(HeightState height, DriverInput input) throws IOException, SafetyViolation {
     enqueue(height, input);
     pump(height);
   }
 
-  /** Performs the driver's queued outputs until none are left. */
+  /**
+   * Performs the queued outputs of the consensus state machine, such as signing a vote or starting
+   * a timer, until the queue is empty.
+   */
   void pump(HeightState height) throws IOException, SafetyViolation {
     while (!height.outputs.isEmpty()) {
       perform(height, height.outputs.removeFirst());
@@ -141,9 +151,10 @@ final class EffectWriter {
   }
 
   /**
-   * Starts the propose timer when re-proposing an earlier value (consensus rule 5). The paper has
-   * no timer here, but a re-proposal has no effect until its polka is known, so the step could
-   * otherwise last forever.
+   * Starts the propose timer when this validator re-proposes a block from an earlier round
+   * (consensus rule 5). The Tendermint paper starts no timer for the proposer. Here one is needed,
+   * because a re-proposal has no effect until its polka is known, and the propose step could last
+   * forever.
    */
   private void armForOldValue(HeightState height, DriverOutput.Propose o) {
     if (o.validRound().isPresent()) {
@@ -173,16 +184,16 @@ final class EffectWriter {
   }
 
   /**
-   * Returns whether the vote locks a value. The polka that justifies a lock must be durable before
-   * the lock is.
+   * Returns whether casting this vote locks the validator on a block, which is true for a non-nil
+   * precommit. Before such a vote is signed, the polka that justifies it must be on disk.
    */
   private static boolean locks(DriverOutput.Cast o) {
     return o.type() == VoteType.PRECOMMIT && o.value().isPresent();
   }
 
   /**
-   * Syncs the log before signing, so that the signing state is never more than one message ahead of
-   * the log (consensus rule 24).
+   * Syncs the write-ahead log before a new message is signed. After a crash, the log then lacks at
+   * most the last signed message, which can be restored from the signing state (consensus rule 24).
    */
   private void settleBeforeSigning(boolean everything) throws IOException {
     if (everything ? unsynced : unsyncedOwn) {
@@ -207,8 +218,8 @@ final class EffectWriter {
   }
 
   /**
-   * Logs a message that this validator signed and passes it to the driver. The new outputs are
-   * queued behind the current ones.
+   * Appends a vote or proposal that this validator signed to the write-ahead log, and passes it to
+   * the consensus state machine. The resulting outputs go to the end of the output queue.
    */
   void own(HeightState height, OwnMessage message) throws IOException {
     height.own.add(message);

@@ -27,9 +27,8 @@ import org.alphadelta.core.chain.ChainId;
  * <p>The engine has no threads, timers or sockets, and calls must not be concurrent. It returns
  * {@link Effect}s, and a message is durable before the engine asks to send it (consensus rule 19).
  *
- * <p>It has two states. It goes from running to stopped after a failed disk operation or a safety
- * violation, and returns one {@link Effect.SafetyStop}. Once stopped, it ignores all input. {@link
- * HeightState} lists the phases of a height.
+ * <p>After a failed disk operation or a safety violation, the engine returns one {@link
+ * Effect.SafetyStop} and then ignores all input. {@link HeightState} lists the phases of a height.
  */
 public final class Engine {
   /** The engine's progress, for status reports. {@code round} is empty before the first round. */
@@ -145,7 +144,10 @@ public final class Engine {
     }
   }
 
-  /** Reports signatures of departed keys, even while no height is in progress. */
+  /**
+   * Reports as evidence any signatures in the message from validators that left the chain in an
+   * upgrade. This also runs while no height is in progress.
+   */
   private void accuseDeparted(ConsensusMessage message) {
     departed.in(message).forEach(evidence -> writer.emit(new Effect.EvidenceFound(evidence)));
   }
@@ -184,8 +186,8 @@ public final class Engine {
   }
 
   /**
-   * Starts to take part in the height. First signs the messages that the replay left unsigned, then
-   * evaluates the round's rules.
+   * Starts to take part in consensus at this height. It first signs the votes and proposals that
+   * were due before a restart but never signed, and then runs the current round.
    */
   private void act(HeightState height) throws IOException, SafetyViolation {
     height.act();
@@ -199,7 +201,10 @@ public final class Engine {
     }
   }
 
-  /** Repeats the validation requests that were pending when the previous process exited. */
+  /**
+   * After a restart, requests validation of every block whose body is in the write-ahead log but
+   * whose validation result is not.
+   */
   private void validateAgain(HeightState height) {
     for (Hash value : height.bodies.keySet()) {
       if (!height.driver.validated(value)) {
@@ -260,9 +265,9 @@ public final class Engine {
   }
 
   /**
-   * Sends the pending request for this height's votes to a committee member that has just
-   * connected. After a start or an upgrade, consensus runs before peers connect, and waiting for
-   * the next resend timer would be slow.
+   * If this node is asking its peers for their votes at this height, also asks a committee member
+   * that has just connected. After a start or an upgrade, the first request goes out before any
+   * peer is connected, and waiting for the resend timer would be slow.
    */
   private void meet(HeightState height, PeerIdentity peer) {
     if (height.isAsking() && peer.validator().filter(height.committee::contains).isPresent()) {
@@ -296,15 +301,18 @@ public final class Engine {
     }
   }
 
-  /** Returns the current height's state, if it has this number and is not closed. */
+  /**
+   * Returns the state of the given height if consensus is still working on it. Returns empty for
+   * any other height, and once the height's block is decided or has arrived through block sync.
+   */
   private Optional<HeightState> open(long height) {
     return current.filter(c -> c.number == height && !c.isClosed());
   }
 
   /**
-   * Requests missing block bodies from the validators that have them, and requests pending
-   * validations. A validation is repeated once per round, because the request may have been
-   * dropped, and again when a quorum votes for the block.
+   * Requests missing block bodies from the validators that have them, and requests validation of
+   * the needed blocks that have no result yet. Because a validation request may be dropped, it is
+   * repeated once per round, and again when a quorum votes for the block.
    */
   private void askForMissing() {
     current.filter(height -> !height.isClosed()).ifPresent(this::askForMissing);

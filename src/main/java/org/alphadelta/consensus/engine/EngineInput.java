@@ -15,8 +15,8 @@ import org.alphadelta.core.chain.Committee;
 /** An input to the consensus engine of one chain. */
 public sealed interface EngineInput {
   /**
-   * Starts consensus on this height with this committee. The ledger must have durably executed
-   * {@code height - 1}.
+   * Starts consensus on this height with this committee. The block at {@code height - 1} must
+   * already be executed and stored durably.
    */
   record StartHeight(long height, Committee committee) implements EngineInput {
     public StartHeight {
@@ -28,14 +28,15 @@ public sealed interface EngineInput {
   }
 
   /**
-   * Permanently forbids this key to sign above this height on this chain. The limit is durable when
-   * the call returns.
+   * Permanently forbids this validator's key to sign above {@code height} on this chain. The limit
+   * is on disk by the time the engine has handled this input.
    */
   record StopAfter(long height) implements EngineInput {}
 
   /**
-   * Reports that the {@code departed} keys left the committee after block {@code height}. Their
-   * signatures above that height are evidence. This input replaces any earlier split.
+   * Reports that the {@code departed} validators left the committee in an upgrade, after block
+   * {@code height}. Their signatures above that height are evidence of misbehaviour. This input
+   * replaces any earlier input of its kind.
    */
   record CommitteeSplit(long height, SortedSet<PublicKey> departed) implements EngineInput {
     public CommitteeSplit {
@@ -53,15 +54,19 @@ public sealed interface EngineInput {
   record ForgetPeer(String name) implements EngineInput {}
 
   /**
-   * A block's certificate, at any height, contains a valid signature of this validator's key. The
-   * engine checks it against the signing state (consensus rule 25).
+   * Reports that a block's commit certificate, at any height, contains a valid vote of this
+   * validator's key. The engine compares the vote with its record of what it has signed, and stops
+   * if it cannot have signed that vote (consensus rule 25).
    */
   record SeeOwn(SignedVote vote) implements EngineInput {}
 
   /** A timer from {@link Effect.Schedule} has expired. The engine ignores stale timers. */
   record Elapse(Timeout timeout) implements EngineInput {}
 
-  /** The response to {@link Effect.BuildBlock}. The caller may delay it for the block interval. */
+  /**
+   * Delivers the block that {@link Effect.BuildBlock} requested. The caller may delay this input to
+   * keep the configured interval between blocks.
+   */
   record ValueBuilt(long height, int round, Hash value, Bytes body) implements EngineInput {}
 
   /**
@@ -72,8 +77,8 @@ public sealed interface EngineInput {
       implements EngineInput {}
 
   /**
-   * Block sync has delivered and verified the block of this height, so the engine stops working on
-   * it.
+   * Reports that block sync has delivered and verified the block at {@code height}, so the engine
+   * stops running consensus for that height.
    */
   record HeightSynced(long height) implements EngineInput {}
 }

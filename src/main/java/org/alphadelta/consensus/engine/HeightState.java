@@ -31,8 +31,8 @@ import org.alphadelta.core.chain.Committee;
  * <ul>
  *   <li>REPLAYING to CLOSED: the log already holds a decision.
  *   <li>REPLAYING to EXCHANGING: this validator has signed nothing since it started. It first asks
- *       other members for their votes, to detect signatures that its disk has lost (consensus rule
- *       25).
+ *       other committee members for the votes that they hold, to detect any vote of its own that
+ *       its disk has lost (consensus rule 25).
  *   <li>REPLAYING to ACTING: in all other cases.
  *   <li>EXCHANGING to ACTING: other members with more than a third of the weight have responded.
  *   <li>EXCHANGING to OVERTAKEN: the height is decided, or block sync delivers its block.
@@ -45,24 +45,30 @@ final class HeightState {
   enum Phase {
     /** Replays the write-ahead log without sending anything. */
     REPLAYING,
-    /** Exchanges votes with peers after a start, without signing anything. */
+    /**
+     * After a start, the node asks its peers for the votes that they hold, to detect any vote of
+     * its own that its disk has lost. It signs nothing in this phase.
+     */
     EXCHANGING,
     /** Runs consensus rounds, as a committee member or as an observer. */
     ACTING,
     /**
-     * Ignores messages and timers (consensus rule 12), but still responds to peers that are behind.
+     * The height's block is final. The node ignores votes, proposals and timers (consensus rule
+     * 12), but still answers requests from peers that are behind.
      */
     CLOSED,
     /**
-     * The height was decided before enough members had sent their votes at start-up. The node still
-     * asks any validator that queries this height for its votes in return.
+     * The height's block became final while this node, just started, was still asking committee
+     * members for their votes. The node keeps collecting them: when a validator that has not
+     * responded asks about this height, the node asks that validator in return.
      */
     OVERTAKEN
   }
 
   /**
-   * The maximum number of non-members whose responses are remembered, so that each is queried only
-   * once.
+   * The node remembers which validators have answered its request for their votes, so that it does
+   * not ask them again. This constant limits the extra entries for validators outside the
+   * committee.
    */
   static final int MAX_OUTSIDERS = 64;
 
@@ -115,12 +121,18 @@ final class HeightState {
     return is(Phase.CLOSED) || is(Phase.OVERTAKEN);
   }
 
-  /** Moves to EXCHANGING after the replay: other members must respond before anything is signed. */
+  /**
+   * Enters the EXCHANGING phase after the write-ahead log has been replayed. In that phase, the
+   * node signs nothing until enough committee members have sent the votes that they hold.
+   */
   void exchange() {
     leave(Phase.REPLAYING, Phase.EXCHANGING);
   }
 
-  /** Moves to ACTING, after the replay or once enough members have responded. */
+  /**
+   * Enters the ACTING phase, in which the node runs consensus rounds. This follows either the
+   * replay of the write-ahead log or the start-up exchange of votes with other validators.
+   */
   void act() {
     leave(phase == Phase.EXCHANGING ? phase : Phase.REPLAYING, Phase.ACTING);
   }
@@ -155,8 +167,8 @@ final class HeightState {
   }
 
   /**
-   * Records a peer's response to the height query. Returns false if no query is open or the peer
-   * has already responded.
+   * Records that a peer has answered this node's request for the votes of this height. Returns
+   * false if no such request was sent or the peer has already answered.
    */
   boolean firstAnswer(PeerIdentity peer) {
     return answering.filter(peers -> peers.add(peer.name())).isPresent();
@@ -169,8 +181,8 @@ final class HeightState {
   }
 
   /**
-   * Returns whether to request validation of a block: it was not requested in this round, or a
-   * quorum has voted for it since the last request.
+   * Returns whether to request validation of a block now. That is the case if validation has not
+   * been requested in this round, or if a quorum has voted for the block since the last request.
    */
   boolean needsValidation(Hash value) {
     ValidationRequest before = validating.get(value);
@@ -179,7 +191,10 @@ final class HeightState {
         || before.fresh() && !driver.isFresh(value);
   }
 
-  /** Creates and records the validation request for a block whose body is available. */
+  /**
+   * Returns the effect that requests validation of a block, and remembers the round of this
+   * request. The block's body must have been received.
+   */
   Effect.ValidateBlock validation(Hash value) {
     Bytes body = bodies.get(value);
     if (body == null) {
@@ -197,16 +212,18 @@ final class HeightState {
   }
 
   /**
-   * Returns whether the peer's quota allows verifying a message for round {@code of}. Only future
-   * rounds have a quota (consensus rule 13).
+   * Returns whether a peer's message for round {@code of} should be verified. Messages for future
+   * rounds count against a per-peer quota and are dropped beyond it. Other messages have no quota
+   * (consensus rule 13).
    */
   boolean hasRoomFor(PeerIdentity peer, PublicKey author, int of) {
     return !driver.round().isLater(of) || limits.hasRoomFor(peer, author);
   }
 
   /**
-   * Returns whether this vote conflicts with a counted vote and can be ignored, because the offence
-   * is already known or the evidence limit is reached (consensus rule 27).
+   * Returns whether this is a double vote that can be ignored. That is the case if the validator's
+   * double vote in this round and step is already known, or if the limit on evidence against the
+   * validator is reached (consensus rule 27).
    */
   boolean alreadyAccused(Vote vote) {
     if (driver.votes.vote(vote.type(), vote.round(), vote.validator()).isEmpty()) {
@@ -218,14 +235,16 @@ final class HeightState {
             >= MAX_ACCUSATIONS;
   }
 
-  /** Records the offence if this vote conflicts with a counted vote. */
+  /**
+   * Records a double vote if the validator already has a counted vote of this type in this round.
+   */
   void accuse(Vote vote) {
     if (driver.votes.vote(vote.type(), vote.round(), vote.validator()).isPresent()) {
       accused.add(new Accusation(vote.validator(), vote.round(), vote.type()));
     }
   }
 
-  /** Records that a validator has responded to this node's height query. */
+  /** Records that a validator has answered this node's request for the votes of this height. */
   void answered(PublicKey validator) {
     if (committee.contains(validator) || answered.size() < committee.size() + MAX_OUTSIDERS) {
       answered.add(validator);
@@ -233,17 +252,17 @@ final class HeightState {
   }
 
   /**
-   * Returns whether this node, which asks for the members' votes before it first signs, still lacks
-   * this validator's response.
+   * After a start, this node asks other validators for their votes before it signs anything.
+   * Returns whether the given validator's answer to that request is still missing.
    */
   boolean awaitsAnswer(PublicKey validator) {
     return (is(Phase.EXCHANGING) || is(Phase.OVERTAKEN)) && !answered.contains(validator);
   }
 
   /**
-   * Returns whether enough members have sent their votes for this node to start signing after a
-   * restart. They must hold more than a third of the weight, unless there are no other members
-   * (consensus rule 25).
+   * After a start, this node asks other committee members for their votes before it signs anything
+   * (consensus rule 25). Returns whether enough have answered: more than a third of the committee,
+   * or nobody if this validator is the only member.
    */
   boolean exchanged(PublicKey self) {
     long others = answered.stream().filter(k -> !k.equals(self) && committee.contains(k)).count();

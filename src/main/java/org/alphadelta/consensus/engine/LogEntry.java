@@ -16,8 +16,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * One entry of the consensus write-ahead log: an input to the driver, or a message that this
- * validator signed. Replaying the entries in order rebuilds the state of the height.
+ * One entry of the consensus write-ahead log: an input to the consensus state machine, or a message
+ * that this validator signed. Replaying the entries in order rebuilds the state of the height.
  */
 public sealed interface LogEntry extends Canonical {
   /** The size limit of an entry in bytes. The largest entry holds a block body. */
@@ -59,7 +59,7 @@ public sealed interface LogEntry extends Canonical {
 
   /**
    * Records whether the node takes part in consensus ({@code true}) or only listens after a restart
-   * ({@code false}). The first {@code true} starts the rounds.
+   * ({@code false}). The first entry with {@code true} starts the height's first round.
    */
   record Acting(boolean acting) implements LogEntry {}
 
@@ -76,8 +76,8 @@ public sealed interface LogEntry extends Canonical {
   record Elapsed(Timeout timeout) implements LogEntry {}
 
   /**
-   * This node built a block. The entry is durable before the proposal is signed (consensus rule
-   * 23).
+   * Records that this node built a block to propose. This log entry is synced to disk before the
+   * proposal is signed (consensus rule 23).
    */
   record Built(int round, Hash value, Bytes body) implements LogEntry {}
 

@@ -15,8 +15,9 @@ import org.alphadelta.core.chain.ChainId;
 /** Verifies the proposals, votes and certificates that peers send. */
 record MessageProofs(ChainId chain, SignatureVerifier verifier) {
   /**
-   * Checks a proposal's proposer, its valid round and whether its certificate belongs to it.
-   * Verifies no signatures.
+   * Checks a proposal without verifying signatures. It must come from the round's proposer, its
+   * valid round must be earlier than its round, and any attached polka certificate must match it.
+   * Returns the first problem found.
    */
   Optional<Rejection> wrong(HeightState height, SignedProposal signed) {
     BlockProposal proposal = signed.proposal();
@@ -56,8 +57,9 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the proposal with its polka certificate replaced by this node's own, if it has one for
-   * that round. In that case the received certificate was not verified and must not be used.
+   * Returns the proposal with a verified polka certificate. If this node already knows the polka
+   * for the proposal's valid round, it skipped verifying the attached certificate. That certificate
+   * is therefore replaced by the known one.
    */
   SignedProposal proven(HeightState height, SignedProposal signed) {
     return new SignedProposal(

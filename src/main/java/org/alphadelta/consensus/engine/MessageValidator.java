@@ -25,18 +25,21 @@ import org.alphadelta.core.SignatureVerifier;
 
 /**
  * Validates peer messages for the current height. Cheap checks (height, membership, usefulness)
- * come before signature verification. Only verified messages are logged and passed to the driver
- * (consensus rules 13, 14, 16).
+ * come before signature verification. Only verified messages are logged and passed to the consensus
+ * state machine (consensus rules 13, 14, 16).
  */
 final class MessageValidator {
-  /** The maximum number of votes sent or accepted in a response to a height query. */
+  /**
+   * The maximum number of votes sent or accepted in one response to a {@code HeightQuery}, which
+   * asks a peer for its messages of a height.
+   */
   static final int MAX_ANSWER_VOTES = 4_000;
 
   static final int MAX_ANSWER_PROPOSALS = 400;
 
   /**
-   * The maximum number of buffered votes for the next height that are verified to answer one height
-   * query.
+   * A peer that is one height ahead may ask for this node's votes of that height, which are still
+   * buffered unverified. This is the maximum number of them that are verified for one response.
    */
   static final int MAX_WAITING_VOTES = 256;
 
@@ -115,7 +118,8 @@ final class MessageValidator {
   }
 
   /**
-   * Returns whether a vote can have any effect. This is checked before its signature is verified.
+   * Returns whether a received vote could change anything and is within the peer's quota. Other
+   * votes are dropped without verifying their signatures.
    */
   private static boolean needs(HeightState height, PeerIdentity peer, Vote vote) {
     return height.driver.useful(vote)
@@ -204,11 +208,13 @@ final class MessageValidator {
   }
 
   /**
-   * Responds to a height query immediately, even during this node's own start-up exchange, so that
-   * restarted nodes cannot deadlock (consensus rule 25).
+   * Answers a peer that asks for this node's proposals and votes of a height. A restarted validator
+   * asks this before it signs, to detect votes of its own that its disk has lost (consensus rule
+   * 25). The answer is sent immediately, even if this node is itself waiting for answers, so that
+   * restarted nodes cannot deadlock.
    *
-   * <p>A query for a past height gets no response. This node no longer has those votes, and an
-   * empty response would let a validator restored from a backup sign that height again.
+   * <p>A query for a past height gets no answer. This node no longer has those votes, and an empty
+   * answer would let a validator restored from a backup sign that height again.
    *
    * <p>A query for a later height gets the votes buffered for that height, which may include the
    * peer's own.
@@ -230,7 +236,10 @@ final class MessageValidator {
     }
   }
 
-  /** Returns the buffered votes that have valid signatures, with the peer's own votes first. */
+  /**
+   * Selects the buffered next-height votes to send to a peer that asked for them. Returns those
+   * with valid signatures, with the peer's own votes first.
+   */
   private List<SignedVote> waiting(HeightState height, PeerIdentity peer, List<SignedVote> votes) {
     Predicate<SignedVote> own =
         vote -> peer.validator().filter(vote.vote().validator()::equals).isPresent();
@@ -241,7 +250,10 @@ final class MessageValidator {
         .toList();
   }
 
-  /** Handles a response to a height query. Each peer may respond once per query. */
+  /**
+   * Processes the proposals, votes and polkas that a peer sent in response to this node's {@code
+   * HeightQuery}. Only a peer's first response to each query is processed.
+   */
   private void onHeightAnswer(
       HeightState height, PeerIdentity peer, ConsensusMessage.HeightAnswer answer)
       throws IOException, SafetyViolation {

@@ -29,7 +29,10 @@ final class OwnMessages {
     };
   }
 
-  /** Returns whether a signed message is the vote or proposal that the driver asked for. */
+  /**
+   * Returns whether the signed message {@code own} is the vote or proposal that the consensus state
+   * machine requested in {@code wanted}.
+   */
   static boolean says(DriverOutput wanted, OwnMessage own) {
     return switch (own) {
       case OwnMessage.OfVote(SignedVote signed) ->
@@ -46,8 +49,8 @@ final class OwnMessages {
   }
 
   /**
-   * Returns the effects that resend this validator's messages of the current round and the polka of
-   * the valid value.
+   * Returns the effects that broadcast this validator's votes and proposal of the current round
+   * again. After round 0, they also broadcast the polka certificate of Tendermint's valid value.
    */
   static List<Effect> repeat(HeightState height) {
     List<Effect> again = new ArrayList<>();

@@ -24,14 +24,14 @@ final class PeerLimits {
   static final int MAX_SHOWN = 64;
 
   /**
-   * The maximum number of future-round messages accepted per sender and author during one round.
-   * {@link VoteKeeper} keeps fewer.
+   * The maximum number of future-round messages from one signer that one peer may deliver during a
+   * round. Of these, {@link VoteKeeper} stores only the votes of the highest few rounds.
    */
   static final int MAX_FUTURE_MESSAGES = 16;
 
   /**
-   * A response sent to a peer: a block body if {@code value} is present, otherwise the response to
-   * a height query.
+   * The key for counting the responses sent to a peer. {@code value} is the hash of the requested
+   * block, or empty if the peer asked for the votes of the height.
    */
   record Served(String peer, Optional<Hash> value) implements Comparable<Served> {
     private static final Comparator<Served> ORDER =
@@ -56,7 +56,10 @@ final class PeerLimits {
     }
   }
 
-  /** The committee member that delivered a message, and the validator that signed it. */
+  /**
+   * The key for counting future-round messages: the committee member that delivered a message, and
+   * the validator that signed it.
+   */
   record Relayed(PublicKey sender, PublicKey author) implements Comparable<Relayed> {
     private static final Comparator<Relayed> ORDER =
         Comparator.comparing(Relayed::sender).thenComparing(Relayed::author);
@@ -84,7 +87,10 @@ final class PeerLimits {
     return serves(new Served(peer.name(), Optional.of(value)));
   }
 
-  /** Counts a height query, and returns whether it is within the peer's limit for this round. */
+  /**
+   * Counts a peer's request for this height's votes, and returns whether the request is within the
+   * peer's limit for this round.
+   */
   boolean servesHeight(PeerIdentity peer) {
     return serves(new Served(peer.name(), Optional.empty()));
   }
@@ -103,11 +109,13 @@ final class PeerLimits {
   }
 
   /**
-   * Counts a future-round message, and returns whether its signature may be verified.
+   * Counts a message for a future round against its quota, and returns whether the message may be
+   * processed.
    *
-   * <p>The quota is per sender and author, so a peer cannot use up another peer's quota.
-   * Non-members have no quota. A lagging validator can still skip ahead, because each member sends
-   * it the later round.
+   * <p>There is one quota for each combination of delivering peer and signer, so a peer cannot use
+   * up another peer's quota. Future-round messages from peers outside the committee are always
+   * refused. A lagging validator can still skip to a later round, because each committee member
+   * sends its votes directly.
    */
   boolean hasRoomFor(PeerIdentity peer, PublicKey author) {
     return peer.validator()
@@ -117,7 +125,10 @@ final class PeerLimits {
         .isPresent();
   }
 
-  /** Resets the per-round counters, at a new round or when this node sends a new height query. */
+  /**
+   * Resets each peer's counts of answered requests and future-round messages. This is called at a
+   * new round, and when this node asks its peers for their votes.
+   */
   void reset() {
     served.clear();
     later.clear();

@@ -11,8 +11,9 @@ import org.alphadelta.consensus.signing.SafetyViolation;
 
 /**
  * Restores the state of a height after a restart, before any live message is handled. It replays
- * the write-ahead log without sending anything (consensus rule 22). It then adds the last message
- * from the signing state if the log lacks it (consensus rule 24).
+ * the write-ahead log without sending anything (consensus rule 22). If a crash kept this
+ * validator's last signed message out of the log, that message is restored from the signing state
+ * (consensus rule 24).
  */
 final class Replay {
   private final ConsensusLog log;
@@ -52,7 +53,10 @@ final class Replay {
     }
   }
 
-  /** Restores a validation result. The log does not keep the reason for a rejection. */
+  /**
+   * Converts a block validation result from the write-ahead log back into a {@link Validity}. The
+   * log does not store why a block was invalid, so a generic reason is used.
+   */
   private static Validity validity(LogEntry.Judged entry) {
     return entry.valid()
         ? new Validity.Valid()

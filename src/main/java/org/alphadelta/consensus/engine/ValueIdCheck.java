@@ -4,9 +4,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 
 /**
- * Checks that a block body matches a block hash. The check must be pure and cheap, and must not
- * throw. It does not validate the block, so a wrong body from a peer cannot get a good hash marked
- * invalid.
+ * Checks that a received block body has the given block hash, before the block is validated.
+ * Without this check, a peer could send a wrong body and get a good block's hash marked invalid.
+ * The check must be pure and cheap, and must not throw.
  */
 @FunctionalInterface
 public interface ValueIdCheck {

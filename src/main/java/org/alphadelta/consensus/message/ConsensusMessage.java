@@ -72,8 +72,8 @@ public sealed interface ConsensusMessage extends Canonical {
   }
 
   /**
-   * Carries a polka certificate to validators that may have missed its prevotes (addition (b) to
-   * the paper).
+   * Carries a polka certificate to validators that may have missed its prevotes. This message is
+   * addition (b) to the Tendermint paper; see {@code docs/consensus-rules.md}.
    */
   record PolkaMessage(PolkaCertificate certificate) implements ConsensusMessage {
     public static final Codec<PolkaMessage> CODEC =
@@ -157,7 +157,7 @@ public sealed interface ConsensusMessage extends Canonical {
       List<SignedVote> votes,
       List<PolkaCertificate> polkas)
       implements ConsensusMessage {
-    /** The maximum number of proposals in a response to a height query. */
+    /** The maximum number of proposals in one response to a {@link HeightQuery}. */
     public static final int MAX_PROPOSALS = 64;
 
     public static final int MAX_VOTES = 8192;

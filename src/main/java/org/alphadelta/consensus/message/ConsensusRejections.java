@@ -5,7 +5,7 @@ import org.alphadelta.core.Rejection;
 
 /**
  * Creates the rejections of consensus: invalid certificates, invalid peer messages, and signing
- * requests that the signing state refuses.
+ * requests that the double-signing protection refuses.
  */
 public final class ConsensusRejections {
   private ConsensusRejections() {}

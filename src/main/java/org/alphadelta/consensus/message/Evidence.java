@@ -42,8 +42,8 @@ public sealed interface Evidence extends Canonical {
   int round();
 
   /**
-   * Returns a key that identifies the offence, for deduplication. It ignores signatures,
-   * certificates and the order of the two messages.
+   * Returns a key for detecting duplicate evidence of the same offence. The key ignores signatures,
+   * attached certificates and, for a double vote or proposal, the order of the two messages.
    */
   Bytes essence();
 
@@ -123,8 +123,8 @@ public sealed interface Evidence extends Canonical {
   }
 
   /**
-   * A vote from a key that left the chain in an upgrade. The vote is above {@code lastHeight}, the
-   * last height at which the key may sign.
+   * Evidence that a validator voted on a chain after leaving it in an upgrade. The vote's height is
+   * above {@code lastHeight}, the last height at which the validator was allowed to sign.
    */
   record DepartedSignature(ChainId chain, SignedVote vote, long lastHeight) implements Evidence {
     @Override
@@ -156,8 +156,9 @@ public sealed interface Evidence extends Canonical {
   }
 
   /**
-   * A proposal from a key that left the chain in an upgrade. The proposal is above {@code
-   * lastHeight}, the last height at which the key may sign.
+   * Evidence that a validator proposed a block on a chain after leaving it in an upgrade. The
+   * proposal's height is above {@code lastHeight}, the last height at which the validator was
+   * allowed to sign.
    */
   record DepartedProposal(ChainId chain, SignedProposal proposal, long lastHeight)
       implements Evidence {

@@ -21,7 +21,10 @@ public record Offence(Optional<ChainId> chain, Evidence evidence) implements Can
           Field.of(2, "evidence", FieldType.message(Evidence.CODEC), Offence::evidence),
           Offence::new);
 
-  /** Returns the codec for the older format, which holds only the evidence. */
+  /**
+   * Returns the codec for the format of earlier adn versions, which stored the evidence without a
+   * chain id.
+   */
   public static Codec<Offence> withoutChain() {
     return Evidence.CODEC.as(
         evidence -> new Offence(Optional.empty(), evidence), Offence::evidence);

@@ -1,8 +1,8 @@
 package org.alphadelta.consensus.message;
 
 /**
- * The steps of a consensus round: the paper's three, plus UNSTARTED before a round and DECIDED
- * after the decision.
+ * The steps of a consensus round: Tendermint's propose, prevote and precommit, plus UNSTARTED
+ * before a round begins and DECIDED once the height's block is decided.
  */
 public enum Step {
   UNSTARTED,

@@ -9,8 +9,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * One validator's signature in a certificate. The signed vote is rebuilt from the certificate's
- * fields.
+ * One validator's signature in a commit or polka certificate. The signed vote is not stored,
+ * because it can be rebuilt from the certificate's height, round and block hash.
  */
 public record VoteSignature(PublicKey validator, Signature signature) implements Canonical {
   public static final Codec<VoteSignature> CODEC =

@@ -28,12 +28,15 @@ import org.alphadelta.core.chain.Committee;
  */
 public final class Driver {
   /**
-   * The maximum number of polka certificates kept per round. With less than a third faulty, a round
-   * has at most one polka.
+   * The maximum number of polka certificates kept per round. A round has at most one polka as long
+   * as less than a third of the validators are faulty.
    */
   public static final int MAX_POLKAS_PER_ROUND = 2;
 
-  /** The next state, and the outputs in order. */
+  /**
+   * The result of {@link Driver#step}: the new consensus state, and the outputs that the caller
+   * must perform in order.
+   */
   public record Next(Driver driver, List<DriverOutput> outputs) {}
 
   /**
@@ -55,7 +58,8 @@ public final class Driver {
   /**
    * This node's participation in the height.
    *
-   * @param acting whether the node takes part yet, or only listens
+   * @param acting true if the node runs the rounds; false while it only collects messages after a
+   *     restart
    * @param awaitingValue the round for which a block has been requested but not yet built
    */
   public record Participation(boolean acting, Optional<Integer> awaitingValue) {}
@@ -108,14 +112,17 @@ public final class Driver {
     return setup.proposer(of);
   }
 
-  /** Returns whether the driver is waiting for a block to propose in this round. */
+  /**
+   * Returns whether this validator, as the proposer of round {@code of}, is still waiting for its
+   * block to be built.
+   */
   public boolean awaits(int of) {
     return participation.awaitingValue().filter(r -> r == of).isPresent()
         && round.isCurrent(of)
         && round.step() == Step.PROPOSE;
   }
 
-  /** Returns whether this timer can still have an effect. */
+  /** Returns whether the round is still in a step in which this timer's expiry has an effect. */
   public boolean awaits(Timeout timeout) {
     return switch (timeout.kind()) {
       case PROPOSE -> round.step() == Step.PROPOSE;
@@ -133,7 +140,10 @@ public final class Driver {
         .isPresent();
   }
 
-  /** Returns whether a vote can still have an effect. It cannot once its value has a quorum. */
+  /**
+   * Returns whether counting this vote can still change anything. It cannot once a quorum has cast
+   * the same type of vote for the same block (or nil) in that round.
+   */
   public boolean useful(Vote vote) {
     return !votes.quorum(vote.type(), vote.round(), vote.value());
   }
@@ -164,8 +174,8 @@ public final class Driver {
   }
 
   /**
-   * Returns whether to keep this block's body: it was proposed for a round no later than the next,
-   * or a quorum voted for it.
+   * Returns whether the body of the block with this hash is worth storing. It is if the block was
+   * proposed in a round up to the current round + 1, or if a quorum voted for it.
    */
   public boolean wants(Hash value) {
     return proposals.rounds().entrySet().stream()
@@ -182,8 +192,8 @@ public final class Driver {
   }
 
   /**
-   * Returns the blocks that are needed now but not validated yet, with the validators that should
-   * have them.
+   * Returns the blocks that consensus is waiting for: those that are proposed in this round or have
+   * a quorum, but are not validated yet. Each comes with the validators that should have its body.
    */
   public List<DriverOutput.MissingValue> missing() {
     List<DriverOutput.MissingValue> found = new ArrayList<>();
@@ -211,8 +221,8 @@ public final class Driver {
   }
 
   /**
-   * Builds the response to a height query from all proposals, all polkas and at most {@code limit}
-   * votes, latest rounds first.
+   * Builds the response for a peer that asked for this height's messages. It holds all proposals,
+   * all polka certificates and at most {@code limit} votes, taken from the latest rounds first.
    */
   public ConsensusMessage.HeightAnswer answer(int limit) {
     return new ConsensusMessage.HeightAnswer(

@@ -12,8 +12,9 @@ import org.alphadelta.core.Hash;
  */
 public sealed interface DriverInput {
   /**
-   * Switches between taking part and only listening. The first {@code true} enters the first round,
-   * and a later {@code true} resumes the current round.
+   * Tells the state machine to run the rounds ({@code true}) or only to collect messages ({@code
+   * false}). The first {@code true} enters the first round, and a later {@code true} resumes the
+   * current round.
    */
   record Act(boolean acting) implements DriverInput {}
 
@@ -24,8 +25,8 @@ public sealed interface DriverInput {
   record PolkaSeen(PolkaCertificate certificate) implements DriverInput {}
 
   /**
-   * This validator signed a message. If a crash lost the inputs that led to it, the message
-   * restores the round, step and lock.
+   * Reports a vote or proposal that this validator signed. If a crash lost the inputs that led to
+   * the message, the round, step and lock are restored from the message itself.
    */
   record OwnSigned(OwnMessage message) implements DriverInput {}
 

@@ -13,8 +13,8 @@ import org.alphadelta.core.Rejection;
 /** An output of the {@link Driver} of one height. Outputs must be performed in order. */
 public sealed interface DriverOutput {
   /**
-   * Proposes a value. A re-proposal carries the polka certificate of its valid round (addition (a)
-   * to the paper).
+   * Asks the engine to sign and broadcast a block proposal. A re-proposal carries the polka
+   * certificate of its valid round, which is addition (a) to the Tendermint paper.
    */
   record Propose(
       int round, Hash value, Optional<Integer> validRound, Optional<PolkaCertificate> polka)
@@ -31,22 +31,22 @@ public sealed interface DriverOutput {
   record Decide(CommitCertificate certificate) implements DriverOutput {}
 
   /**
-   * Broadcasts a polka certificate, so that peers that missed prevotes learn the valid value
-   * (addition (b) to the paper).
+   * Asks the engine to broadcast a polka certificate, so that peers that missed some prevotes can
+   * update their valid value. This is addition (b) to the Tendermint paper.
    */
   record ShowPolka(PolkaCertificate certificate) implements DriverOutput {}
 
   record EvidenceFound(Evidence evidence) implements DriverOutput {}
 
   /**
-   * A block is needed but has not been validated on this node. The {@code holders} should have its
-   * body.
+   * Reports that consensus needs a block that this node has not validated yet. {@code holders} are
+   * the validators that proposed it or voted for it, and so should have its body.
    */
   record MissingValue(Hash value, List<PublicKey> holders) implements DriverOutput {}
 
   /**
-   * More than two thirds precommitted a block that this node finds invalid. Either they are faulty,
-   * or this node is.
+   * More than two thirds of the validators precommitted a block that this node finds invalid.
+   * Either those validators are faulty, or this node is.
    */
   record QuorumForInvalid(int round, Hash value, Rejection reason) implements DriverOutput {}
 }

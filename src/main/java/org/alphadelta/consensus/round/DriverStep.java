@@ -18,8 +18,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Computes one step of a {@link Driver}. It applies one input, then applies the algorithm's rules
- * until none is enabled. Each instance is used once.
+ * Computes one step of a {@link Driver}. It applies one input, then applies the rules of the
+ * Tendermint algorithm until no rule matches. Each instance is used once.
  */
 public final class DriverStep {
   private final Driver.Setup setup;

@@ -39,8 +39,9 @@ import org.alphadelta.core.Rejection;
  */
 public final class Multiplexer {
   /**
-   * The next input for the round state, if any rule is enabled. {@code invalid} reports precommit
-   * quorums for blocks that this node finds invalid.
+   * The result of evaluating the Tendermint rules once. {@code input} is the next input for the
+   * {@link RoundState}, or empty if no rule matches. {@code invalid} reports precommit quorums for
+   * blocks that this node finds invalid.
    */
   record Result(Optional<RoundInput> input, List<DriverOutput> invalid) {
     Result {
@@ -55,7 +56,8 @@ public final class Multiplexer {
   private final boolean polkaIsNew;
 
   /**
-   * Creates a multiplexer for one evaluation.
+   * Prepares one evaluation of the Tendermint rules against the driver's current votes and
+   * proposals.
    *
    * @param polkaIsNew whether a polka of the current round became known since the last evaluation
    */
@@ -113,8 +115,9 @@ public final class Multiplexer {
   }
 
   /**
-   * Evaluates paper lines 22 and 28. Only the first proposal of the round counts, because an honest
-   * proposer sends only one.
+   * Returns the input that makes this validator prevote on the current round's proposal, once the
+   * block has been validated (paper lines 22 and 28). Only the first proposal of the round counts,
+   * because an honest proposer sends only one.
    */
   private Optional<RoundInput> proposed(int here) {
     return proposals.of(here).stream()
@@ -136,8 +139,8 @@ public final class Multiplexer {
   }
 
   /**
-   * Evaluates a re-proposal. It has no effect until the polka of its valid round is known
-   * (consensus rule 5).
+   * Returns the input for a proposal that repeats a block from an earlier round. Returns empty
+   * until the block's polka in {@code validRound} is known (consensus rule 5).
    */
   private Optional<RoundInput> again(int here, int validRound, Hash value) {
     if (!driver.knowsPolka(validRound, value) || validRound >= here) {
@@ -178,8 +181,8 @@ public final class Multiplexer {
   }
 
   /**
-   * Returns the input for the latest polka of an earlier round, if that polka would update the
-   * valid value.
+   * Looks for a polka of an earlier round that is newer than Tendermint's valid value. Returns the
+   * input that makes the latest such polka's block the valid value.
    */
   private Optional<RoundInput> latePolka(int here) {
     int first = state.valid().map(v -> v.round() + 1).orElse(0);

@@ -16,8 +16,8 @@ import org.alphadelta.core.PublicKey;
  * Stores the proposals of one height by round, in order of arrival. Block bodies are stored
  * elsewhere, because a proposal can arrive without its body (consensus rule 15).
  *
- * <p>Memory is bounded. A round keeps two proposals, plus any that a quorum voted for. Of a
- * proposer's future rounds, only the highest few are kept.
+ * <p>Memory is bounded. A round keeps two proposals, plus any that a quorum voted for. If one
+ * proposer sends proposals for many future rounds, only those of the highest few rounds are kept.
  */
 public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
   public static final int MAX_PER_ROUND = 2;
@@ -35,7 +35,10 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
     return of(proposal.round()).stream().anyMatch(p -> p.proposal().equals(proposal));
   }
 
-  /** Returns whether the proposal is new and within the limit for its round. */
+  /**
+   * Returns whether to store a proposal. Its block must be new for its round. The round must also
+   * have room for another proposal, unless a quorum voted for the block.
+   */
   boolean keeps(BlockProposal proposal, boolean quorumBehind) {
     return !names(proposal.round(), proposal.value())
         && (of(proposal.round()).size() < MAX_PER_ROUND || quorumBehind);

@@ -10,7 +10,10 @@ import org.alphadelta.core.chain.Committee;
  */
 @FunctionalInterface
 public interface Proposers {
-  /** Round-robin in key order. Each new height and each new round moves on to the next member. */
+  /**
+   * Selects proposers round-robin in the order of their keys. Each new height and each new round
+   * moves on to the next committee member.
+   */
   Proposers ROTATING =
       (height, round, committee) -> {
         List<PublicKey> keys = committee.keys();

@@ -7,7 +7,10 @@ import org.alphadelta.core.Hash;
  * become true, not a network message.
  */
 public sealed interface RoundInput {
-  /** Enters a round, as its proposer or not (paper line 11). */
+  /**
+   * Starts a round (paper line 11). {@code proposer} is true if this validator proposes in that
+   * round.
+   */
   record NewRound(int round, boolean proposer) implements RoundInput {}
 
   /** The block that the proposer requested has been built (paper line 18). */
@@ -55,8 +58,8 @@ public sealed interface RoundInput {
   record Elapsed(Timeout timeout) implements RoundInput {}
 
   /**
-   * The polka of an earlier round became known late, so its value can be proposed again (addition
-   * (b) to the paper).
+   * The polka of an earlier round became known only after that round ended. Its block becomes the
+   * valid value, so it can be proposed again. This is addition (b) to the Tendermint paper.
    */
   record LatePolka(Hash value, int round) implements RoundInput {}
 }

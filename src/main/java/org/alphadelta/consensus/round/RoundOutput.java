@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Hash;
 
-/** An action that the {@link RoundState} asks the driver to perform. */
+/** An action that the Tendermint state machine ({@link RoundState}) asks its caller to perform. */
 public sealed interface RoundOutput {
   /** Proposes a value (paper line 19). {@code validRound} is empty for a new block. */
   record Propose(int round, Hash value, Optional<Integer> validRound) implements RoundOutput {}
@@ -16,7 +16,7 @@ public sealed interface RoundOutput {
 
   record Arm(TimeoutKind kind, int round) implements RoundOutput {}
 
-  /** Ends the current round and enters this round (paper lines 55 and 65). */
+  /** Ends the current round and enters the given round (paper lines 55 and 65). */
   record EnterRound(int round) implements RoundOutput {}
 
   /** Decides the value for this height (paper line 51). */

@@ -47,13 +47,19 @@ public record RoundState(
     boolean prevoteArmed,
     boolean precommitArmed) {
 
-  /** The result of applying an input. */
+  /**
+   * The result of applying an input to the Tendermint state machine: a transition, or a report that
+   * the input is illegal.
+   */
   public sealed interface Applied {}
 
   /** The next state, and the outputs to perform in order. */
   public record Transition(RoundState state, List<RoundOutput> outputs) implements Applied {}
 
-  /** The input is illegal in this state, which means that the driver has a bug. */
+  /**
+   * Reports that the input is illegal in this state of the Tendermint state machine, which means
+   * that the calling code has a bug.
+   */
   public record Impossible(RoundState state, RoundInput input) implements Applied {}
 
   private record Arm(Step step, RoundInput input) {}
@@ -121,8 +127,9 @@ public record RoundState(
   }
 
   /**
-   * Restores the round, step and lock that this validator's own vote implies, after a crash lost
-   * the inputs that led to it (consensus rule 24).
+   * Returns the state with the round, step and lock that this validator must have had when it
+   * signed the given vote. This recovers the state if a crash lost the inputs that led to the vote
+   * (consensus rule 24).
    */
   RoundState restored(Vote own) {
     RoundState there = isLater(own.round()) ? entered(own.round()) : this;
@@ -138,18 +145,25 @@ public record RoundState(
     };
   }
 
-  /** Restores the round that this validator's own proposal implies. */
+  /**
+   * Returns the state advanced to the round of a proposal that this validator signed. This recovers
+   * the round if a crash lost the inputs that led to the proposal.
+   */
   RoundState restored(BlockProposal own) {
     return isLater(own.round()) ? entered(own.round()) : this;
   }
 
-  /** Returns whether this is the round entered last. */
+  /**
+   * Returns whether {@code candidate} is the current round, meaning the round that was entered
+   * last.
+   */
   public boolean isCurrent(int candidate) {
     return round.filter(r -> r == candidate).isPresent();
   }
 
   /**
-   * Returns whether this round is after the current round. Before the first round, every round is.
+   * Returns whether {@code candidate} is after the current round. Always returns true before the
+   * first round has started.
    */
   public boolean isLater(int candidate) {
     return round.filter(r -> candidate <= r).isEmpty();
@@ -201,8 +215,8 @@ public record RoundState(
   }
 
   /**
-   * Prevotes the value unless this validator is locked on another value, and nil otherwise (paper
-   * lines 23 and 29).
+   * Prevotes for the block, or for nil if this validator's lock on another block forbids that
+   * (paper lines 23 and 29).
    */
   private Transition prevote(Hash value, boolean unlocked) {
     return unlocked || locked.filter(l -> l.value().equals(value)).isPresent()
@@ -267,7 +281,10 @@ public record RoundState(
         height, round, step, locked, Optional.of(value), prevoteArmed, precommitArmed);
   }
 
-  /** Sets the locked value and the valid value, unless they are already from a later round. */
+  /**
+   * Sets Tendermint's locked value and valid value to the given block and round. Either is left
+   * unchanged if it is already from a later round.
+   */
   private RoundState relocked(RoundValue value) {
     boolean laterValid = valid.filter(v -> v.round() > value.round()).isPresent();
     boolean laterLock = locked.filter(l -> l.round() > value.round()).isPresent();

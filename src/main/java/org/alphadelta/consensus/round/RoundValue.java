@@ -2,7 +2,7 @@ package org.alphadelta.consensus.round;
 
 import org.alphadelta.core.Hash;
 
-/** A value and the round in which a quorum voted for it. */
+/** A block hash and the round in which a quorum voted for that block. */
 public record RoundValue(int round, Hash value) {
   public RoundValue {
     if (round < 0) {

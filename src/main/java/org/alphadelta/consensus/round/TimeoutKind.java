@@ -4,8 +4,8 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * The kinds of consensus timer: the paper's three, and REPAIR, which resends and requests lost
- * messages while a round is stalled.
+ * The kinds of consensus timer: Tendermint's propose, prevote and precommit timeouts, and REPAIR.
+ * While a round is stalled, REPAIR makes the node resend its own messages and ask peers for theirs.
  */
 public enum TimeoutKind implements Numbered {
   PROPOSE,

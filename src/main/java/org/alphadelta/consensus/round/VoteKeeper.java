@@ -20,9 +20,9 @@ import org.alphadelta.core.chain.Committee;
  * Immutable. Only a validator's first vote for a step counts. A conflicting vote is evidence and
  * adds no weight (consensus rule 2).
  *
- * <p>If one vote crosses several thresholds, the first of these is reported (consensus rule 4): a
- * precommit quorum for a value, a round skip, a prevote quorum for a value or nil, a quorum for
- * anything.
+ * <p>If one vote crosses several thresholds, only the first in this list is reported (consensus
+ * rule 4): a precommit quorum for a block; more than a third voting in a later round; a prevote
+ * quorum for a block or nil; a quorum for any mix of blocks and nil.
  */
 public final class VoteKeeper {
   /**
@@ -31,7 +31,10 @@ public final class VoteKeeper {
    */
   public static final int MAX_FUTURE_ROUNDS = 4;
 
-  /** The result of adding a vote. {@code counted} is false if the vote changed no count. */
+  /**
+   * The result of adding a vote: the new vote counts, any threshold that the vote crossed, and
+   * evidence if it was a double vote. {@code counted} is false if the vote was ignored.
+   */
   public record Added(
       VoteKeeper keeper,
       boolean counted,
@@ -73,7 +76,7 @@ public final class VoteKeeper {
     this.rounds = rounds;
   }
 
-  /** Creates an empty keeper in which every member has weight 1. */
+  /** Creates a vote counter without votes, in which every committee member has weight 1. */
   public static VoteKeeper of(Committee committee) {
     SortedMap<PublicKey, Long> weights = new TreeMap<>();
     committee.keys().forEach(k -> weights.put(k, 1L));

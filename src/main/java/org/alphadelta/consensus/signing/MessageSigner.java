@@ -15,8 +15,9 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Signs all consensus messages. It checks the signing state first, and stores the new state before
- * it releases a signature (consensus rules 20, 21, 24).
+ * Signs this validator's votes and proposals, with protection against double signing. It checks
+ * each message against the stored record of the last signature, and durably updates that record
+ * before it returns the new signature (consensus rules 20, 21, 24).
  */
 public final class MessageSigner {
   private static final Signature NONE = Signature.of(new byte[Signature.LENGTH]);
@@ -52,8 +53,9 @@ public final class MessageSigner {
   }
 
   /**
-   * Loads the signing state on first use. A missing state means that the disk was lost or restored
-   * (consensus rule 25).
+   * Returns the signing state (the record of this key's last signature), loading it on first use.
+   * If it is missing, the disk was lost or restored from a backup, and a {@link SafetyViolation} is
+   * thrown (consensus rule 25).
    */
   SignRecord open() throws IOException, SafetyViolation {
     if (record.isEmpty()) {
@@ -121,10 +123,11 @@ public final class MessageSigner {
   }
 
   /**
-   * Checks a valid signature of this validator's key, received from the network, against the
-   * signing state (consensus rule 25).
+   * Checks that a message received from the network with a valid signature of this validator's key
+   * could have been signed by this node. If not, another process uses the key or the disk has lost
+   * data (consensus rule 25).
    *
-   * @throws SafetyViolation if this node cannot have created the signature
+   * @throws SafetyViolation if the message contradicts the stored record of the last signature
    */
   public void compare(OwnMessage seen) throws IOException, SafetyViolation {
     if (open().contradicts(seen)) {
@@ -139,10 +142,11 @@ public final class MessageSigner {
   }
 
   /**
-   * Checks this validator's messages in the write-ahead log of a height against the signing state
-   * (consensus rule 24).
+   * After a restart, compares this validator's messages in the write-ahead log with the stored
+   * record of its last signature. A crash can keep the last signed message out of the log. Any
+   * other mismatch is a {@link SafetyViolation} (consensus rule 24).
    *
-   * @return the last signed message, if it is the only message that the log lacks
+   * @return the last signed message if the log lacks it, or empty if nothing needs restoring
    */
   public Optional<OwnMessage> missingIn(List<OwnMessage> logged, long height)
       throws IOException, SafetyViolation {

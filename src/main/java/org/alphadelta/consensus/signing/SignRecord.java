@@ -72,8 +72,9 @@ public record SignRecord(
   }
 
   /**
-   * Creates the initial signing state. It is created once, when a genesis is accepted, and synced
-   * before any other data of that chain.
+   * Creates the signing state of a key that has signed nothing on this chain. A node does this
+   * once, when it accepts the genesis, and syncs the result to disk before any other data of that
+   * chain.
    */
   public static SignRecord fresh(ChainId chain, PublicKey key) {
     return new SignRecord(chain, key, Position.NONE, Optional.empty(), 0, Optional.empty());
@@ -111,8 +112,8 @@ public record SignRecord(
   }
 
   /**
-   * Returns this record with its message count set to the number of this validator's messages in
-   * the log.
+   * Returns a copy of this record with {@code ordinal}, the number of messages signed at the
+   * record's height, set to {@code messages}.
    */
   SignRecord counting(long messages) {
     return new SignRecord(chain, key, watermark, last, messages, lastHeight);
@@ -134,9 +135,10 @@ public record SignRecord(
   }
 
   /**
-   * Returns whether a valid signature of this key contradicts the record. It does if it is later
-   * than the last signed position, or at that position with different content. Then another process
-   * uses the key, or this disk is out of date.
+   * Returns whether a validly signed message of this key cannot have come from this node. That is
+   * the case if the message is after the last recorded height, round and step, or differs from the
+   * message recorded there. Either another process uses the key, or this node's disk is out of
+   * date.
    */
   public boolean contradicts(OwnMessage seen) {
     int order = seen.position().compareTo(watermark);
@@ -153,10 +155,10 @@ public record SignRecord(
   }
 
   /**
-   * Returns a record that refuses to sign up to the position {@code raised}, at the operator's
-   * request.
+   * Returns a record that refuses to sign at or below the height, round and step {@code raised}.
+   * This is used at the operator's request.
    *
-   * @throws IllegalArgumentException if that position is not above the current watermark
+   * @throws IllegalArgumentException if the record already refuses to sign at that position
    */
   public SignRecord raisedTo(Position raised) {
     if (raised.compareTo(watermark) <= 0) {

@@ -8,8 +8,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The final Alpha block that a Delta block refers to. Delta's genesis refers to Alpha's genesis,
- * height 0.
+ * A reference from a block of the Delta chain to a final block of the Alpha chain. Delta's genesis
+ * refers to Alpha's genesis, at height 0.
  */
 public record Anchor(long height, Hash hash) implements Canonical {
   public static final Codec<Anchor> CODEC =

@@ -8,8 +8,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Identifies a chain by network, generation, kind and the hash of its genesis header. It is
- * included in signed bytes, so a signature is valid on one chain only.
+ * Identifies a chain by its network, its generation (how often that network has received a new
+ * genesis), its kind (Alpha or Delta) and its genesis hash. Every signature covers a chain id, so a
+ * signature is valid on one chain only.
  */
 public record ChainId(NetworkId network, int generation, ChainKind kind, Hash genesis)
     implements Canonical {

@@ -7,12 +7,13 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The parameters of a chain, fixed by its genesis. Periods are measured in Alpha blocks.
+ * The parameters of a chain, fixed by its genesis. Most of them set the timing of upgrade
+ * proposals, measured in blocks of the Alpha chain.
  *
  * @param blockIntervalMillis the delay before an empty block is proposed
  * @param votingPeriod the number of blocks after a proposal's inclusion in which votes count
  * @param notice the minimum number of blocks between the end of voting and activation
- * @param freeze the number of blocks before activation in which readiness is no longer accepted
+ * @param freeze how many blocks before activation validators must have reported that they are ready
  * @param horizon the maximum number of blocks between a proposal's inclusion and its activation
  * @param resubmissionPause the number of blocks that a proposer must wait after its last proposal
  *     closed

@@ -16,8 +16,9 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 
 /**
- * The validator set of a chain at some height, sorted by key. Every member has voting weight 1. A
- * chain whose next committee is empty has concluded and produces no more blocks.
+ * The validator set of a chain at some height, sorted by key. Every member has voting weight 1. If
+ * all validators leave a chain in an upgrade, its committee becomes empty and it produces no more
+ * blocks.
  */
 public record Committee(List<Member> members) implements Canonical {
   /** The maximum committee size. A genesis or an upgrade proposal with more members is rejected. */
@@ -102,7 +103,8 @@ public record Committee(List<Member> members) implements Canonical {
   }
 
   /**
-   * Returns the hash by which headers identify this committee. An empty committee has a hash too.
+   * Returns the hash by which block headers identify this committee. The hash is also defined for
+   * an empty committee.
    */
   public Hash hash() {
     return Sha256.tagged("adn/committee", canonical());

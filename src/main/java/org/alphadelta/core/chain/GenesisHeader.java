@@ -12,7 +12,8 @@ import org.alphadelta.core.codec.FieldType;
 /**
  * The header of a chain's genesis block. Its hash identifies the chain.
  *
- * @param predecessor the Alpha genesis hash of the source chain, if an upgrade created this chain
+ * @param predecessor if an upgrade created this chain, the Alpha genesis hash of the network that
+ *     was upgraded
  * @param deltaMinAlphaBlocks the height that Alpha must reach before Delta can produce block 1
  * @param anchor a reference to Alpha's genesis at height 0; present only for Delta
  */
@@ -54,7 +55,11 @@ public record GenesisHeader(
     }
   }
 
-  /** Checks that the generation and {@code deltaMinAlphaBlocks} are not negative. */
+  /**
+   * Checks two numeric fields of a genesis: the generation and {@code deltaMinAlphaBlocks}.
+   *
+   * @throws IllegalArgumentException if either is negative
+   */
   public static void requireNotNegative(int generation, long deltaMinAlphaBlocks) {
     if (generation < 0 || deltaMinAlphaBlocks < 0) {
       throw new IllegalArgumentException(

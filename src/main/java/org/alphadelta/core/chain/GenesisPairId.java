@@ -9,8 +9,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Identifies the Alpha and Delta genesis of one network and generation by the hashes of their
- * headers.
+ * Identifies a chain pair, which is the Alpha and Delta chains of one network and generation, by
+ * the two genesis hashes.
  */
 public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash delta)
     implements Canonical {
@@ -25,8 +25,8 @@ public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash 
           GenesisPairId::new);
 
   /**
-   * Orders chain pairs as upgrades can follow each other: devnet, testnet, mainnet, and by
-   * generation within a network.
+   * Sorts ids in the order in which upgrades can create their chains: devnet, then testnet, then
+   * mainnet, and within a network by ascending generation.
    */
   public static final Comparator<GenesisPairId> BY_SUCCESSION =
       Comparator.comparing(GenesisPairId::network, Comparator.reverseOrder())
@@ -43,12 +43,18 @@ public record GenesisPairId(NetworkId network, int generation, Hash alpha, Hash 
     };
   }
 
-  /** Returns whether this chain pair comes after {@code other} in upgrade order. */
+  /**
+   * Returns whether these chains come after {@code other} in the order of upgrades: devnet, then
+   * testnet, then mainnet, and within a network by ascending generation.
+   */
   public boolean isLaterThan(GenesisPairId other) {
     return BY_SUCCESSION.compare(this, other) > 0;
   }
 
-  /** Returns the name of the directory for this chain pair, such as {@code testnet-g0-3f9c21aa}. */
+  /**
+   * Returns the name of the directory for these Alpha and Delta chains, such as {@code
+   * testnet-g0-3f9c21aa}: network, generation and the start of Alpha's genesis hash.
+   */
   public String directory() {
     return network.label() + "-g" + generation + "-" + alpha.brief();
   }

@@ -8,8 +8,8 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * The networks that adn knows. The number is included in signed bytes. Lower numbers are closer to
- * production.
+ * The networks that adn knows. Each has a number, which every signature covers. A network with a
+ * lower number is closer to production, so mainnet is 0.
  */
 public enum NetworkId implements Numbered, Labeled {
   MAINNET(0, "ax"),

@@ -5,8 +5,9 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * A committee member's role in governance. The votes of governors and of public validators are
- * counted separately. Both have the same weight in consensus.
+ * A committee member's role in upgrade votes: governor or public validator. An upgrade needs Yes
+ * votes from 67 % of the governors, so the two groups are counted separately. In consensus, both
+ * roles have the same weight.
  */
 public enum Role implements Numbered, Labeled {
   GOVERNOR,

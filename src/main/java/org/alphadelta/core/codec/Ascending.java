@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Sorts and checks lists that must be strictly ascending by a key, so that they have only one
- * encoding.
+ * Sorts lists by a key, and checks that they are strictly ascending. A fixed order gives each set
+ * of elements exactly one binary encoding.
  */
 public final class Ascending {
   private Ascending() {}

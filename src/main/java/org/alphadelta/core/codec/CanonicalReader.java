@@ -19,7 +19,10 @@ public final class CanonicalReader {
   private static final int MAX_VARINT_BYTES = 10;
   private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
-  /** Aborts decoding. {@link Codec} always catches it. */
+  /**
+   * Aborts decoding at the first invalid byte. {@link Codec#decode} catches this exception and
+   * returns its rejection.
+   */
   static final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -52,8 +55,8 @@ public final class CanonicalReader {
   }
 
   /**
-   * Reads a varint of at most 64 bits in its shortest form. The result may be negative as a {@code
-   * long}.
+   * Reads a varint of at most 64 bits in its shortest form. A value of 2^63 or more is returned as
+   * a negative {@code long}.
    */
   long varint(String type, int end) {
     int start = at;
@@ -79,7 +82,7 @@ public final class CanonicalReader {
 
   /**
    * Reads a number from 1 to {@code greatest}. Zero is rejected because the canonical encoding
-   * omits it.
+   * omits a field whose value is zero.
    */
   long number(String type, int field, int end, long greatest) {
     int start = at;

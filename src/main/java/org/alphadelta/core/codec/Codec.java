@@ -83,18 +83,20 @@ public abstract class Codec<T> {
   }
 
   /**
-   * Returns a codec for another type that uses this encoding, given conversions in both directions.
+   * Returns a codec for type {@code R} that reuses this codec's encoding. {@code from} converts a
+   * value after decoding, and {@code to} converts it before encoding.
    */
   public final <R> Codec<R> as(Function<T, R> from, Function<R, T> to) {
     return new MappedCodec<>(this, from, to);
   }
 
   /**
-   * Starts a codec for a sealed type whose subtypes share one protobuf message and use different
-   * field numbers.
+   * Returns a builder for the codec of a sealed type. All subtypes share one protobuf message, in
+   * which each subtype uses its own field numbers.
    *
-   * <p>A sealed interface with default methods must create the codecs of its subtypes itself,
-   * because Java initializes the interface before the subtypes.
+   * <p>If the sealed interface has default methods, create the subtypes' codecs in the interface
+   * itself. Java initializes such an interface first, so codec constants in the subtypes could
+   * still be null.
    */
   public static <T> UnionCodec.Members<T> union(String type, int cap, Class<T> sealed) {
     return new UnionCodec.Members<>(type, cap, sealed);

@@ -37,12 +37,18 @@ public final class Family<V> {
     cases.forEach(c -> byNumber.put(c.number, c));
   }
 
-  /** Starts the table for a sealed type. */
+  /**
+   * Returns a builder in which each subtype of a sealed type is assigned a field number and a
+   * codec.
+   */
   public static <V> Builder<V> of(Class<V> sealed) {
     return new Builder<>(sealed);
   }
 
-  /** Collects the subtypes, which must be added by ascending field number. */
+  /**
+   * Collects the subtypes of a sealed type for a {@link Family}. Add them by ascending field
+   * number.
+   */
   public static final class Builder<V> {
     private final Class<V> sealed;
     private final List<Case<V>> cases = new ArrayList<>();
@@ -67,7 +73,7 @@ public final class Family<V> {
     }
 
     /**
-     * Builds the table.
+     * Builds the mapping from the added subtypes to their field numbers and codecs.
      *
      * @throws IllegalStateException if a subtype of the sealed type was not added
      */

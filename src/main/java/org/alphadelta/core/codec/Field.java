@@ -41,8 +41,8 @@ public abstract class Field<T, V> {
   }
 
   /**
-   * Creates an optional field. A present scalar must not be zero or empty, because it would be read
-   * back as absent.
+   * Creates an optional field. If the value is a present scalar, it must not be zero or empty: the
+   * encoding omits such values, so the field would be decoded as absent.
    */
   public static <T, V> Field<T, Optional<V>> optional(
       int number, String name, FieldType<V> type, Function<T, Optional<V>> get) {
@@ -91,13 +91,16 @@ public abstract class Field<T, V> {
   abstract boolean isRepeated();
 
   /**
-   * Reads one occurrence of the field and combines it with the earlier occurrences in {@code
-   * before}.
+   * Reads one occurrence of this field from the input. For a repeated field, {@code before} holds
+   * the elements read so far, and the result is that list plus the new element.
    */
   abstract Object read(
       CanonicalReader in, String type, int number, int end, @Nullable Object before);
 
-  /** Returns the field's final value once the whole message has been read. */
+  /**
+   * Returns this field's value after the whole message has been read. {@code read} is the last
+   * result of {@link #read}, or null if the field did not occur.
+   */
   abstract V finished(CanonicalReader in, String type, @Nullable Object read);
 
   abstract void write(CanonicalWriter out, T value);

@@ -56,7 +56,7 @@ public abstract class FieldType<V> {
         found ->
             ofNumber
                 .apply(found)
-                .orElseThrow(() -> new IllegalArgumentException("unknown " + what + found)),
+                .orElseThrow(() -> new IllegalArgumentException("unknown " + what + " " + found)),
         number::applyAsInt);
   }
 
@@ -69,8 +69,8 @@ public abstract class FieldType<V> {
   }
 
   /**
-   * Returns a field type for another Java type that uses this encoding, given conversions in both
-   * directions.
+   * Returns a field type for {@code R} that reuses this type's encoding. {@code from} converts a
+   * value after decoding, and {@code to} converts it before encoding.
    */
   public final <R> FieldType<R> as(Function<V, R> from, Function<R, V> to) {
     return new Mapped<>(this, from, to);
@@ -284,8 +284,8 @@ public abstract class FieldType<V> {
   }
 
   /**
-   * Returns the end offset of a length-delimited scalar. An empty scalar is rejected because the
-   * canonical encoding omits it.
+   * Reads the length prefix of a bytes or string field and returns the offset at which the value
+   * ends. A length of zero is rejected, because the canonical encoding omits empty fields.
    */
   private static int filled(CanonicalReader in, String type, int field, int end) {
     int start = in.at();

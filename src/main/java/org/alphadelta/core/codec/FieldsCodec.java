@@ -97,7 +97,10 @@ final class FieldsCodec<T> extends Codec<T> {
       this.read = read;
     }
 
-    /** Returns the value of the next field, which must be {@code field}. */
+    /**
+     * Returns the decoded value of {@code field}. Call this once per field, in the order in which
+     * the fields were declared.
+     */
     <V> V of(Field<?, V> field) {
       return field.finished(in, type, read[taken++]);
     }

@@ -3,7 +3,10 @@ package org.alphadelta.core.codec;
 import java.util.List;
 import java.util.function.Function;
 
-/** A codec that converts values to another type and uses that type's encoding. */
+/**
+ * A codec for type {@code R} that converts each value to type {@code T} and reuses the codec of
+ * {@code T}.
+ */
 final class MappedCodec<T, R> extends Codec<R> {
   private final Codec<T> inner;
   private final Function<T, R> from;

@@ -8,8 +8,8 @@ public interface Numbered {
   int ordinal();
 
   /**
-   * Returns the encoded number, counting from 1 in declaration order. Add new constants at the end,
-   * because a test pins the numbers.
+   * Returns the number that encodes this constant: its position in the enum, counting from 1. Add
+   * new constants at the end, so that existing numbers do not change.
    */
   default int number() {
     return ordinal() + 1;

@@ -20,7 +20,10 @@ public interface BlockTimes {
 
   Optional<Long> millis(RatifierEvent decision);
 
-  /** Returns a lookup in the block stores of a home. Unreadable blocks have no time. */
+  /**
+   * Returns a {@link BlockTimes} that reads timestamps from the Alpha block stores of a home. It
+   * returns empty for a block that is missing or unreadable.
+   */
   static BlockTimes of(HomeLayout home) {
     return decision -> {
       try {

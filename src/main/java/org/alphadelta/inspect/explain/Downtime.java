@@ -19,8 +19,8 @@ final class Downtime {
   private Optional<JournalRecord> lastStart = Optional.empty();
 
   /**
-   * The sentence for a node start that is not reported yet. It is added only if another event of
-   * the story follows.
+   * A sentence about a node restart that has not been added to the explanation yet. It is held back
+   * because a restart after the proposal's last event is usually irrelevant.
    */
   private Optional<Story.Sentence> pendingStart = Optional.empty();
 
@@ -51,7 +51,10 @@ final class Downtime {
     lastOfProcess = Optional.of(record.id());
   }
 
-  /** Adds the node starts since the story's last event. Returns whether there were any. */
+  /**
+   * Adds a sentence to the explanation if the node has restarted since the last event that was
+   * explained. Returns whether a sentence was added.
+   */
   boolean tell() {
     boolean any = pendingStart.isPresent();
     pendingStart.ifPresent(sentence -> draft.say(sentence.text(), sentence.events()));
@@ -61,9 +64,11 @@ final class Downtime {
   }
 
   /**
-   * Adds a sentence if the node was, or may have been, down when the proposal was decided.
+   * Adds a sentence to the explanation if the node was, or may have been, down when the chain
+   * approved or closed a proposal.
    *
-   * @param followsStart whether this is the proposal's first record since the last start
+   * @param followsStart whether {@code record} is the first journal record about the proposal since
+   *     the node last started
    */
   void addDecision(JournalRecord record, RatifierEvent decision, boolean followsStart) {
     if (lastStart.isEmpty()) {

@@ -73,8 +73,9 @@ public final class NodeStories {
   }
 
   /**
-   * Explains the stop that {@code event} records, or the latest stop if it is empty. A killed
-   * process records no stop, so the following start is used instead.
+   * Explains why the node stopped. {@code event} selects the stop by its journal record; if it is
+   * empty, the latest stop is explained. A killed process writes no stop record, so the record of
+   * the next start stands for that stop.
    */
   public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);

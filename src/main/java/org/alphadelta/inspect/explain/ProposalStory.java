@@ -51,12 +51,14 @@ public final class ProposalStory {
   private Optional<EventId> decidedAt = Optional.empty();
 
   /**
-   * The latest approval of a different proposal. Such an approval ends the proposal that is being
-   * explained.
+   * The latest journal record that approves a proposal other than the one being explained. A chain
+   * can approve only one upgrade, so this record shows why the explained proposal lapsed.
    */
   private Optional<JournalRecord> other = Optional.empty();
 
-  /** The event that currently blocks the upgrade. */
+  /**
+   * The journal event that says why this node's upgrade is blocked, or empty if it is not blocked.
+   */
   private Optional<EventId> blocked = Optional.empty();
 
   private boolean upgraded;
@@ -77,14 +79,19 @@ public final class ProposalStory {
     return story.draft.story();
   }
 
-  /** Returns the proposal with the most recent event. */
+  /**
+   * Returns the id of the proposal that the journal mentions last, or empty if it mentions none.
+   */
   public static Optional<Hash> newest(RecordSource source, EventCodecs codecs) {
     return last(
         source,
         record -> codecs.subject(record).filter(of -> of.subject() != Correlation.Subject.JOIN));
   }
 
-  /** Returns the latest proposal that was approved or that this node prepared for. */
+  /**
+   * Returns the proposal id of the latest upgrade in the journal. A proposal counts as an upgrade
+   * once the chain has approved it, or once this node has begun to prepare for it.
+   */
   public static Optional<Hash> newestUpgrade(RecordSource source, EventCodecs codecs) {
     return last(
         source,
@@ -115,8 +122,9 @@ public final class ProposalStory {
   }
 
   /**
-   * Returns whether a record is of the given event kind. It compares names and not classes, because
-   * builds without the upgrade classes also read upgrade records.
+   * Returns whether a journal record holds an event of the given kind, such as {@code blocked}. It
+   * compares names instead of classes, because the mainnet build lacks the classes of the upgrade
+   * events.
    */
   private static boolean is(JournalRecord record, String kind) {
     return EventCodecs.kind(record.manifest()).equals(kind);
@@ -139,8 +147,9 @@ public final class ProposalStory {
   }
 
   /**
-   * Adds a record to the story. An event of an unknown type is added with its own sentence, so that
-   * nothing is omitted.
+   * Adds a journal record about the proposal to the explanation. A record that needs no special
+   * treatment, or that this build cannot decode, is added with its standard one-sentence
+   * description.
    */
   private void tell(JournalRecord record, Correlation.Subject subject) {
     EventReading reading = codecs.read(record);
@@ -181,8 +190,9 @@ public final class ProposalStory {
   }
 
   /**
-   * Adds a sentence about a validator's readiness report, but only if its genesis hashes differ
-   * from the expected ones.
+   * Adds a validator's readiness report to the explanation, but only if it shows a problem. The
+   * report states the genesis hashes that the validator computed, and these should equal the hashes
+   * in the proposal.
    */
   private void attested(JournalRecord record, GovernorEvent.ReadinessRecorded event) {
     if (proposal

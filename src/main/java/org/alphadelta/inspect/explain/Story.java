@@ -13,7 +13,10 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.Streams;
 
-/** An explanation in sentences. It is empty if the journal has no matching events. */
+/**
+ * The output of {@code adn journal explain}: a list of sentences, each with the journal events that
+ * it is based on. The list is empty if the journal has no events on the requested subject.
+ */
 public record Story(List<Sentence> sentences) {
   /** A sentence and the events that it is based on. */
   public record Sentence(String text, List<EventId> events) {
@@ -33,8 +36,8 @@ public record Story(List<Sentence> sentences) {
   }
 
   /**
-   * Returns codecs that print validator addresses with the prefixes of the networks in this
-   * journal.
+   * Scans a journal for the networks that its chains belong to. Returns a copy of {@code codecs}
+   * that prints each validator address with the prefix of the right network.
    */
   public static EventCodecs named(EventCodecs codecs, RecordSource source) {
     EventCodecs[] named = {codecs};
@@ -56,7 +59,7 @@ public record Story(List<Sentence> sentences) {
     return named[0];
   }
 
-  /** Collects sentences. */
+  /** Collects the sentences of a {@link Story} while the journal is being read. */
   static final class Draft {
     private final EventCodecs codecs;
     private final List<Sentence> sentences = new ArrayList<>();

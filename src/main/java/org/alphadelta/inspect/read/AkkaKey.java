@@ -6,11 +6,12 @@ import java.nio.ByteBuffer;
 
 /**
  * A key of Akka Persistence's LevelDB plugin (2.8.5, class {@code
- * akka.persistence.journal.leveldb.Key}). It has 20 bytes: the number of the persistence id (4),
- * the sequence number (8), a mapping id (4) and four zero bytes.
+ * akka.persistence.journal.leveldb.Key}). It has 20 bytes: the number that Akka assigned to the
+ * stream (4), the sequence number (8), a mapping id (4) and four zero bytes.
  *
- * <p>Stream number 1 maps numbers to persistence ids. Sequence number 0 holds a stream's highest
- * sequence number. Mapping id 1 marks a deletion.
+ * <p>Some values are special. Keys with stream number 1 map stream numbers to stream names
+ * (persistence ids). A key with sequence number 0 holds its stream's highest sequence number. In
+ * any other key, mapping id 1 marks the record as deleted.
  */
 public record AkkaKey(int stream, long sequence, int mapping) {
   static final int BYTES = 20;

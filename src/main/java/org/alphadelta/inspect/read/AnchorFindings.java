@@ -20,8 +20,9 @@ public final class AnchorFindings {
   private AnchorFindings() {}
 
   /**
-   * A comparison that is ready to run on a journal's records. If the anchor file was unreadable, it
-   * reports that problem instead.
+   * Compares a journal with the record hashes that were read earlier from {@code
+   * signing/journal.anchor}, and returns the differences. If that file was missing or unreadable,
+   * it returns that problem instead.
    */
   public sealed interface Comparison {
     List<Finding> with(RecordSource source);
@@ -42,9 +43,9 @@ public final class AnchorFindings {
   }
 
   /**
-   * Starts a comparison by reading the anchor file, which holds the journal's newest record hashes.
-   * For a running node, call this before reading the records, so that the anchor is not newer than
-   * the records.
+   * Reads the newest record hashes from {@code signing/journal.anchor}, for a later comparison with
+   * the journal. If the node is running, call this before reading the journal. Otherwise the file
+   * could name a record that was written after the journal was read.
    */
   public static Comparison begin(HomeLayout home) {
     try {

@@ -9,9 +9,10 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Selects journal records. Both times are inclusive, and an empty list matches everything.
+ * Selects journal records by time, subject, stream and event kind. {@code since} and {@code until}
+ * are inclusive, and an empty criterion matches everything.
  *
- * @param subject a proposal id, or the Alpha genesis hash of a joined chain
+ * @param subject a proposal id, or the Alpha genesis hash of a network that the node joined
  * @param kinds event kinds, see {@link EventCodecs#kind}
  */
 public record EventFilter(

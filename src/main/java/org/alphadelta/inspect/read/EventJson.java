@@ -18,9 +18,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 
 /**
- * Renders an event as a JSON tree of its record components, for users and tools. Bytes, hashes,
- * keys and signatures are hexadecimal, 64-bit numbers are strings, and enums use their label. A
- * member of a sealed family also gets a {@code type} field.
+ * Renders a journal event as JSON, with one field per Java record component. Bytes, hashes, keys
+ * and signatures are hexadecimal, 64-bit numbers are strings, and enums use their label. A record
+ * that implements a sealed interface also gets a {@code type} field with its class name.
  */
 public final class EventJson {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -8,17 +8,17 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * Finds the journal records that are stored at a given byte of a LevelDB file, meaning the records
- * of that write batch or table block. For a damaged byte it finds the records before and after the
- * damage.
+ * Translates a byte offset in one of the journal's LevelDB files into journal records. It finds the
+ * records in the write batch or table block that contains the byte. If the byte is damaged, it
+ * finds the records before and after the damage.
  */
 public final class EventLocator implements LevelFiles.Entries {
   private final Path file;
   private final long target;
 
   /**
-   * The offset of the last batch or table block seen so far that starts at or before the requested
-   * byte.
+   * The file offset of the latest LevelDB write batch or table block read so far that starts at or
+   * before the byte being looked up. It is -1 until one is found.
    */
   private long begin = -1;
 
@@ -26,15 +26,18 @@ public final class EventLocator implements LevelFiles.Entries {
   private List<EventId> before = List.of();
 
   /**
-   * The offset of the first batch or table block with records that starts after the requested byte.
+   * The file offset of the first LevelDB write batch or table block that holds journal records and
+   * starts after the byte being looked up. It is -1 until one is found.
    */
   private long next = -1;
 
   private final List<EventId> after = new ArrayList<>();
 
   /**
-   * The journal records stored at, before and after the requested byte, and any damage at that
-   * byte.
+   * The result of looking up a byte of a LevelDB file. {@code at} lists the journal records in the
+   * write batch or table block that contains the byte. {@code before} and {@code after} list those
+   * in the neighboring batches or blocks. If the byte is damaged, {@code damage} is present and
+   * {@code at} is empty.
    */
   public record Answer(
       List<EventId> at,

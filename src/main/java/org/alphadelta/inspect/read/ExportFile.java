@@ -36,7 +36,10 @@ public final class ExportFile implements RecordSource {
     boolean take(long offset, byte[] line);
   }
 
-  /** A sparse index of a stream's lines, so that a page can be read without the lines before it. */
+  /**
+   * Remembers the file offset of every 500th record of one journal stream, so that reading can
+   * start in the middle of the export file.
+   */
   private static final class Index {
     private static final int LINES_APART = 500;
 

@@ -12,7 +12,10 @@ import org.alphadelta.store.leveldb.LevelFiles;
  */
 public record Finding(
     Kind kind, Optional<EventId> event, Optional<Path> file, long offset, String what) {
-  /** The category of a finding, which determines the verdict. */
+  /**
+   * The category of a problem found in a journal. Each category implies an overall result of the
+   * verification: ok, unknown or wrong.
+   */
   public enum Kind {
     /** A record was changed or states something impossible. */
     WRONG("wrong", VerificationReport.Verdict.WRONG),
@@ -21,14 +24,14 @@ public record Finding(
     DAMAGED("damaged", VerificationReport.Verdict.WRONG),
 
     /**
-     * The journal is missing, or it ends before a record that the anchor file in {@code signing/}
-     * lists.
+     * The journal is missing or has lost records. It ends before a record that is known to have
+     * existed, from {@code signing/journal.anchor} or from a checkpoint.
      */
     ROLLED_BACK("rolled-back", VerificationReport.Verdict.WRONG),
 
     /**
-     * A record's hash differs from the hash that the anchor file in {@code signing/} stores for
-     * that record.
+     * The journal was altered. A record's hash differs from what was saved earlier, in {@code
+     * signing/journal.anchor} or in a checkpoint.
      */
     REWRITTEN("rewritten", VerificationReport.Verdict.WRONG),
 

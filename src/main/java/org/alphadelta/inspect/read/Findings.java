@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Collects distinct findings in order. It keeps a limited number of each kind, because a forged
- * journal or one from another build can produce a finding for every event.
+ * Collects the problems found while verifying a journal, in order and without duplicates. It keeps
+ * a limited number of each kind, because a forged journal can have a problem in every event.
  */
 public final class Findings {
   static final int MOST_OF_A_KIND = 200;

@@ -57,8 +57,9 @@ public record JournalFiles(
   }
 
   /**
-   * Passes on one entry per sequence number. The node never overwrites or deletes a record, so a
-   * second entry means that something else changed it.
+   * Turns LevelDB entries into one journal entry per sequence number. The node never overwrites or
+   * deletes a record. If LevelDB holds two versions of a record, the record is therefore reported
+   * as unreadable.
    */
   private static final class OneForEach implements LevelEntries.Visitor {
     private final Visitor visitor;

@@ -63,7 +63,10 @@ public final class JournalScan implements LevelFiles.Entries {
     }
   }
 
-  /** Returns a faster scan that decodes no records. It collects only what {@link #source} needs. */
+  /**
+   * Returns a faster variant of this scan, which does not decode or check records. It collects only
+   * the stream names and highest sequence numbers, which is enough for {@link #source}.
+   */
   LevelFiles.Entries withoutRecords() {
     return (file, offset, change, name, value) -> {
       AkkaKey key = AkkaKey.of(name);
@@ -100,7 +103,10 @@ public final class JournalScan implements LevelFiles.Entries {
     return new JournalFiles(journal, numbers, highest);
   }
 
-  /** Returns the problems of the streams with their file positions. Call this after the scan. */
+  /**
+   * Returns the problems that the scan found, such as missing records or a broken hash chain, each
+   * with its file and offset. Call this after the scan.
+   */
   public List<LevelFiles.Damage> damages(Path journal) {
     List<LevelFiles.Damage> found = new ArrayList<>(damages);
     streams.forEach(
@@ -143,8 +149,8 @@ public final class JournalScan implements LevelFiles.Entries {
   }
 
   /**
-   * Returns the last position of every stream, taken from this scan or from {@code others},
-   * whichever is later.
+   * Returns the last sequence number and record hash of every stream. For each stream, it takes the
+   * entry with the higher sequence number from either this scan or {@code others}.
    */
   public List<LinkChain> newest(List<LinkChain> others) {
     SortedMap<String, LinkChain> newest = new TreeMap<>();
@@ -160,7 +166,7 @@ public final class JournalScan implements LevelFiles.Entries {
     return List.copyOf(newest.values());
   }
 
-  /** The scan state of one stream. */
+  /** Checks the hash chain of one journal stream, whose records may arrive in any order. */
   private final class Links {
     private final String name;
     private final long known;
@@ -174,8 +180,9 @@ public final class JournalScan implements LevelFiles.Entries {
     private boolean sound = true;
 
     /**
-     * The sum of all record hashes minus the sum of all previous-record hashes. In a complete
-     * stream the terms cancel out except at both ends, whatever the order of the records.
+     * A running sum that checks the hash chain without sorting the records. Each record adds a
+     * number derived from its own hash, and subtracts one derived from its predecessor's hash. If
+     * the chain is intact, all terms cancel except those at the two ends of the stream.
      */
     private long links;
 

@@ -22,8 +22,9 @@ public final class RecordJson {
   private RecordJson() {}
 
   /**
-   * Returns the exported fields plus a readable time and, if this build can decode the event, its
-   * sentence and contents.
+   * Converts a journal record to JSON for display. The JSON has the record's stored fields and a
+   * readable time. If this build can decode the event, the JSON also has the event's fields and a
+   * one-sentence description.
    */
   public static ObjectNode write(JournalRecord record, EventCodecs codecs) {
     ObjectNode json = exported(record);
@@ -39,7 +40,10 @@ public final class RecordJson {
     return json;
   }
 
-  /** Returns only the record's stored fields, so that every build exports the same JSON. */
+  /**
+   * Converts a journal record to JSON for an export. The JSON has only the record's stored fields,
+   * without the decoded event, so that every build of adn produces the same output.
+   */
   public static ObjectNode exported(JournalRecord record) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("stream", record.stream());

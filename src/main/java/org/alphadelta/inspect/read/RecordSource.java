@@ -27,8 +27,9 @@ public interface RecordSource {
   void read(String stream, long from, Visitor visitor);
 
   /**
-   * Returns the stream's highest sequence number, if the store tracks it separately. That record
-   * itself may be missing.
+   * Returns the highest sequence number of a stream according to the store's own counter, or empty
+   * if the store has no such counter. In a damaged journal, the record with that number may be
+   * missing.
    */
   default OptionalLong highest(String stream) {
     return OptionalLong.empty();

@@ -36,9 +36,10 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Collects a journal's view of each proposal: its terms, the last vote of every voter, and the
- * approval. This can be checked against the approval rules, and against an upgrade certificate,
- * whose signed votes cannot be forged.
+ * Collects what a journal says about each upgrade proposal: its terms, the last vote of every
+ * voter, and the approval. These records can then be checked against the approval rules. They can
+ * also be checked against an upgrade certificate, which contains the signed votes and so cannot be
+ * forged.
  */
 public final class RecordedGovernance {
   private final Map<Hash, Story> stories = new TreeMap<>();
@@ -115,16 +116,18 @@ public final class RecordedGovernance {
   }
 
   /**
-   * Returns whether the journal has all records of an approved proposal. This is the case once its
-   * final status is recorded.
+   * Returns whether the journal has recorded both the submission of this proposal and its approval.
+   * If so, all votes on the proposal must be in the journal too.
    */
   public boolean isComplete(Hash proposal) {
     return story(proposal).proposal.isPresent() && story(proposal).status.isPresent();
   }
 
   /**
-   * Checks an approval against the recorded votes. The committee is rebuilt from the remaining
-   * validators and the Yes voters, so the thresholds include members that did not vote.
+   * Checks that the votes in the journal justify the recorded approval of a proposal, and returns
+   * the problems. The approval thresholds depend on the whole committee at the time of the vote.
+   * That committee is reconstructed as the Yes voters plus the validators that the approval lists
+   * as staying on the old chain.
    */
   public List<Objection> against(Told<ProposalApproved> approval) {
     ProposalApproved approved = approval.event();
@@ -197,8 +200,9 @@ public final class RecordedGovernance {
   }
 
   /**
-   * Returns the Yes voters that are in the target committee and, if the terms require it, have
-   * attested readiness.
+   * Returns the validators that count as committed to an upgrade. Such a validator voted Yes and is
+   * in the committee of the new chains. If the proposal requires it, the validator must also have
+   * reported that it computed the expected genesis hashes.
    */
   private static SortedSet<PublicKey> committed(Story story, ProposalTerms terms) {
     SortedSet<PublicKey> committed = new TreeSet<>(story.yes());
@@ -214,7 +218,8 @@ public final class RecordedGovernance {
   }
 
   /**
-   * Checks the records of a proposal against its certificate, which the caller must have verified.
+   * Compares the journal's records of a proposal with the upgrade certificate that proves its
+   * approval, and returns the differences. The caller must have verified the certificate.
    */
   public List<Objection> against(UpgradeCertificate certificate) {
     Story story = story(certificate.proposal());
@@ -245,7 +250,10 @@ public final class RecordedGovernance {
     return objections;
   }
 
-  /** Checks each recorded vote against the committee and the signed votes in the certificate. */
+  /**
+   * Checks each vote recorded in the journal against the upgrade certificate: the voter must be in
+   * the certificate's committee, and the Yes votes must match the signed ones.
+   */
   private static void votes(
       Story story, UpgradeCertificate certificate, boolean complete, List<Objection> objections) {
     Map<PublicKey, Hash> signed = new TreeMap<>();

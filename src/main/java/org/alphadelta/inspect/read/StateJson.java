@@ -30,8 +30,8 @@ public final class StateJson {
   private StateJson() {}
 
   /**
-   * Returns a hash of the state at a stream position. Hashes are comparable only within one version
-   * of adn.
+   * Returns a hash over an actor's state and the position in its journal stream at which it had
+   * that state. Two hashes can be compared only if the same version of adn computed them.
    */
   public static Hash hash(LinkChain position, Object state) {
     Pieces pieces = new Pieces();
@@ -72,7 +72,10 @@ public final class StateJson {
     }
   }
 
-  /** Renders a map key as a field name. Keys are short enough to buffer. */
+  /**
+   * Renders a map key as a JSON field name. A key that is not a simple value becomes its canonical
+   * JSON text.
+   */
   private static String name(Object key) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try (JsonGenerator out = JSON.getFactory().createGenerator(text)) {

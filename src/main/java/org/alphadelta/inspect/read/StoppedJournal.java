@@ -71,8 +71,8 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
   }
 
   /**
-   * Returns the problems in the journal's files, and any difference from the record hashes in the
-   * home's anchor file.
+   * Returns the problems in the journal's LevelDB files. The list also includes any difference
+   * between the journal and the record hashes saved in {@code signing/journal.anchor}.
    */
   public List<Finding> findings(HomeLayout home) {
     List<Finding> findings = new ArrayList<>();

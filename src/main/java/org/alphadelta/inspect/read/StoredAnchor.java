@@ -7,8 +7,9 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
- * Reads a home's {@link JournalAnchor}, the newest record hashes that are kept outside the journal,
- * from its {@link AnchorFile}.
+ * Reads and decodes the file {@code signing/journal.anchor}. The file keeps the newest record hash
+ * of each journal stream outside the journal, so that a shortened or rewritten journal can be
+ * detected.
  */
 public final class StoredAnchor {
   private StoredAnchor() {}

@@ -6,7 +6,10 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.journal.AkkaEnvelope;
 import org.alphadelta.journal.JournalRecord;
 
-/** One entry of a stream in the store. */
+/**
+ * The value stored under one sequence number of a journal stream. It is either a decoded record or
+ * bytes that cannot be decoded.
+ */
 public sealed interface StoredEntry {
   /** Returns the sequence number under which the entry is stored, starting at 1. */
   long sequence();
@@ -17,7 +20,10 @@ public sealed interface StoredEntry {
   /** An entry that cannot be decoded as a journal record. */
   record Unreadable(long sequence, String why) implements StoredEntry {}
 
-  /** Decodes Akka's envelope of one event. */
+  /**
+   * Decodes a journal record from the protobuf envelope in which Akka Persistence stores it.
+   * Returns {@link Unreadable} if the bytes are invalid or do not match {@code sequence}.
+   */
   static StoredEntry of(long sequence, byte[] envelope) {
     AkkaEnvelope read;
     try {

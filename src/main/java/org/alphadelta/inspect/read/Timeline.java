@@ -18,9 +18,10 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Merges all streams in the order in which their records were written. Records are sorted by time,
- * but never placed before their cause, because the clock may have been set back. One page of each
- * stream is in memory.
+ * Merges the streams of a journal into the order in which their records were written. Records are
+ * sorted by timestamp. The clock may have been set back, so a record that names another record as
+ * its cause is always placed after that record. Only a few thousand records per stream are in
+ * memory at a time.
  */
 public final class Timeline {
   private static final DateTimeFormatter TIME =
@@ -133,7 +134,10 @@ public final class Timeline {
     return next;
   }
 
-  /** Returns the cursor that has not yet delivered the record {@code cause}, if any. */
+  /**
+   * Returns the cursor of the stream that contains the record {@code cause}, if that record has not
+   * been visited yet. Otherwise returns empty.
+   */
   private Optional<Cursor> waiting(EventId cause) {
     return open.stream()
         .filter(cursor -> cursor.stream.equals(cause.stream()))
@@ -192,7 +196,11 @@ public final class Timeline {
       }
     }
 
-    /** Returns whether the entry starts a stream. A gap before it was left by pruning. */
+    /**
+     * Returns whether the entry is a valid first record of its stream. In a pruned stream the first
+     * record has a sequence number above 1, and the records before it must not be reported as
+     * missing.
+     */
     private static boolean isBeginning(StoredEntry entry) {
       return entry instanceof StoredEntry.Recorded recorded && recorded.record().isBeginning();
     }

@@ -7,8 +7,8 @@ import org.alphadelta.inspect.read.RecordedGovernance;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks that the votes in the stream {@code governor} justify each approval in the stream {@code
- * ratifier}.
+ * Checks that every approval of a proposal in the journal (stream {@code ratifier}) is justified by
+ * the votes that the journal recorded (stream {@code governor}).
  */
 final class ApprovalCheck implements SemanticCheck {
   private final RecordedGovernance governance = new RecordedGovernance();

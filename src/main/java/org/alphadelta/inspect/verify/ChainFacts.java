@@ -21,11 +21,15 @@ import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.journal.Streams;
 
 /**
- * Compares a journal's governance events with the permanent state of one chain: every proposal,
- * each validator's last vote and readiness, and each proposal's outcome.
+ * Compares the governance events in a journal with the governance state of one Alpha chain. Both
+ * must agree on every proposal and its outcome, and on each validator's last vote and readiness
+ * report.
  */
 final class ChainFacts {
-  /** A value and the height at which the chain recorded it. */
+  /**
+   * A proposal, vote, readiness report or proposal outcome, and the height at which the chain
+   * recorded it.
+   */
   private record Fact(long height, Object value) {}
 
   private record RecordedFact(EventId at, Fact fact) {}
@@ -41,11 +45,15 @@ final class ChainFacts {
   private long observed;
 
   /**
-   * The sequence number of the last record that pruning kept and copied to the start of the stream.
+   * If the journal stream was pruned, it starts with copies of the old records that were kept. This
+   * is the sequence number of the last such copy, or 0 if the stream was never pruned.
    */
   private long repeated;
 
-  /** Proposals whose votes were pruned. */
+  /**
+   * The ids of the proposals whose votes were deleted from the journal by pruning. Their votes are
+   * not compared with the chain.
+   */
   private final Set<Hash> pruned = new TreeSet<>();
 
   ChainFacts(Hash chain) {
@@ -97,16 +105,14 @@ final class ChainFacts {
     recordedFacts.forEach(
         (name, entry) -> {
           if (!facts.containsKey(name) && entry.fact().height() <= height) {
-            objections.wrong(
-                entry.at(),
-                "the chain does not contain the " + name + " that the chain does not know");
+            objections.wrong(entry.at(), "the chain does not contain the recorded " + name);
           }
         });
   }
 
   /**
-   * Checks that the journal has a record of casting each vote that the chain holds from this
-   * validator.
+   * Checks that every vote of this validator in the chain state has a matching {@code VoteCast}
+   * event in the journal. The node always writes that event before it sends a vote.
    */
   void compareOwn(GovernanceState state, PublicKey own, SemanticCheck.Objections objections) {
     state
@@ -166,7 +172,8 @@ final class ChainFacts {
   }
 
   /**
-   * Returns the proposal as it was submitted. Later votes and status changes are separate facts.
+   * Returns the proposal as it was when submitted, with its status and vote counts reset. Votes and
+   * status changes are compared separately.
    */
   private static Fact fact(Proposal proposal) {
     return new Fact(

@@ -16,9 +16,9 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * A transparency log checkpoint (https://c2sp.org/tlog-checkpoint) over the first records of a
- * journal stream. The record hashes are the leaves of its Merkle tree. Each stream is a separate
- * log, because only individual streams are append-only.
+ * A Merkle root over the first {@code size} records of one journal stream, in the format of a
+ * transparency log checkpoint (https://c2sp.org/tlog-checkpoint). A saved checkpoint can later show
+ * whether those records were changed. Each stream counts as a separate log.
  *
  * @param origin the name of the log: {@code adn/STREAM/} followed by the hash of its first record
  * @param size the number of records
@@ -45,7 +45,12 @@ public record Checkpoint(String origin, long size, Hash root) {
             new Checkpoint(PREFIX + stream + "/" + link, leaves.tree.size(), leaves.tree.root()));
   }
 
-  /** Returns the event that replaces a stream's records when they are pruned. */
+  /**
+   * Returns the {@link StreamPruned} event that replaces a stream's records when they are pruned.
+   * It holds a Merkle tree over the hashes of all records now in the stream.
+   *
+   * @param kept the number of records that will be copied back after the event
+   */
   public static StreamPruned deleted(
       RecordSource source, String stream, long kept, long nowMillis) {
     Leaves leaves = leaves(source, stream, Long.MAX_VALUE);
@@ -88,7 +93,7 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   /**
-   * Parses the text of a signed note.
+   * Parses a checkpoint from its three lines of text, without the signature lines.
    *
    * @throws IllegalArgumentException if the text is not a journal checkpoint
    */

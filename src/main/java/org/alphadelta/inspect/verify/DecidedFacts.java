@@ -31,9 +31,10 @@ import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * Extracts the network's decisions from a journal, so that two nodes can be compared. These are the
- * accepted genesis pairs, proposals, votes, readiness, outcomes, upgrade steps and offences. Local
- * decisions, and the time and order in which a node learned of a fact, are ignored.
+ * Extracts from a journal the facts on which all nodes of a network must agree, so that two nodes'
+ * journals can be compared. The facts are the accepted genesis hashes, proposals, votes, readiness
+ * reports, proposal outcomes, upgrade steps and evidence of misbehavior. A node's own decisions are
+ * ignored, and so are the time and order in which it learned of each fact.
  */
 public final class DecidedFacts {
   private static final int MAX_DETAILED = 200;
@@ -42,27 +43,35 @@ public final class DecidedFacts {
   private final Map<String, Fact> facts = new LinkedHashMap<>();
 
   /**
-   * The proposals whose votes are compared one by one, instead of through a single hash over all
-   * votes.
+   * The ids of the proposals whose votes are compared one by one, because two journals disagree
+   * about them. For other proposals that ended without approval, only one hash over all votes is
+   * compared.
    */
   private final Set<Hash> detailed;
 
   /** For each proposal that ended without approval, one hash over all its votes. */
   private final Map<Hash, Hash> summed = new LinkedHashMap<>();
 
-  /** For each open proposal, the keys of its vote and readiness facts. */
+  /**
+   * For each proposal that is still open, the keys under which its votes and readiness reports are
+   * stored in {@link #facts}.
+   */
   private final Map<Hash, SortedSet<String>> open = new HashMap<>();
 
   /**
-   * One decision of the network.
+   * One fact on which the journals of all nodes must agree, such as a proposal, a vote or a
+   * proposal's outcome.
    *
    * @param content a digest that is equal if two journals agree
-   * @param event the latest event that states the fact
+   * @param event the latest journal event that states the fact
    * @param height the height of a vote, or 0 for other facts
-   * @param isFinal false for a vote that the voter may have changed after this journal ends
+   * @param isFinal false for a vote that the voter could still change when the journal ended
    */
   public record Fact(Hash content, EventId event, String sentence, long height, boolean isFinal) {
-    /** Returns whether {@code other} can be a later vote that replaced this one. */
+    /**
+     * Returns whether this fact is a vote that its voter could still change, and {@code other} was
+     * cast at a later height. If so, the two may differ without contradicting each other.
+     */
     public boolean isReplacedBy(Fact other) {
       return !isFinal && height < other.height;
     }
@@ -76,7 +85,10 @@ public final class DecidedFacts {
     }
   }
 
-  /** The facts of two journals, keyed by subject and in journal order. */
+  /**
+   * The facts extracted from two journals that are being compared. Each map is in journal order,
+   * and its keys say what a fact is about, such as one validator's vote on one proposal.
+   */
   public record Both(Map<String, Fact> first, Map<String, Fact> second) {}
 
   private DecidedFacts(EventCodecs codecs, Set<Hash> detailed) {
@@ -85,8 +97,9 @@ public final class DecidedFacts {
   }
 
   /**
-   * Reads both journals. If the votes on a proposal differ, it reads them again to compare those
-   * votes individually.
+   * Extracts the facts of two journals for comparison. To save memory, the votes on a proposal that
+   * ended without approval are first reduced to one hash. If such hashes differ, both journals are
+   * read again to extract those votes individually.
    */
   public static Both of(RecordSource one, RecordSource other, EventCodecs codecs) {
     DecidedFacts first = read(one, codecs, Set.of());
@@ -109,8 +122,9 @@ public final class DecidedFacts {
   }
 
   /**
-   * Returns the closed proposals that have different votes, or are still open, in the other
-   * journal.
+   * Returns the proposals whose votes must be compared one by one. Only proposals that ended
+   * without approval in this journal are considered. Such a proposal is returned if the other
+   * journal has different votes for it, or has not yet recorded its end.
    */
   private Stream<Hash> unequal(DecidedFacts other) {
     return summed.entrySet().stream()
@@ -205,8 +219,9 @@ public final class DecidedFacts {
   }
 
   /**
-   * Merges the votes on a proposal that ended without approval into one fact, because a journal may
-   * have more such votes than fit in memory.
+   * Handles the end of a proposal. If it was not approved, its votes are normally replaced by one
+   * hash over all of them, because a journal may hold more such votes than fit in memory. Otherwise
+   * the votes are kept and marked as final.
    */
   private void ended(JournalRecord record, GovernorEvent.StatusRecorded end) {
     SortedSet<String> votes = open.remove(end.proposal());
@@ -235,8 +250,9 @@ public final class DecidedFacts {
   }
 
   /**
-   * Adds any other event. For an upgrade step only its kind is compared, because heights and
-   * signers differ between nodes. Unknown events are compared by their bytes.
+   * Adds a fact for a journal event that has no special handling. For a step of an upgrade, the
+   * fact says only that the step happened, because the details differ between nodes. Any other
+   * event is identified by the hash of its bytes.
    */
   private void other(JournalRecord record) {
     String about =

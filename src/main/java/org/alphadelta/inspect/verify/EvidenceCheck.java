@@ -14,10 +14,12 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks the evidence streams. Each entry must hold two conflicting messages of one key for one
- * step, or a message signed after the key left the committee. Each offence may appear only once.
+ * Checks the evidence of misbehavior that a journal has recorded. Each entry must hold either two
+ * conflicting consensus messages signed by one key, or a message signed after the key left the
+ * committee. Each offence may appear only once.
  *
- * <p>Signatures are verified if the record names its chain. Records of earlier versions do not.
+ * <p>Signatures can be verified only if the entry names its chain. Entries written by earlier
+ * versions of adn do not name it.
  */
 final class EvidenceCheck implements SemanticCheck {
   private final SignatureVerifier verifier;

@@ -49,14 +49,17 @@ public final class FileCheck {
     return torn;
   }
 
-  /** Returns the genesis files, which can be restored if they are damaged. */
+  /**
+   * Returns the result of checking the genesis files. Damage to them is kept apart from other
+   * damage, because the caller can restore these files.
+   */
   public GenesisFiles genesis() {
     return genesis;
   }
 
   /**
-   * Checks the whole journal and compares it with its anchor, the newest record hashes kept in
-   * {@code signing/}.
+   * Checks every record of the journal. Also compares the journal with the record hashes saved in
+   * {@code signing/journal.anchor}, to detect a shortened or rewritten journal.
    */
   public void journal() {
     JournalScan scan = new JournalScan(anchor());
@@ -69,8 +72,9 @@ public final class FileCheck {
   }
 
   /**
-   * Compares a journal that is stored in a database with its anchor, the newest record hashes kept
-   * in {@code signing/}. The rest of the hash chain is verified when the actors replay the journal.
+   * Checks a journal that is stored in a shared database, by comparing it with the record hashes
+   * saved in {@code signing/journal.anchor}. This detects a shortened or rewritten journal. The
+   * full hash chain is verified later, when the actors replay the journal.
    */
   public void journal(RecordSource records) {
     AnchorFindings.begin(home).with(records).stream()

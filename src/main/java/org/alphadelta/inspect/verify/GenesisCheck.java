@@ -17,12 +17,13 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks the stream {@code genesis}. Only one genesis pair may be accepted and attested per network
- * and generation. Accepting it needs attestations from enough distinct governors, none of them
- * known to have attested two pairs. Each double attestation must be provable and recorded only
- * once.
+ * Checks the events of the journal stream {@code genesis}. A node may accept and attest only one
+ * genesis per network and generation. An accepted genesis needs valid attestations (signatures over
+ * its hashes) from enough distinct governors. None of those governors may be known to have attested
+ * a second genesis. Evidence of such a double attestation must be valid and recorded only once.
  *
- * <p>The journal records how many governors were pinned, but not their keys.
+ * <p>This class cannot check that the operator trusts those governors, because the journal records
+ * only the number of trusted governors.
  */
 final class GenesisCheck implements SemanticCheck {
   private final SignatureVerifier verifier;

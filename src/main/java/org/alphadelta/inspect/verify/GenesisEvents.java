@@ -11,7 +11,11 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 
-/** Compares the genesis pairs that a journal accepted and attested with those in its home. */
+/**
+ * Compares a journal's genesis events with the files of its home. The genesis that the journal says
+ * was accepted must be stored in the home. This node's own attestation of that genesis must be
+ * recorded in the journal.
+ */
 final class GenesisEvents {
   private record AcceptedPair(EventId at, GenesisPairId pair) {}
 

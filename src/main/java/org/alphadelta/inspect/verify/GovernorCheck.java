@@ -31,9 +31,10 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.StreamPruned;
 
 /**
- * Checks the stream {@code governor}. A proposal must be recorded before any event about it, and
- * closed only once. Votes must fall within the voting period, and a Yes is final. Each tally must
- * match the preceding votes, unless they were pruned. Readiness is attested only once.
+ * Checks the events of the journal stream {@code governor}. A proposal must be recorded before any
+ * other event about it, and may be closed only once. Votes must fall within the voting period, and
+ * a Yes vote cannot be changed. Each tally must match the preceding votes, unless pruning deleted
+ * them. A validator may report its readiness only once per proposal.
  */
 final class GovernorCheck implements SemanticCheck {
   private final Map<Hash, Proposal> proposals = new TreeMap<>();
@@ -53,7 +54,8 @@ final class GovernorCheck implements SemanticCheck {
   private final Set<Cid> pinned = new TreeSet<>();
 
   /**
-   * The sequence number of the last record that pruning kept and copied to the start of the stream.
+   * If the journal stream was pruned, it starts with copies of the old records that were kept. This
+   * is the sequence number of the last such copy, or 0 if the stream was never pruned.
    */
   private long repeated;
 
@@ -149,8 +151,8 @@ final class GovernorCheck implements SemanticCheck {
   }
 
   /**
-   * Checks this validator's vote. A Yes requires both parameter files and a rebuilt genesis that
-   * matches the proposal.
+   * Checks a vote that this validator cast. Before a Yes vote, the journal must show that the node
+   * stored the proposal's two parameter files and rebuilt the proposed genesis from them.
    */
   private void ownVote(VoteCast e, Consumer<String> wrong) {
     requireKnown(e, e.proposal(), wrong);

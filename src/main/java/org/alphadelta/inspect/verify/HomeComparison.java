@@ -46,8 +46,9 @@ import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * Compares a journal with the rest of its home. The accepted genesis must match the pin file.
- * Signing states and attestations must match {@code signing/}. Votes and decisions must match the
+ * Compares a journal with the other files of its home. The accepted genesis must be attested by the
+ * governors that the operator trusts ({@code pins.json}). Events about signing states and
+ * attestations must match the files in {@code signing/}. Votes and proposal outcomes must match the
  * stored blocks, the chain state and the upgrade certificates.
  */
 final class HomeComparison implements SemanticCheck {
@@ -107,8 +108,9 @@ final class HomeComparison implements SemanticCheck {
   }
 
   /**
-   * Runs the comparisons after the last event, using the blocks and certificates that the other
-   * checks collected.
+   * Compares the journal with the home's files, after all events have been read. {@code others} are
+   * the other checks of this verification. They supply the blocks and upgrade certificates that the
+   * journal refers to.
    */
   void end(List<SemanticCheck> others, Objections objections) {
     List<BlockClaim> claims = others.stream().flatMap(c -> c.blocks().stream()).toList();

@@ -87,8 +87,10 @@ public final class JournalVerifier {
   }
 
   /**
-   * Returns the chain pairs that may be the home's current pair according to the journal: the
-   * targets of upgrades, and any accepted genesis that is later than all of those targets.
+   * Returns the chain pairs that the file {@code chains/current} may name, according to the
+   * journal. These are the pairs in {@code upgraded}, which come from the node's own upgrades. A
+   * pair in {@code accepted}, whose genesis the node fetched or imported, is included if it is
+   * newer than all pairs in {@code upgraded}.
    */
   private static Set<GenesisPairId> running(
       Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {
@@ -98,7 +100,10 @@ public final class JournalVerifier {
         .collect(Collectors.toSet());
   }
 
-  /** One pass over all streams. */
+  /**
+   * One run of the verifier. It reads every stream of the journal once and collects the problems
+   * that it finds.
+   */
   private final class Verification implements SemanticCheck.Objections {
     private final Findings findings = new Findings();
     private final List<SemanticCheck> fresh = new ArrayList<>();
@@ -206,7 +211,10 @@ public final class JournalVerifier {
         return true;
       }
 
-      /** Skips the deleted records at the start of a pruned stream. */
+      /**
+       * If the stream was pruned, starts the verification at its first remaining record, so that
+       * the deleted records are not reported as missing.
+       */
       private void begin(StoredEntry entry) {
         if (entry instanceof StoredEntry.Recorded(long at, JournalRecord record)
             && record.isBeginning()) {

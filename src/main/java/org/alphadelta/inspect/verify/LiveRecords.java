@@ -20,9 +20,9 @@ import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.journal.Streams;
 
 /**
- * Selects the records of the stream {@code governor} that pruning must keep. For a proposal that
- * ended without approval, the votes, the readiness and all tallies but the last are obsolete.
- * Everything else is kept.
+ * Selects the records of the journal stream {@code governor} that pruning must keep. Only records
+ * about proposals that ended without approval can be deleted. For such a proposal, pruning deletes
+ * the votes, the readiness reports and every tally except the last.
  */
 public final class LiveRecords {
   private final EventCodecs codecs;
@@ -32,7 +32,10 @@ public final class LiveRecords {
   private long records;
   private long counting;
 
-  /** Reads the whole stream. */
+  /**
+   * Reads the whole journal stream {@code governor} to determine which of its records pruning must
+   * keep.
+   */
   public LiveRecords(RecordSource source, EventCodecs codecs) {
     this.codecs = codecs;
     visit(source, this::see);
@@ -80,7 +83,10 @@ public final class LiveRecords {
     }
   }
 
-  /** Returns whether to keep a record. Records that this build cannot read are kept. */
+  /**
+   * Returns whether pruning must keep this record. Records that this build cannot decode are always
+   * kept.
+   */
   public boolean counts(JournalRecord record) {
     return !(codecs.read(record) instanceof EventReading.Known(Canonical event, var telling))
         || counts(record, event);

@@ -23,9 +23,10 @@ import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks the stream {@code ratifier}. There may be only one decision per proposal and one approval
- * per chain. Each decision must match the last tally and status in the stream {@code governor},
- * which is read earlier, if they are recorded there.
+ * Checks the journal stream {@code ratifier}, which records whether each proposal was approved or
+ * closed. A proposal may be decided only once, and a chain may approve only one proposal. If the
+ * stream {@code governor} has recorded a proposal's final status, the decision must match that
+ * status and the last vote counts there.
  */
 final class RatifierCheck implements SemanticCheck {
   private final Map<Hash, TallyRecorded> tallies = new TreeMap<>();

@@ -11,9 +11,10 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Checks that a sequence of events could really have happened. Each verification creates a new
- * instance. It receives every readable event, stream by stream in alphabetical order. Hash links
- * are verified by {@link JournalVerifier}.
+ * Checks that the events in a journal could really have happened, for example that no vote precedes
+ * its proposal. Each verification creates a new instance. The instance receives every readable
+ * event, one stream after another in alphabetical order. {@link JournalVerifier} verifies the
+ * record hashes.
  */
 public interface SemanticCheck {
   /** Checks one record and passes a description of each problem to {@code wrong}. */
@@ -23,20 +24,25 @@ public interface SemanticCheck {
   default void end(Objections objections) {}
 
   /**
-   * Returns the chain pairs that the file {@code chains/current} may name according to the events
-   * seen. An empty set means that these events do not restrict it.
+   * Returns the chain pairs that the node may be running, according to the journal events that this
+   * check has seen. The verifier compares them with the file {@code chains/current}. The set is
+   * empty if this check has no such information.
    */
   default Set<GenesisPairId> running() {
     return Set.of();
   }
 
-  /** Returns the blocks that these events refer to, for comparison with the home's block stores. */
+  /**
+   * Returns the blocks that are mentioned in the journal events that this check has seen. The
+   * verifier compares them with the home's block stores.
+   */
   default List<BlockClaim> blocks() {
     return List.of();
   }
 
   /**
-   * Returns the certificates in these events, each of which must have a copy in {@code signing/}.
+   * Returns the upgrade certificates in the journal events that this check has seen. The verifier
+   * checks that each has a copy in {@code signing/certificates}.
    */
   default List<UpgradeCertificate> certificates() {
     return List.of();

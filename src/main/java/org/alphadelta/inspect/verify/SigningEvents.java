@@ -24,8 +24,11 @@ import org.alphadelta.store.signing.SigningFolder;
  */
 final class SigningEvents {
   /**
-   * The journal's view of a signing state: its last event, the height up to which the operator
-   * forbade signing, and the last height at which the key may sign.
+   * What the journal says about one key's signing state on one chain.
+   *
+   * @param at the latest event about the signing state
+   * @param raised the height up to which the operator forbade signing, or 0
+   * @param lastHeight the height above which the key may never sign, if it has left the chain
    */
   private record Known(EventId at, long raised, Optional<Long> lastHeight) {}
 
@@ -36,8 +39,8 @@ final class SigningEvents {
   private final List<Attested> attestations = new ArrayList<>();
 
   /**
-   * The stop event, if the last process shut down cleanly. In that case the journal must mention
-   * every signing state.
+   * The journal event for the node's last stop, present only if the node has not started since.
+   * After such a clean shutdown, every signing state file must be mentioned in the journal.
    */
   private Optional<EventId> stopped = Optional.empty();
 
@@ -84,8 +87,8 @@ final class SigningEvents {
   }
 
   /**
-   * Returns whether this is the home's first journal, which holds all of the validator's own
-   * decisions.
+   * Returns whether the journal is the home's original one, and not a replacement for an earlier
+   * journal. Only the original is sure to contain all of this validator's votes.
    */
   boolean isFirst() {
     return isFirst;

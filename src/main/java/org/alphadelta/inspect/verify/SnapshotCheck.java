@@ -38,8 +38,9 @@ final class SnapshotCheck implements SemanticCheck {
   }
 
   /**
-   * The hash of the last journal record that a snapshot covers, and the hash of its state. Keeping
-   * only hashes avoids a second state in memory.
+   * The parts of a stored snapshot that are needed to verify it: the hash of the last journal
+   * record that it covers, and a hash of the governor state in it. The state itself is not kept, to
+   * save memory.
    */
   private record Claim(Hash link, Hash state) {
     static Claim of(GovernorSnapshot snapshot) {

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the transactions in the mempool and enforces its limits.
  *
- * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Sources that
- * are not committee members may fill three quarters of the transfer quota together, and half of it
- * each. Every sender also has its own limit.
+ * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Peers and
+ * ports that do not belong to a committee member may together fill three quarters of the transfer
+ * quota, and each at most half. Every sending account also has its own limit.
  */
 final class PoolCapacity {
   static final int MAX_PER_SENDER = 1_000;
@@ -36,7 +36,8 @@ final class PoolCapacity {
   }
 
   /**
-   * Returns a rejection if another transaction from this sender and source would exceed a limit.
+   * Returns a rejection if one more transaction would exceed a mempool limit: for its kind, for its
+   * sending account, or for the peer or port that delivered it.
    */
   Optional<Rejection> check(boolean governs, SenderQueue queue, TransactionPool.Source source) {
     Optional<Rejection> ofSender =
@@ -89,7 +90,10 @@ final class PoolCapacity {
     }
   }
 
-  /** Adds to a source's count. Returning null at zero removes the source from the map. */
+  /**
+   * Adds {@code by} to the number of pending transfers from one peer or port. Returns null for a
+   * sum of zero, so that {@link Map#merge} removes the entry.
+   */
   private static @Nullable Integer sum(int before, int by) {
     return before + by == 0 ? null : before + by;
   }

@@ -49,8 +49,8 @@ final class SenderQueue {
   }
 
   /**
-   * Removes and returns the transactions whose sequence number the account has passed, or that its
-   * balance no longer covers.
+   * Updates this sender's queue after a new block. Removes and returns the transactions whose
+   * sequence numbers are now used, and those that the account's balance no longer covers.
    */
   List<PooledTransaction> settle(Account account) {
     List<PooledTransaction> removed = remove(waiting.headMap(account.nextSequence()));

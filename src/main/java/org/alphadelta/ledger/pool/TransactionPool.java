@@ -29,21 +29,24 @@ import org.alphadelta.ledger.TransactionRules;
  * The mempool of one chain. Each transaction is validated against the state that the earlier
  * pending transactions lead to. Not thread-safe.
  *
- * <p>Adding a transaction costs one signature check and O(log n) work. A new block costs work in
- * proportion to its own size. This is possible because a sender's balance must cover its whole
- * {@link SenderQueue}, and incoming transfers count only once they are in a block. Only the few
- * governance transactions are validated again after each block.
+ * <p>Adding a transaction costs one signature check and O(log n) work. After a new block, only the
+ * transfers of that block's senders are checked again. This suffices because a sender's balance
+ * must cover all its pending transfers, and incoming credits count only once they are in a block.
+ * The few governance transactions are all validated again after each block.
  */
 public final class TransactionPool {
   /**
-   * The origin of a transaction: a peer or a port of this node, and whether it has a committee
-   * member's quota.
+   * The peer or local HTTP port that delivered a transaction. If {@code member} is true, it is
+   * treated as a committee member and may fill more of the mempool.
    */
   public record Source(String name, boolean member) {}
 
-  /** The result of checking a transaction. */
+  /** The result of checking whether a transaction may enter the mempool. */
   public sealed interface Check {
-    /** The transaction is valid after the pending ones, provided that its signature is valid. */
+    /**
+     * The transaction can be executed after those already in the mempool, provided that its
+     * signature is valid.
+     */
     record Applies() implements Check {}
 
     /** The transaction is already in the mempool. */
@@ -61,14 +64,14 @@ public final class TransactionPool {
   private ChainState state;
   private BlockContext next;
 
-  /** The governance state after all pending transactions. */
+  /** The governance state as it will be once all transactions in the mempool have been executed. */
   private GovernanceState governance;
 
   /**
    * Creates an empty mempool.
    *
    * @param most the maximum number of pending transfers
-   * @param next the context of the next block on this state
+   * @param next the context of the block that will follow {@code state}
    */
   public TransactionPool(int most, ChainState state, BlockContext next) {
     this.capacity = new PoolCapacity(most);
@@ -187,8 +190,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Moves to the state after a new block, and drops the transactions that are included or no longer
-   * valid.
+   * Updates the mempool after a new block. It drops the transactions that the block included and
+   * those that are no longer valid.
    */
   public void advance(ChainState after, BlockContext context, List<SignedTransaction> included) {
     state = after;
@@ -206,8 +209,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Returns the candidates for the next block, round-robin over senders. Senders with governance
-   * transactions come first.
+   * Returns the transactions to offer for the next block, taken round-robin from each sender's
+   * queue. Senders with governance transactions come first.
    */
   public List<SignedTransaction> candidates() {
     Set<PublicKey> senders = new LinkedHashSet<>();
@@ -236,8 +239,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Applies a pending transaction to the projected governance state. Returns false if it is no
-   * longer valid.
+   * Applies a pending governance transaction to the mempool's own copy of the governance state.
+   * Returns false if the transaction is no longer valid.
    */
   private boolean govern(PooledTransaction one) {
     return switch (TransactionRules.govern(

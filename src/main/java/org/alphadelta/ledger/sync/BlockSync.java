@@ -21,12 +21,12 @@ import org.alphadelta.ledger.ChainHead;
  * Peers that claim to be ahead are asked round-robin, one at a time, with newly connected peers
  * last.
  *
- * <p>A peer that times out or sends useless blocks is suspended, with exponential backoff. It is
- * asked during its suspension only if all other candidates are suspended too.
+ * <p>A peer that times out or sends useless blocks is suspended, with exponential backoff. A
+ * suspended peer is asked only if all other peers that claim to be ahead are suspended too.
  *
- * <p>An attacker can create any number of untrusted peers. They are therefore asked only if no
- * member or configured peer is available, and their pending response never delays a request to such
- * a peer.
+ * <p>Committee members and configured peers are preferred, because an attacker can create any
+ * number of other peers. Another peer is asked only if no preferred peer is available, and waiting
+ * for its response never delays a request to a preferred peer.
  *
  * @param <P> a connection; a peer that reconnects counts as a new peer
  */
@@ -50,7 +50,10 @@ public final class BlockSync<P> {
    */
   private static final long NEVER = Long.MIN_VALUE;
 
-  /** The delay after a failure before a suspended peer may be asked. */
+  /**
+   * A peer that failed to deliver blocks is suspended, but is still asked if no other peer is
+   * available. This is the minimum delay between the latest failure and such a request.
+   */
   static final long PAUSE_MILLIS = 150;
 
   /**
@@ -60,7 +63,7 @@ public final class BlockSync<P> {
   public record Ask<P>(P peer, long from, int count) {}
 
   /**
-   * The sync state of one peer.
+   * What block sync knows about one peer: its claimed height, its failures and its pending request.
    *
    * @param askedFrom the first height of the pending request, or 0 if there is none
    */
@@ -133,14 +136,17 @@ public final class BlockSync<P> {
   }
 
   /**
-   * Returns whether no more blocks are needed, because the chain has concluded or this validator
-   * has left it in an upgrade.
+   * Returns whether this node should stop syncing the chain. It stops if this validator, or the
+   * whole committee, has left the chain in an upgrade.
    */
   public boolean finished(ChainHead head) {
     return head.concluded() || self.filter(head::departed).isPresent();
   }
 
-  /** Returns the request to send now, if any. Call it periodically and after each response. */
+  /**
+   * Returns the block request to send to a peer now, if any. Call it periodically and after each
+   * response.
+   */
   public Optional<Ask<P>> due(ChainHead head, long nowMillis) {
     giveUp(nowMillis);
     if (finished(head) || next(head).isPresent()) {
@@ -186,16 +192,16 @@ public final class BlockSync<P> {
   }
 
   /**
-   * Returns whether a response from this peer is pending. Responses from other peers need not be
-   * decoded.
+   * Returns whether this node has asked the peer for blocks and still awaits the response. If not,
+   * blocks from that peer can be dropped without decoding them.
    */
   public boolean awaits(P peer) {
     return Optional.ofNullable(states.get(peer)).filter(s -> s.askedFrom() > 0).isPresent();
   }
 
   /**
-   * Handles a response, even a late one. Blocks that were not requested or are not consecutive are
-   * dropped.
+   * Buffers the blocks that a peer sent in response to a request, even after the request timed out.
+   * Blocks that were not requested or are not consecutive are dropped.
    */
   public void answered(P peer, List<CertifiedBlock> blocks, ChainHead head, long nowMillis) {
     long from = Optional.ofNullable(states.get(peer)).map(PeerState::askedFrom).orElse(0L);
@@ -244,8 +250,8 @@ public final class BlockSync<P> {
   }
 
   /**
-   * Records that a block from sync or from consensus was applied. {@code head} is the head after
-   * it.
+   * Records that the chain has grown by one block, whether it came from block sync or from
+   * consensus. {@code head} is the new chain head.
    */
   public void advanced(ChainHead head, long nowMillis) {
     advancedAtMillis = nowMillis;

@@ -17,9 +17,9 @@ import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * Snapshots of the Alpha and Delta chains of one network. The Delta snapshot's block refers to the
- * Alpha snapshot's height or a later one. A node that starts here can therefore get every Alpha
- * block that later Delta blocks refer to.
+ * State snapshots of the Alpha and Delta chains of one network, from which a new node can start.
+ * Every Delta block refers to an Alpha block. The Delta snapshot's block refers to one at or above
+ * the Alpha snapshot's height, so the node never needs an Alpha block from before its snapshot.
  */
 public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements Canonical {
   public static final int MAX_BYTES = 2 * StateSnapshot.MAX_BYTES + Codec.SMALL_BYTES;
@@ -48,8 +48,9 @@ public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements 
   }
 
   /**
-   * Verifies both snapshots, and that the Delta block refers to an Alpha height at or above the
-   * Alpha snapshot. Returns empty if a node may start from them.
+   * Verifies the Alpha and Delta snapshots. Also checks that the Delta snapshot's block refers to
+   * an Alpha block at or above the Alpha snapshot's height. Returns empty if a node may start from
+   * these snapshots.
    */
   public Optional<Rejection> check(
       GenesisPairId pair, Committee founders, SignatureVerifier verifier) {

@@ -9,20 +9,23 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
- * All entries below one node of a {@link StateTree}, ordered by path. State is transferred between
- * nodes in these chunks. A {@link StatePart} identifies the tree node.
+ * The unit in which chain state is sent to peers: all entries of one subtree of a {@link
+ * StateTree}, ordered by the hashes of their keys. A {@link StatePart} identifies the subtree.
  */
 public record StateChunk(List<Entry> entries) implements Canonical {
   /** The maximum total size of a chunk's keys and values in bytes, unless it has a single entry. */
   public static final int CONTENT_BYTES = 192 * 1024;
 
   /**
-   * The size limit of an encoded chunk. It leaves space for framing, or for the largest single
-   * value.
+   * The size limit of an encoded chunk in bytes. It is twice the content limit, to leave space for
+   * the encoding's overhead or for a single large value.
    */
   public static final int MAX_BYTES = 2 * CONTENT_BYTES;
 
-  /** The maximum number of entries, given that every key has at least 32 bytes. */
+  /**
+   * The maximum number of entries in a chunk. It follows from the chunk's size limit, because every
+   * key has at least 32 bytes.
+   */
   private static final int MAX_ENTRIES = CONTENT_BYTES / 32;
 
   /** A key in UTF-8 and the canonical bytes of its value. */

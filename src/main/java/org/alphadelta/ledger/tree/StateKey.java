@@ -3,8 +3,9 @@ package org.alphadelta.ledger.tree;
 import java.util.Comparator;
 
 /**
- * A key in a chain's state, as queries name it: program, mapping and key. Keys sort by these three
- * fields in that order.
+ * Addresses a value in a chain's state by program (a namespace, such as {@code credits.alpha}),
+ * mapping (a table, such as {@code account}) and key. Instances sort by these three fields in that
+ * order.
  */
 public record StateKey(String program, String mapping, String key) implements Comparable<StateKey> {
   private static final Comparator<StateKey> ORDER =

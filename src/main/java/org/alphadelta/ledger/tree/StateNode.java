@@ -22,8 +22,8 @@ public sealed interface StateNode {
   }
 
   /**
-   * One entry. {@code path} is the hash of its key, whose bits lead from the root to this leaf,
-   * highest bit first.
+   * A leaf of the state tree, which holds one key and its value. {@code path} is the hash of the
+   * key. Its bits, highest first, choose the branches from the root to this leaf.
    */
   record Leaf(Bytes key, Bytes value, Hash path, Hash hash) implements StateNode {
     public static Leaf of(Bytes key, Bytes value) {
@@ -37,8 +37,8 @@ public sealed interface StateNode {
   }
 
   /**
-   * A subtree of two or more entries. {@code zero} holds those whose path has a 0 bit at this
-   * depth, and {@code one} the others.
+   * An inner node of the state tree, with two or more entries below it. {@code zero} holds the
+   * entries whose key hash has a 0 bit at this depth, and {@code one} holds the others.
    */
   record Branch(StateNode zero, StateNode one, Hash hash) implements StateNode {
     public static Branch of(StateNode zero, StateNode one) {
@@ -50,6 +50,9 @@ public sealed interface StateNode {
     }
   }
 
-  /** A reference to a leaf or branch that the store keeps under this number and loads on demand. */
+  /**
+   * A placeholder for a leaf or branch that is on disk and is loaded on demand. {@code number}
+   * identifies the tree node in the store.
+   */
   record Stored(long number, Hash hash) implements StateNode {}
 }

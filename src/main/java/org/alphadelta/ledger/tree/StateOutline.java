@@ -13,12 +13,15 @@ import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
 /**
- * The table of contents for downloading a {@link StateTree}: a list of parts, ordered by path, that
- * together cover all entries. The outline is verified against the tree's root, and each chunk
- * against its part.
+ * The table of contents for downloading a {@link StateTree}. It lists, from left to right, the
+ * subtrees (parts) that together hold all entries. A node verifies the outline against the tree's
+ * root hash, then downloads each subtree as one chunk and verifies it against the outline.
  */
 public record StateOutline(List<StatePart> parts) implements Canonical {
-  /** The maximum number of parts, enough for 25 million accounts. */
+  /**
+   * The maximum number of subtrees that the outline of a state tree may list, enough for 25 million
+   * accounts.
+   */
   public static final int MAX_PARTS = 16 * 1024;
 
   public static final int MAX_BYTES = 96 * MAX_PARTS;
@@ -35,9 +38,9 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
   }
 
   /**
-   * Computes the tree's root hash from the parts.
+   * Computes the state tree's root hash from the hashes of the subtrees that this outline lists.
    *
-   * @throws IllegalArgumentException if the parts overlap or leave a gap
+   * @throws IllegalArgumentException if the subtrees overlap or leave a gap
    */
   public Hash root() {
     return tree(part -> new Stored(0, part.hash())).hash();
@@ -61,8 +64,8 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
   }
 
   /**
-   * Builds the tree and returns its root. {@code nodes} is called for each part in order, and
-   * supplies that part's subtree.
+   * Assembles the state tree from the subtrees that this outline lists, and returns its root.
+   * {@code nodes} supplies each subtree and is called from left to right.
    */
   public StateNode tree(Function<StatePart, StateNode> nodes) {
     return new Walk(parts, nodes).whole();
@@ -73,7 +76,10 @@ public record StateOutline(List<StatePart> parts) implements Canonical {
     return CODEC.encode(this);
   }
 
-  /** Builds the branches above the parts, from left to right. */
+  /**
+   * Joins the subtrees that an outline lists into one tree, by building the branches above them
+   * from left to right.
+   */
   private static final class Walk {
     private final List<StatePart> parts;
     private final Function<StatePart, StateNode> nodes;

@@ -43,7 +43,10 @@ public record StatePart(Hash prefix, int depth, int entries, Hash hash) implemen
         entries);
   }
 
-  /** The result of verifying a chunk: the subtree built from its entries, or a rejection. */
+  /**
+   * The result of verifying a downloaded chunk of state: the subtree built from the chunk's
+   * entries, or a rejection.
+   */
   public sealed interface Content {
     default Optional<StateNode> node() {
       return this instanceof Right(StateNode made) ? Optional.of(made) : Optional.empty();
@@ -55,8 +58,8 @@ public record StatePart(Hash prefix, int depth, int entries, Hash hash) implemen
   }
 
   /**
-   * Verifies that a chunk holds exactly this subtree's entries. A malformed chunk is rejected and
-   * never throws.
+   * Verifies that a downloaded chunk holds exactly this subtree's entries. A malformed chunk yields
+   * a rejection, never an exception.
    */
   public Content check(StateChunk chunk) {
     List<Leaf> leaves = chunk.leaves();

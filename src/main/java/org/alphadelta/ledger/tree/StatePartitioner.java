@@ -11,7 +11,7 @@ import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
  * Divides a {@link StateTree} into the largest subtrees that fit in a {@link StateChunk}. It reads
- * the entries once, in path order, and keeps only a few chunks in memory.
+ * the entries once, ordered by key hash, and keeps only a few chunks in memory.
  */
 public final class StatePartitioner {
   private final Iterator<Leaf> sorted;
@@ -27,8 +27,9 @@ public final class StatePartitioner {
   }
 
   /**
-   * Divides the sorted leaves into parts and returns their outline. {@code out} receives each part
-   * with its chunk, not necessarily in order.
+   * Divides a state tree, given as its leaves in order, into subtrees that each fit in one chunk.
+   * Returns the list of these subtrees. {@code out} receives each subtree's description and chunk,
+   * not necessarily in order.
    */
   public static StateOutline divide(Iterator<Leaf> sorted, BiConsumer<StatePart, StateChunk> out) {
     StatePartitioner division = new StatePartitioner(sorted, out);
@@ -36,10 +37,16 @@ public final class StatePartitioner {
     return new StateOutline(division.parts(all, 0, Hash.of(new byte[Hash.LENGTH])));
   }
 
-  /** The result of partitioning one subtree. */
+  /**
+   * The result of dividing one subtree into chunks: either its leaves, if they all fit in one
+   * chunk, or the smaller subtrees that it was divided into.
+   */
   private sealed interface Piece {}
 
-  /** A small subtree that may still be merged with its sibling into one part. */
+  /**
+   * A subtree that is small enough for one chunk. It may still be merged with its sibling, if both
+   * fit in one chunk together.
+   */
   private record Open(List<Leaf> leaves, long bytes) implements Piece {
     static final Open EMPTY = new Open(List.of(), 0);
 
@@ -66,8 +73,8 @@ public final class StatePartitioner {
   }
 
   /**
-   * Consumes and partitions all entries whose paths share their first {@code depth} bits with the
-   * next entry.
+   * Reads all entries of the subtree at {@code depth} that contains the next unread entry, and
+   * divides them into chunks.
    */
   private Piece below(int depth) {
     Hash path = first.orElseThrow().path();

@@ -16,8 +16,9 @@ public interface StateReader {
   StateNode read(Stored node);
 
   /**
-   * A lookup result: an entry and the numbers of the stored nodes on its path. Nodes are immutable,
-   * so any version of the tree that contains one of these nodes has the same entry.
+   * A cached result of looking up a key in the state tree: the entry, and the ids of the stored
+   * tree nodes above it. Tree nodes are immutable, so the result is valid for any version of the
+   * tree that contains one of those nodes.
    */
   record Found(Bytes key, Bytes value, List<Long> above) {
     public Found {
@@ -25,7 +26,9 @@ public interface StateReader {
     }
   }
 
-  /** Offers a lookup result for caching. A reader may ignore it. */
+  /**
+   * Offers the result of a key lookup to this reader's cache. A reader without a cache ignores it.
+   */
   default void remember(Found found) {}
 
   /**

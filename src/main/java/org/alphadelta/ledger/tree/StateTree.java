@@ -19,8 +19,8 @@ import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
 /**
- * The entries of one mapping as an immutable, compact sparse Merkle tree, like Diem's Jellyfish
- * Merkle Tree (2021). A subtree with one entry is just that entry's leaf.
+ * One key-value table of chain state, held as an immutable, compact sparse Merkle tree, like Diem's
+ * Jellyfish Merkle Tree (2021). A subtree with one entry is just that entry's leaf.
  *
  * <p>An updated tree shares all unchanged nodes, so k changes among n entries cost O(k log n)
  * hashes and reads. Entries are never removed.
@@ -55,7 +55,8 @@ public final class StateTree {
   }
 
   /**
-   * Returns the numbers of the stored nodes that updates have replaced since the tree was loaded.
+   * Returns the ids of the stored tree nodes that updates have replaced since this tree was loaded.
+   * This version of the tree no longer needs those nodes.
    */
   public List<Long> replaced() {
     return replaced;
@@ -86,8 +87,8 @@ public final class StateTree {
   }
 
   /**
-   * The result of following a path: the sibling hashes from the root down, and the leaf or empty
-   * node at its end.
+   * The result of searching the Merkle tree for a key: the sibling hashes from the root down, and
+   * the leaf or empty node at which the search ends.
    */
   public record Way(List<Hash> siblings, StateNode end) {}
 
@@ -120,7 +121,7 @@ public final class StateTree {
     }
   }
 
-  /** Iterates over all entries in path order, loading them lazily. */
+  /** Iterates over all entries, ordered by the hashes of their keys, and loads them lazily. */
   public Iterator<Leaf> leaves() {
     Deque<StateNode> ahead = new ArrayDeque<>(List.of(root));
     return new Iterator<>() {
@@ -165,14 +166,17 @@ public final class StateTree {
     return after == root ? this : new StateTree(after, reader, List.copyOf(gone));
   }
 
-  /** A leaf, or a reference to a stored leaf, with its path. */
+  /**
+   * A leaf, or a reference to a stored leaf, with its path: the key hash that determines its
+   * position in the tree.
+   */
   private record Placed(Hash path, StateNode leaf) {
     static final Comparator<Placed> ORDER = Comparator.comparing(Placed::path);
   }
 
   /**
-   * Applies changes, sorted by path, to the subtree {@code at}. Returns the same node if they
-   * change nothing.
+   * Returns the subtree {@code at} with the changed leaves inserted, or the same node if nothing
+   * changes. The changes must be sorted by key hash.
    */
   private StateNode with(StateNode at, int depth, List<Placed> changes, List<Long> gone) {
     if (changes.isEmpty()) {
@@ -200,7 +204,10 @@ public final class StateTree {
     };
   }
 
-  /** Returns the changes plus the existing leaf {@code at}, unless a change replaces that leaf. */
+  /**
+   * Returns the leaves of the subtree that replaces the single leaf {@code at}: the changed leaves,
+   * plus {@code at} itself unless a change has the same key.
+   */
   private static List<Placed> withLeaf(
       StateNode at, Hash path, List<Placed> changes, List<Long> gone) {
     if (changes.stream().anyMatch(change -> change.path().equals(path))) {
@@ -233,7 +240,10 @@ public final class StateTree {
         join(depth + 1, leaves.subList(split, leaves.size())));
   }
 
-  /** Returns how many of the sorted leaves have a 0 bit at this depth. */
+  /**
+   * Returns how many of the sorted leaves belong in the left subtree, because their key hash has a
+   * 0 bit at this depth.
+   */
   private static int split(int depth, List<Placed> sorted) {
     int low = 0;
     int high = sorted.size();

@@ -8,9 +8,9 @@ import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateReader;
 
 /**
- * A lock-free, thread-safe cache of recently read accounts. A transfer's accounts are read when it
- * is screened, admitted, proposed and executed. {@link NodeCache} is too small to hold the tree
- * pages for all accounts of a full block.
+ * A lock-free, thread-safe cache of recently read accounts. The accounts of one transfer are read
+ * several times, from its arrival in the mempool to its execution in a block. {@link NodeCache} is
+ * too small to hold the state tree nodes for all accounts of a full block.
  */
 final class AccountCache implements StateReader {
   /** The number of cache slots, a power of two. An account takes about 350 bytes. */

@@ -13,8 +13,8 @@ final class BlockKeys {
   static final byte[] HEAD = {'m', 'h'};
 
   /**
-   * The key of the proof that an upgrade split the committee. It is stored with the block at which
-   * the split happened.
+   * The key of the {@link SplitProof}, which shows that some validators left this chain in an
+   * upgrade. The proof is written together with the last block before they left.
    */
   static final byte[] SPLIT = {'m', 's'};
 
@@ -51,12 +51,18 @@ final class BlockKeys {
     return numbered('r', height);
   }
 
-  /** Returns the key of the list of state nodes that a block replaced. */
+  /**
+   * Returns the key of the list of state tree nodes that the block at this height made obsolete.
+   * The list is used to delete those nodes later.
+   */
   static byte[] replacedNodes(long height) {
     return numbered('x', height);
   }
 
-  /** Returns the key of a state node. {@code mapping} is the index of its tree. */
+  /**
+   * Returns the key of a state tree node. A chain's state consists of several trees, and {@code
+   * mapping} is the index of the node's tree.
+   */
   static byte[] stateNode(int mapping, long number) {
     return ByteBuffer.allocate(2 + Long.BYTES)
         .put((byte) 's')

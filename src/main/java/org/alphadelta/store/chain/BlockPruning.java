@@ -11,9 +11,9 @@ import org.alphadelta.ledger.Payload;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * Deletes old blocks in the same batch that writes a new block, so that a crash cannot separate the
- * two. All headers are kept. So are the blocks that prove an upgrade: the last block of the source
- * committee and every block with a Yes vote.
+ * Deletes old blocks from a chain's store, in the same LevelDB batch that writes a new block. All
+ * headers are kept. Blocks that are needed to prove an upgrade are also kept: every block with a
+ * Yes vote on a proposal, and every block after which the committee changes.
  */
 final class BlockPruning {
   /** The maximum number of blocks deleted per batch, which keeps batches small. */
@@ -35,7 +35,10 @@ final class BlockPruning {
         retention.blocks() == 0 ? 0 : Math.max(retention.blocks(), 2 * retention.snapshots());
   }
 
-  /** Adds the deletions of old blocks to the batch of a new block. */
+  /**
+   * Adds the deletion of blocks that are too old to keep to {@code batch}, the write batch of the
+   * new block at height {@code newest}.
+   */
   void put(WriteBatch batch, long newest) {
     long pruned = database.apply(BlockKeys.PRUNED).map(BlockKeys::number).orElse(0L);
     long until = kept == 0 ? pruned : Math.min(newest - kept, pruned + AT_ONCE);

@@ -26,8 +26,8 @@ import org.alphadelta.store.disk.StoreDamage;
  */
 public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
   /**
-   * The number of state chunks that are verified ahead of the chunk being stored. Each takes about
-   * 1 MB of memory.
+   * While a state is loaded chunk by chunk, this many chunks are verified in the background ahead
+   * of being stored. Each takes about 1 MB of memory.
    */
   private static final int CHUNKS_AHEAD = 3;
 
@@ -73,8 +73,8 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
   }
 
   /**
-   * Loads a tree into the store. Verifying a chunk takes as long as storing it, so the next chunks
-   * are verified in parallel.
+   * Loads one state tree from its chunk files into the block store. While one chunk is being
+   * stored, the next chunks are verified in parallel, because both steps take about equally long.
    */
   private StateTree load(int mapping, StateOutline outline) {
     Iterator<StatePart> parts = outline.parts().iterator();

@@ -50,9 +50,10 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Opens a chain's store, or creates an empty one. Table data is not verified until it is read.
+   * Opens a chain's store, or creates an empty one. Opening verifies LevelDB's manifest, logs and
+   * table indexes. The data inside the tables is verified only when it is read.
    *
-   * @throws StoreDamage if any other part of the store is damaged
+   * @throws StoreDamage if the verification finds damage
    */
   public static LevelBlockStore open(Path directory, Retention retention) {
     return new LevelBlockStore(LevelDatabase.open(directory), retention);
@@ -100,14 +101,18 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         ChainState.of(header.network(), header.kind(), trees));
   }
 
-  /** Writes a state tree that is too large for memory into a new store. */
+  /**
+   * Writes a state tree into a new store one part at a time, so that the whole tree need not fit in
+   * memory. {@code outline} lists the parts, and {@code nodes} supplies the content of each.
+   */
   StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes) {
     return state.load(mapping, outline, nodes, database::commit);
   }
 
   /**
-   * Initializes the store with loaded trees, which hold the genesis state or the state of the
-   * snapshot {@code after}. A crash before this call leaves the store uninitialized.
+   * Completes the initialization of a new store whose state trees were written with {@link #load}.
+   * The trees hold the state of the snapshot {@code after}, or the genesis state if {@code after}
+   * is empty. A crash before this call leaves the store uninitialized.
    */
   ChainOrigin begin(Genesis genesis, List<StateTree> loaded, Optional<StateSnapshot> after) {
     if (after.isEmpty()) {

@@ -18,15 +18,22 @@ import org.alphadelta.ledger.tree.StateTree;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * Stores a chain's state trees in its LevelDB. Node records ({@link StateNodes}) are immutable and
- * numbered in write order. Each block's batch stores the tree roots and the numbers of the nodes
- * that the block replaced. A later batch deletes those nodes once no retained height needs them.
+ * Stores a chain's state trees in its LevelDB. Tree nodes are never changed; they are written as
+ * new, consecutively numbered records ({@link StateNodes}). With each block, the store saves the
+ * new tree roots and a list of the nodes that the block made obsolete. Obsolete nodes are deleted
+ * later, when the old states that use them are no longer kept.
  */
 final class LevelState {
-  /** The maximum number of heights cleaned up per batch, which keeps batches small. */
+  /**
+   * The maximum number of old heights whose obsolete state is deleted with each new block. The
+   * limit keeps write batches small.
+   */
   private static final int DROPPED_AT_ONCE = 2;
 
-  /** The placeholder number of a node that is known only by its hash. */
+  /**
+   * The record number given to a state tree node that is not in the database, and of which only the
+   * hash is known. A store that starts from a snapshot uses it for the genesis roots.
+   */
   private static final long NEVER_HERE = Long.MAX_VALUE;
 
   /** The index of the accounts tree in the list of state trees. */
@@ -85,7 +92,10 @@ final class LevelState {
     return read;
   }
 
-  /** Adds the state after a block to its batch, and deletes nodes that no retained height needs. */
+  /**
+   * Adds the state after the block at {@code height} to the block's write batch. The batch also
+   * deletes tree nodes that belong only to states too old to keep.
+   */
   void put(WriteBatch batch, long height, ChainState state) {
     List<StateNode> roots = new ArrayList<>();
     List<StateTree> before = height == 0 ? List.of() : trees(height - 1);
@@ -104,16 +114,17 @@ final class LevelState {
   }
 
   /**
-   * Returns the number under which a root node is stored. It is the highest number in its tree,
-   * because a root is written last.
+   * Returns the record number of a state tree's root, or 0 for an empty tree. The root is written
+   * last, so this is the highest record number in the tree.
    */
   private static long number(StateNode root) {
     return root instanceof Stored stored ? stored.number() : 0;
   }
 
   /**
-   * Writes a tree that is too large for memory and returns the stored tree. It uses one batch per
-   * part and one for the nodes above the parts.
+   * Writes a state tree that is too large for memory, and returns the stored tree. Each subtree
+   * listed in {@code outline} is written in its own batch. A final batch writes the top of the
+   * tree, which joins the subtrees.
    */
   StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes, To to) {
     // Bypass the cache. These nodes are not read soon, and caching them would burden the garbage
@@ -127,8 +138,9 @@ final class LevelState {
   }
 
   /**
-   * Writes the roots of a store that starts from a snapshot. The genesis roots {@code first} are
-   * stored as hashes only, without their nodes.
+   * Writes the state tree roots of a new store that starts from a snapshot at {@code height}. The
+   * roots of the genesis state, {@code first}, are also written, but only as hashes, because the
+   * store never holds that state.
    */
   void begin(WriteBatch batch, List<StateNode> first, long height, List<StateTree> trees) {
     List<StateNode> roots =
@@ -143,7 +155,10 @@ final class LevelState {
     batch.put(BlockKeys.DROPPED, BlockKeys.number(height));
   }
 
-  /** Writes one batch. */
+  /**
+   * Commits one LevelDB write batch. {@code filling} adds state tree nodes to the batch, and its
+   * result is returned.
+   */
   interface To {
     StateNode write(Function<WriteBatch, StateNode> filling);
   }
@@ -160,7 +175,10 @@ final class LevelState {
       this.last = last;
     }
 
-    /** Writes a node at this depth as a separate record, unless it is already stored. */
+    /**
+     * Writes a state tree node and its new descendants to the batch, and returns a reference to the
+     * node's record. An empty or already stored node is returned unchanged.
+     */
     StateNode put(WriteBatch batch, StateNode node, int depth) {
       return switch (node) {
         case Stored stored -> stored;
@@ -170,7 +188,11 @@ final class LevelState {
       };
     }
 
-    /** Returns the page that starts at a branch, after writing the nodes below that page. */
+    /**
+     * Groups a branch and the next few tree levels below it into a page, which is stored as one
+     * record. Deeper nodes are written to the batch first, and the returned page refers to their
+     * records.
+     */
     private Branch page(WriteBatch batch, Branch branch, int depth) {
       return new Branch(
           child(batch, branch.zero(), depth + 1),
@@ -206,8 +228,8 @@ final class LevelState {
   }
 
   /**
-   * Deletes the state nodes that are needed only by heights below {@code least}. The genesis roots
-   * are kept.
+   * Deletes the state tree nodes that belong only to states at heights below {@code least}. The
+   * root hashes of the genesis state are kept.
    */
   private void drop(WriteBatch batch, long least) {
     long dropped = database.apply(BlockKeys.DROPPED).map(BlockKeys::number).orElse(0L);

@@ -5,12 +5,16 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A direct-mapped cache of recently read or written state tree nodes. Nodes are numbered in write
- * order, so the newest nodes never evict each other. It is thread-safe and lock-free, because
- * reading one account looks up every page on its path.
+ * A cache of recently read or written state tree nodes. A node's record number, modulo the cache
+ * size, selects its slot. Records are numbered consecutively, so the most recently written nodes of
+ * a tree do not evict each other. The cache is thread-safe and uses no locks, because reading a
+ * single account takes several lookups.
  */
 final class NodeCache {
-  /** The number of cache slots, a power of two. A full page takes 3 to 6 KB, and most take less. */
+  /**
+   * The number of cache slots, a power of two. Each slot holds one stored record of the state tree,
+   * which takes at most about 6 KB.
+   */
   private static final int SLOTS = 2_048;
 
   private record Entry(int mapping, long number, StateNode node) {}

@@ -22,8 +22,9 @@ public record Retention(long states, long blocks, long snapshots) {
   }
 
   /**
-   * Returns a retention whose snapshot interval is shortened, if necessary, so that the kept blocks
-   * cover two intervals.
+   * Creates a retention, and limits the snapshot interval to half the number of kept blocks. A
+   * joining node may still be syncing from the previous snapshot, so it needs the blocks of two
+   * intervals.
    */
   public static Retention of(long states, long blocks, long snapshots) {
     long often = blocks == 0 ? snapshots : Math.min(snapshots, Math.max(1, blocks / 2));

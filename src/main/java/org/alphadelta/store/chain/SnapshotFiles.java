@@ -15,9 +15,9 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Stores a chain pair's snapshots next to their state trees ({@link StateFiles}). It keeps the
- * newest local snapshot, which is served to peers, and the downloaded snapshot from which the local
- * chains start.
+ * Stores the state snapshots of a chain pair. There are at most two. One is the newest snapshot
+ * that this node has made, which it serves to peers. The other is the snapshot that this node
+ * downloaded when it joined. {@link StateFiles} stores the state trees that the snapshots refer to.
  */
 public final class SnapshotFiles {
   private static final String OFFERED = ".snapshot";
@@ -44,8 +44,9 @@ public final class SnapshotFiles {
   }
 
   /**
-   * Records which snapshot is about to be written, and deletes the state trees of an earlier
-   * snapshot that a crash left unfinished.
+   * Records that the state trees of snapshot {@code next} are about to be written, so that they can
+   * be cleaned up after a crash. Also deletes the trees of an earlier snapshot that a crash left
+   * unfinished.
    */
   public void prepare(GenesisPairId pair, PairSnapshot next) {
     snapshot(pair, UNFINISHED).ifPresent(left -> giveUp(pair, left.trees().toList()));
@@ -53,8 +54,9 @@ public final class SnapshotFiles {
   }
 
   /**
-   * Starts serving a snapshot whose trees are stored, and deletes the trees that only earlier
-   * snapshots used. It also discards the snapshot from which the local chains started.
+   * Makes {@code snapshot} the one that is served to peers. Its state trees must already be stored.
+   * The previously served snapshot and any downloaded snapshot are discarded, along with the trees
+   * that only they used.
    */
   public void offer(GenesisPairId pair, PairSnapshot snapshot) {
     Set<Hash> earlier = new HashSet<>();
@@ -77,8 +79,8 @@ public final class SnapshotFiles {
   }
 
   /**
-   * Copies the genesis accounts and the snapshot that a joining node would request, if they are
-   * stored here.
+   * Copies to {@code to} the state that a joining node would download: the genesis accounts and the
+   * snapshot that is served to peers. Anything that is not stored here is skipped.
    */
   public void copy(GenesisPair pair, SnapshotFiles to) {
     for (ChainKind kind : ChainKind.values()) {
@@ -95,12 +97,18 @@ public final class SnapshotFiles {
             });
   }
 
-  /** Returns the snapshot from which this node starts the chain pair. */
+  /**
+   * Returns the downloaded snapshot from which this node starts both chains, or empty if there is
+   * none.
+   */
   public Optional<PairSnapshot> begin(GenesisPairId pair) {
     return snapshot(pair, BEGIN);
   }
 
-  /** Makes the chain pair start from a snapshot whose trees are already stored. */
+  /**
+   * Records that this node will start both chains from a downloaded snapshot instead of from the
+   * genesis. The snapshot's state trees must already be stored.
+   */
   public void beginWith(GenesisPairId pair, PairSnapshot snapshot) {
     file(pair, BEGIN).replace(snapshot.canonical());
   }

@@ -18,11 +18,12 @@ import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 
 /**
- * Stores state trees in one directory. Each tree has an outline (its list of parts), named by the
- * root hash, and one chunk per part, named by the part's hash. Trees share equal chunks.
+ * Stores state trees as files in one directory. A tree is divided into parts (subtrees). Each part
+ * is stored in a chunk file, named by the part's hash, so trees with an equal part share the file.
+ * An outline file, named by the tree's root hash, lists the parts.
  *
- * <p>Downloading, serving peers and filling a chain's store each need only one chunk in memory at a
- * time.
+ * <p>A tree can thus be downloaded, served to peers or loaded into a chain's store with only one
+ * chunk in memory at a time.
  */
 public final class StateFiles {
   private static final String OUTLINE = ".outline";
@@ -64,7 +65,10 @@ public final class StateFiles {
         .isPresent();
   }
 
-  /** Records that all of these accounts have been validated. */
+  /**
+   * Writes a marker file to record that all genesis accounts under this root hash have been
+   * validated for the network. {@link #has} requires the marker.
+   */
   public void checked(NetworkId network, AccountsRoot accounts) {
     checkedFile(accounts.root()).replace(checkedAs(network, accounts));
   }
@@ -124,7 +128,10 @@ public final class StateFiles {
             .flatMap(content -> StateChunk.CODEC.decode(content).toOptional());
   }
 
-  /** Returns the parts that have no chunk file yet. */
+  /**
+   * Returns the parts (subtrees) of a state tree that are listed in {@code outline} but have no
+   * chunk file in this directory yet.
+   */
   public List<StatePart> missing(StateOutline outline) {
     Set<String> here = new HashSet<>(disk.list(directory));
     return outline.parts().stream()
@@ -132,14 +139,20 @@ public final class StateFiles {
         .toList();
   }
 
-  /** Returns the parts whose chunks are missing or damaged. This reads every chunk. */
+  /**
+   * Returns the parts (subtrees) of a state tree whose chunk files are missing or damaged. This
+   * reads every chunk file of the tree.
+   */
   public List<StatePart> unreadable(StateOutline outline) {
     return outline.parts().stream()
         .filter(part -> part.entries() > 0 && encodedChunk(part.hash()).isEmpty())
         .toList();
   }
 
-  /** Copies a tree's outline and those of its chunks that {@code to} lacks. */
+  /**
+   * Copies the state tree with this root hash to another directory. Chunk files that already exist
+   * there are skipped.
+   */
   void copy(Hash root, StateFiles to) {
     outline(root)
         .ifPresent(
@@ -159,8 +172,9 @@ public final class StateFiles {
   }
 
   /**
-   * Deletes these trees, except genesis trees, and then every chunk that no outline lists. That
-   * includes the chunks of an unfinished tree, whose outline is written last.
+   * Deletes the state trees with these root hashes, except trees that hold genesis accounts. Then
+   * deletes every chunk file that no remaining tree uses. This also removes the chunk files of a
+   * tree that was only partly written.
    */
   void remove(Set<Hash> trees) {
     List<String> names = disk.list(directory);

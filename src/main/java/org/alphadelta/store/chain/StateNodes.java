@@ -19,34 +19,45 @@ import org.alphadelta.ledger.tree.StateReader;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * The storage format of state tree nodes. A record is either a large leaf or a page. A page holds a
- * few tree levels in preorder and ends in empty nodes, small leaves or references to other records.
- * A reference is an 8-byte number and a hash, both zero for an empty node.
+ * The format in which state tree nodes are stored in LevelDB. A record holds either one large leaf
+ * or a page, which is a subtree of a few levels, written in preorder. The lowest nodes of a page
+ * are empty nodes, small leaves, or references to other records. A reference consists of an 8-byte
+ * record number and a hash.
  */
 final class StateNodes {
   /**
-   * A large leaf: the key length (2 bytes), the key, and then the value up to the end of the
-   * record.
+   * The tag of a leaf that is stored as its own record. It is followed by the key length (2 bytes),
+   * the key and the value.
    */
   private static final byte LEAF = 0;
 
-  /** A branch whose children are both references. */
+  /**
+   * The tag of a branch whose two children are stored in other records. It is followed by the
+   * record number and hash of each child.
+   */
   private static final byte REFERENCES = 1;
 
-  /** A branch, followed by both children. */
+  /** The tag of a branch that is followed directly by the encodings of its two children. */
   private static final byte BRANCH = 2;
 
-  /** A small leaf: the key and the value, each prefixed by a 1-byte length. */
+  /**
+   * The tag of a leaf that is stored inside its parent's record. It is followed by the key and the
+   * value, each prefixed by a 1-byte length.
+   */
   private static final byte SMALL_LEAF = 3;
 
   private static final byte STORED = 4;
   private static final byte EMPTY = 5;
 
-  /** The number of branch levels in a page, so a page has at most 16 children. */
+  /**
+   * The number of levels of the binary state tree that are stored together in one record, called a
+   * page. A page therefore has at most 16 children.
+   */
   static final int PAGE_LEVELS = 4;
 
   /**
-   * The maximum size of a small leaf's key and value. Such a leaf is rewritten whenever its page
+   * The maximum combined size in bytes of the key and value of a leaf that is stored inside its
+   * parent's record. The limit is low because such a leaf is rewritten whenever that record
    * changes.
    */
   private static final int SMALL_BYTES = 128;
@@ -56,7 +67,7 @@ final class StateNodes {
 
   private StateNodes() {}
 
-  /** Encodes the references to the tree roots, in order. */
+  /** Encodes the record number and hash of each state tree root, in order. */
   static byte[] roots(List<StateNode> roots) {
     ByteBuffer bytes = ByteBuffer.allocate(roots.size() * REFERENCE);
     roots.forEach(root -> put(bytes, root));
@@ -64,8 +75,8 @@ final class StateNodes {
   }
 
   /**
-   * Decodes the output of {@link #roots} into trees whose nodes are read on demand. {@code readers}
-   * takes the index of the tree.
+   * Decodes the output of {@link #roots} into state trees whose nodes are read on demand. {@code
+   * readers} returns the node reader for the tree with a given index.
    */
   static List<StateTree> trees(byte[] roots, IntFunction<StateReader> readers) {
     ByteBuffer bytes = ByteBuffer.wrap(roots);
@@ -77,12 +88,18 @@ final class StateNodes {
     return trees;
   }
 
-  /** Returns whether a leaf can be stored inside a page. Every account can. */
+  /**
+   * Returns whether a leaf is small enough to be stored inside its parent's record. This is true
+   * for every leaf that holds an account.
+   */
   static boolean isSmall(Leaf leaf) {
     return leaf.key().length() + leaf.value().length() <= SMALL_BYTES;
   }
 
-  /** Encodes a large leaf, or the page that starts at this node. */
+  /**
+   * Encodes one LevelDB record of the state tree. A leaf is encoded alone. A branch is encoded
+   * together with its descendants, down to those that are stored in other records.
+   */
   static byte[] encode(StateNode node) {
     if (node instanceof Leaf leaf) {
       return ByteBuffer.allocate(1 + Short.BYTES + leaf.key().length() + leaf.value().length())

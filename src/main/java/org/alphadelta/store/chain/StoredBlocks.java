@@ -94,7 +94,10 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
     }
   }
 
-  /** Reads every node of the state trees that follow the accounts tree. */
+  /**
+   * Reads all stored nodes of Alpha's governance state, which consists of every state tree except
+   * the accounts tree. The result maps LevelDB keys to values.
+   */
   private static Map<Bytes, byte[]> governanceNodes(Path directory) {
     int accounts = Mappings.of(ChainKind.ALPHA).indexOf(Mappings.ACCOUNT);
     int all = Mappings.of(ChainKind.ALPHA).size();

@@ -89,7 +89,10 @@ public record CheckedFile(Disk disk, Path path, int limit) {
                 stored));
   }
 
-  /** Returns the value in the bytes of a whole file, or empty if the header does not match. */
+  /**
+   * Takes the bytes of a whole file and returns the value after the header. Returns empty if the
+   * magic number or the checksum in the header is wrong.
+   */
   public static Optional<Bytes> content(Bytes file) {
     if (file.length() < HEADER) {
       return Optional.empty();
@@ -116,7 +119,8 @@ public record CheckedFile(Disk disk, Path path, int limit) {
   }
 
   /**
-   * Replaces the content with streamed parts. It calls {@code parts} twice, first for the checksum.
+   * Replaces the file's content without holding it all in memory. {@code parts} is called twice:
+   * once to compute the checksum, and once to write the bytes.
    */
   void replace(Supplier<Iterator<Bytes>> parts) {
     int checksum = Checksum.of(parts.get());

@@ -9,7 +9,8 @@ import java.nio.file.Path;
 
 /**
  * A failed disk operation, for example because of a full disk, missing permissions or an I/O error.
- * The caller must not release a signature or report data as durable afterwards.
+ * The data may not have reached the disk. The caller must not report it as stored, or send a
+ * signature that depends on it.
  */
 public final class DiskFailure extends UncheckedIOException {
   private final String operation;

@@ -13,7 +13,10 @@ import java.util.Optional;
  * memory, so a full disk would kill the process.
  */
 public record FreeSpaceCheck(Path home, int warnBelowMib) {
-  /** The space reserved for an orderly shutdown, in MiB. */
+  /**
+   * The node stops when less than this many MiB of disk space are free. The remaining space allows
+   * an orderly shutdown.
+   */
   public static final long FLOOR_MIB = 32;
 
   private static final long MIB = 1L << 20;

@@ -10,8 +10,9 @@ import org.alphadelta.core.chain.GenesisPairId;
 /**
  * The paths of a node's files in its home directory.
  *
- * @param records the directory of the validator's own data: its key, signing states, consensus logs
- *     and journal. It is the home itself unless the node is a {@link #follower}.
+ * @param records the directory that holds the validator key, signing states, consensus logs and
+ *     journal. This is normally {@code home}. A standby machine of a validator that runs on several
+ *     machines uses a subdirectory instead (see {@link #follower}).
  */
 public record HomeLayout(Path home, Path records) {
   public HomeLayout {
@@ -24,8 +25,9 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the layout for a machine of a clustered validator that is not signing. It has the same
-   * chains, but its own journal and no validator key.
+   * Returns the layout for a standby machine. A validator can run on several machines, of which
+   * only one signs while the others stand by and follow the chains. This layout shares the home's
+   * block stores, but has a separate journal and no validator key.
    */
   public HomeLayout follower() {
     return new HomeLayout(home, home.resolve("follower"));
@@ -55,7 +57,10 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("chains");
   }
 
-  /** Returns the file that names the chain pair that this home runs. */
+  /**
+   * Returns the path of {@code chains/current}. This file names the pair of Alpha and Delta chains
+   * that the node currently runs.
+   */
   public Path current() {
     return chains().resolve("current");
   }
@@ -108,8 +113,9 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the directory of signing states and accepted certificates. It is kept outside the chain
-   * directories and must never be deleted.
+   * Returns the directory {@code signing}, which holds the files that prevent double signing and
+   * the accepted upgrade certificates. It is kept outside the chain directories and must never be
+   * deleted.
    */
   public Path signing() {
     return records.resolve("signing");
@@ -119,7 +125,10 @@ public record HomeLayout(Path home, Path records) {
     return signing().resolve(chain.genesis().hex() + "-" + key.hex() + ".state");
   }
 
-  /** Returns the file that holds a key's only attestation for a network and generation. */
+  /**
+   * Returns the file that holds a governor's signature over the genesis hashes of one network and
+   * generation. A key may sign only one such attestation.
+   */
   public Path attestation(int network, int generation, PublicKey key) {
     return signing()
         .resolve("attestation-n" + network + "-g" + generation + "-" + key.hex() + ".slot");
@@ -133,12 +142,17 @@ public record HomeLayout(Path home, Path records) {
     return records.resolve("journal");
   }
 
-  /** Returns the directory in which pruning builds the new journal. */
+  /**
+   * Returns the directory in which a replacement journal is built when the journal is pruned or
+   * copied.
+   */
   public Path prunedJournal() {
     return records.resolve("journal.pruned");
   }
 
-  /** Returns the directory that holds the old journal until the pruned one is in place. */
+  /**
+   * Returns the directory to which the old journal is moved while a pruned journal takes its place.
+   */
   public Path replacedJournal() {
     return records.resolve("journal.replaced");
   }
@@ -160,9 +174,10 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the cache file for a genesis that the node accepts after its first one. This is
-   * normally {@link #genesisCache}. A non-signing machine of a clustered validator uses a separate
-   * file, because the validator still needs the first genesis to replay its upgrades.
+   * Returns the file for caching a newly accepted genesis when {@link #genesisCache} already
+   * exists. Normally both are the same file. A standby machine of a validator that runs on several
+   * machines gets a separate file. If that machine takes over signing, it needs the original
+   * genesis to replay the validator's upgrades.
    */
   public Path laterGenesisCache() {
     return records.resolve("genesis.cache");
@@ -204,8 +219,9 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the archive that is created when a home moves to mainnet. It is a home without keys
-   * that holds the chains and journal of the earlier networks.
+   * Returns the layout of the subdirectory {@code archive}. After an upgrade to mainnet, the chains
+   * and the journal of the earlier networks are moved there. The archive is laid out like a home,
+   * but has no keys.
    */
   public HomeLayout archive() {
     return new HomeLayout(home.resolve("archive"));

@@ -26,8 +26,9 @@ public final class HomeLock implements AutoCloseable {
   private static final int PID_TEXT_LIMIT = 32;
 
   /**
-   * Homes locked by this process. POSIX releases a lock as soon as the process closes any
-   * descriptor of the file, so a second attempt within the process must not open it.
+   * The lock files that this process holds. They are tracked here so that the process never opens
+   * one a second time: POSIX releases a lock as soon as the process closes any descriptor of the
+   * file.
    */
   private static final Set<Path> HELD = new ConcurrentSkipListSet<>();
 
@@ -46,9 +47,9 @@ public final class HomeLock implements AutoCloseable {
   public record Taken(HomeLock lock) implements Outcome {}
 
   /**
-   * The lock is already held, possibly by this process.
+   * The home is already locked, by another process or by this one.
    *
-   * @param pid the process id that the holder wrote to the lock file, if any
+   * @param pid the process id found in the lock file, if any
    */
   public record InUse(Path home, OptionalLong pid) implements Outcome, Rejection {
     @Override
@@ -70,7 +71,10 @@ public final class HomeLock implements AutoCloseable {
     }
   }
 
-  /** Takes the lock of an existing home, or reports its holder. */
+  /**
+   * Tries to lock an existing home. Returns {@link Taken}, or {@link InUse} if a process already
+   * holds the lock.
+   */
   public static Outcome take(HomeLayout home) {
     try {
       Path file = realPath(home);
@@ -101,8 +105,8 @@ public final class HomeLock implements AutoCloseable {
   }
 
   /**
-   * Returns the current holder of the lock, if any. This needs only read permission and writes
-   * nothing.
+   * Returns the process that has locked the home, or empty if the home is not locked. This needs
+   * only read permission and writes nothing.
    */
   public static Optional<InUse> heldBy(HomeLayout home) {
     if (!Files.exists(home.lock())) {

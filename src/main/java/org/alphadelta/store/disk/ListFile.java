@@ -16,7 +16,7 @@ import org.alphadelta.core.Bytes;
 public record ListFile(Disk disk, Path path) {
   private static final int LIMIT = 1 << 30;
 
-  /** The number of values per write. */
+  /** The number of list values that are joined into one disk write. */
   private static final int BATCH = 256;
 
   /** Replaces all values, durably. After a crash the file has either the old or the new values. */

@@ -11,7 +11,8 @@ import org.alphadelta.core.Bytes;
  */
 public final class ReadOnlyDisk implements Disk {
   /**
-   * Files up to this many bytes are read in one call when opened, which gives a consistent view.
+   * Files up to this many bytes are read completely when they are opened. Later writes by a running
+   * node then cannot change what the reader sees.
    */
   private static final int AT_ONCE = 1 << 20;
 

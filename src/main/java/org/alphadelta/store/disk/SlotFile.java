@@ -148,9 +148,10 @@ public final class SlotFile implements AutoCloseable {
   }
 
   /**
-   * Throws {@link StoreDamage} if the file's invalid slot held a newer value and only its leading
-   * checksum is wrong. The intact trailing checksum proves that the write was complete, so this is
-   * corruption and not a torn write.
+   * Detects that the most recent value was corrupted, so that the older value in the file's other
+   * slot is not used by mistake. Throws {@link StoreDamage} if {@code slot} has a higher sequence
+   * number than {@code newest}, the newest valid slot, and its trailing checksum shows that it was
+   * written completely.
    */
   private static void requireNoNewer(Path path, Bytes slot, Slot newest, int at) {
     ByteBuffer header = header(slot);

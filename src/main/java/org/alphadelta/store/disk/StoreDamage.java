@@ -4,8 +4,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /**
- * Reports damage to a file that only this node writes. It causes a safety stop (exit code 10). A
- * damaged cache entry does not throw this exception; it is quarantined and fetched again.
+ * Reports that a file in the node's home is corrupt and cannot be restored automatically. The node
+ * then stops with exit code 10. Damaged cache files do not cause this exception, because the node
+ * can fetch their content again.
  */
 public final class StoreDamage extends IllegalStateException {
   private final transient Path file;
@@ -20,7 +21,8 @@ public final class StoreDamage extends IllegalStateException {
   }
 
   /**
-   * Converts a failed read, such as an I/O error or a directory in place of a file, to damage.
+   * Converts a failed read, such as an I/O error or a directory in place of a file, to a {@link
+   * StoreDamage}.
    *
    * @throws DiskFailure if the read failed for lack of permission, which the operator can fix
    */

@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.ListFile;
 import org.alphadelta.wire.Limits;
 
 /**
- * A genesis pair and the attestations with which it was accepted. The list is empty if the operator
- * imported the pair.
+ * The Alpha and Delta genesis blocks, with the governors' signatures (attestations) that made this
+ * node accept them. The list of attestations is empty if the operator imported the genesis.
  */
 public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestations) {
   public CachedGenesis {

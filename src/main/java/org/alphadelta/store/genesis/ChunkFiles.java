@@ -24,7 +24,10 @@ public final class ChunkFiles {
     this.directory = home.genesisChunks();
   }
 
-  /** Deletes all chunks except these, which belong to the genesis being downloaded. */
+  /**
+   * Deletes every stored chunk whose hash is not in {@code chunks}. The caller passes the chunk
+   * hashes of the genesis that it is downloading.
+   */
   public void keepOnly(Collection<Hash> chunks) {
     for (String name : disk.list(directory)) {
       if (chunks.stream().noneMatch(chunk -> chunk.hex().equals(name))) {

@@ -21,10 +21,11 @@ import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Checks the genesis files and {@code chains/current} of a home, and restores them if they are
- * damaged. A genesis can be restored because it is stored twice, in its chain pair's directory and
- * in the cache. The current pair can be derived from the journal. Memory use does not depend on the
- * size of a genesis.
+ * Checks the genesis files of a home, and the file {@code chains/current} that names the running
+ * chain pair. A damaged genesis file can be restored if the genesis is stored twice, in its chain
+ * pair's directory and in {@code genesis.cache}. A damaged {@code chains/current} is moved to
+ * quarantine, and the node writes it again from the journal. Memory use does not depend on the size
+ * of a genesis.
  */
 public final class GenesisFiles {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
@@ -117,8 +118,9 @@ public final class GenesisFiles {
   }
 
   /**
-   * Copies a genesis between the cache and a chain pair's directory. In the cache it has a length
-   * prefix and is followed by attestations.
+   * Restores a genesis file by copying between {@code genesis.cache} and a chain pair's directory,
+   * in either direction. The formats differ: in the cache, the genesis has a length prefix and may
+   * be followed by attestations. Returns a phrase for the log.
    */
   private String copy(Disk writable, Path from, Path to) {
     boolean cache = to.equals(home.genesisCache());

@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Builds both genesis blocks of a proposal from the parameter files in this home. The caller
- * compares them with the expected hashes.
+ * Builds the Alpha and Delta genesis blocks that an upgrade proposal would create, from the
+ * parameter files in this home. The caller compares their hashes with those in the proposal.
  */
 public final class GenesisRebuild {
   private final ParameterStore store;
@@ -42,7 +42,10 @@ public final class GenesisRebuild {
     }
   }
 
-  /** Returns whether both parameter files and their accounts are in this home. */
+  /**
+   * Returns whether this home has everything needed to build the genesis of an upgrade proposal:
+   * the Alpha and Delta parameter files, and the account lists that they refer to.
+   */
   public boolean hasFiles(ProposalTerms terms) {
     return parameters(terms.alphaParams()).isPresent()
         && parameters(terms.deltaParams()).isPresent();

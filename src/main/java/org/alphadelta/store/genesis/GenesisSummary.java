@@ -67,7 +67,10 @@ public record GenesisSummary(GenesisPairId pair, Committee committee) {
         found == expected, "a genesis field ends at byte %s, expected %s", found, expected);
   }
 
-  /** Decodes the committee from the fields that precede the accounts. */
+  /**
+   * Decodes the committee from a genesis parameter file. Only the start of the file is read,
+   * because the list of accounts that follows can be very large.
+   */
   private static Committee committee(DiskFile file, NestedField parameters) {
     Bytes head = file.read(parameters.position(), (int) Math.min(HEAD, parameters.length()));
     LevelInput in = new LevelInput(head.toArray(), 0);
@@ -78,7 +81,10 @@ public record GenesisSummary(GenesisPairId pair, Committee committee) {
     return GenesisParameters.CODEC.decode(head.slice(0, end)).orThrow().committee();
   }
 
-  /** Skips the next field and returns true, unless the accounts start here. */
+  /**
+   * Skips the next protobuf field of a genesis parameter file and returns true. Returns false if
+   * the next field is the list of accounts or a later field.
+   */
   private static boolean isBeforeAccounts(LevelInput in) {
     long tag = in.varint();
     if (tag >>> 3 >= ACCOUNTS) {

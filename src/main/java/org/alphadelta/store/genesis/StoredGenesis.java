@@ -18,8 +18,9 @@ import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Serves a chain pair's genesis file to peers, one chunk at a time. Each chunk is verified first,
- * because a peer that received a damaged chunk would never ask this node again.
+ * Reads a chain pair's genesis file one chunk at a time, for serving it to peers. Each chunk is
+ * checked against its hash before it is sent, because a peer stops downloading from a node that
+ * sends it a damaged chunk.
  */
 public final class StoredGenesis {
   private record Content(long position, Manifest manifest) {}
@@ -34,7 +35,10 @@ public final class StoredGenesis {
     this.contents = contents;
   }
 
-  /** Opens the file that {@code ChainDirectory.ensure} has written. */
+  /**
+   * Opens the stored genesis file of a chain pair and computes the hashes of its chunks. {@code
+   * ChainDirectory.ensure} must have written the file.
+   */
   public static StoredGenesis open(Disk disk, HomeLayout home, GenesisPairId pair) {
     Path path = home.genesis(pair);
     Map<ChainKind, Content> contents = new EnumMap<>(ChainKind.class);

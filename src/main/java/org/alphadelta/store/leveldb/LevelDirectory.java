@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * Finds the live files of a LevelDB. {@code CURRENT} names the manifest, and the manifest names the
- * tables and the first log.
+ * Finds the files that a LevelDB currently uses (its live files). The file {@code CURRENT} names
+ * the manifest, and the manifest names the tables and the first write-ahead log.
  */
 final class LevelDirectory {
   private static final Pattern CURRENT = Pattern.compile("(MANIFEST-[0-9]{6,})\n");
@@ -40,7 +40,10 @@ final class LevelDirectory {
     return new LevelDirectory(directory, found).live();
   }
 
-  /** Returns the live logs in the order in which they were written. */
+  /**
+   * Returns the write-ahead logs that the database still uses according to its manifest, oldest
+   * first.
+   */
   static List<Path> logs(Path directory, LevelManifest live) {
     return names(directory).stream()
         .filter(name -> isLive(LOG.matcher(name), live))

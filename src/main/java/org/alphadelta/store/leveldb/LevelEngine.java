@@ -26,9 +26,9 @@ public enum LevelEngine {
   private static final int WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 
   /**
-   * The value of LevelDB's {@code maxOpenFiles} option. This is the smallest value that LevelDB
-   * accepts, and allows 64 open tables instead of about 1,000. It saves memory, because open tables
-   * are memory-mapped and stay resident once read.
+   * The value of LevelDB's {@code maxOpenFiles} option. 74 is the minimum: LevelDB reserves 10
+   * files for itself, which leaves 64 open tables instead of the default of about 1,000. Fewer open
+   * tables save memory, because they are memory-mapped.
    */
   private static final int OPEN_FILES = 74;
 
@@ -38,8 +38,8 @@ public enum LevelEngine {
   }
 
   /**
-   * Returns this engine's database factory. The factory is loaded only on this call, because the
-   * native one unpacks a library that some platforms lack.
+   * Returns this engine's database factory. It is not kept in a field, because loading the native
+   * factory unpacks a library that is not available on every platform.
    */
   private DBFactory factory() {
     return switch (this) {

@@ -35,8 +35,9 @@ public final class LevelEntries {
               .thenComparing(run -> run.next.change(), Comparator.reverseOrder()));
 
   /**
-   * One version of a key. The highest {@code change} is the current version, and an empty {@code
-   * value} is a deletion.
+   * One version of a key in LevelDB. {@code change} is LevelDB's sequence number, so the version
+   * with the highest {@code change} is current. An empty {@code value} means that the key was
+   * deleted.
    */
   public record Entry(Path file, long offset, long change, byte[] key, Optional<byte[]> value) {}
 
@@ -73,8 +74,9 @@ public final class LevelEntries {
   }
 
   /**
-   * Visits the entries in a key range. Use this only for a database whose content peers cannot
-   * choose, such as the journal.
+   * Visits the entries in a key range, in key order. Use this only for a database that holds no raw
+   * bytes from peers, such as the journal. A peer could craft bytes that would be mistaken for
+   * LevelDB records after a crash.
    */
   public static void walk(Path directory, Range range, Visitor visitor) {
     walk(directory, LevelLog.Content.OWN, range, visitor);
@@ -91,7 +93,10 @@ public final class LevelEntries {
             });
   }
 
-  /** Returns the newest value of each given key that exists. The logs are read only once. */
+  /**
+   * Looks up several keys in a LevelDB's files and returns their current values. Keys that do not
+   * exist are omitted. The write-ahead logs are read only once for all keys.
+   */
   public static Map<Bytes, byte[]> values(
       Path directory, LevelLog.Content origin, List<byte[]> keys) {
     Map<Bytes, byte[]> values = new HashMap<>();
@@ -147,7 +152,10 @@ public final class LevelEntries {
     }
   }
 
-  /** Opens the table files whose key range may contain the next entry in key order. */
+  /**
+   * Opens each table file that is not open yet and whose smallest key is not greater than the next
+   * key to be visited. Opening tables this late keeps few of them in memory.
+   */
   private void openDue() {
     while (!waiting.isEmpty()
         && (open.isEmpty()
@@ -179,7 +187,10 @@ public final class LevelEntries {
     return found;
   }
 
-  /** Collects the changes of a log that are in the range. */
+  /**
+   * Collects the puts and deletions in a LevelDB write-ahead log whose keys lie in the requested
+   * key range.
+   */
   private final class Batches implements LevelLog.Records {
     private final Path log;
     private final List<Entry> found;

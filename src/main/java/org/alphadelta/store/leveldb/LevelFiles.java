@@ -16,11 +16,11 @@ import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Verifies the files of a closed LevelDB before it is opened for writing. It locates missing,
- * truncated or outdated files, gaps between batches, and changed bytes.
+ * truncated or outdated files, gaps between write batches, and changed bytes.
  *
- * <p>It distinguishes damage from a last batch that a crash left incomplete. LevelDB would silently
- * drop either one, along with everything after it. This class only reads, and its memory use does
- * not depend on the size of the database.
+ * <p>It distinguishes real damage from a last batch that a crash left incomplete. LevelDB itself
+ * treats both alike, and silently drops the unreadable data. This class only reads, and its memory
+ * use does not depend on the size of the database.
  */
 public final class LevelFiles {
   /**
@@ -29,7 +29,10 @@ public final class LevelFiles {
    */
   static final int BATCH_BYTES = 64 * 1024 * 1024;
 
-  /** The result of a check. Both lists are empty if all live files are intact. */
+  /**
+   * The result of checking a LevelDB's files. {@code damages} lists corruption, and {@code torn}
+   * lists writes that a crash left incomplete. Both lists are empty if the database is intact.
+   */
   public record Report(List<Damage> damages, List<Torn> torn) {
     public Report {
       damages = List.copyOf(damages);
@@ -70,7 +73,7 @@ public final class LevelFiles {
   private final Optional<Entries> entries;
   private final LevelFindings found = new LevelFindings();
 
-  /** The sequence number of the last change read so far. */
+  /** The highest LevelDB sequence number read so far. LevelDB numbers every put and deletion. */
   private long last;
 
   private LevelFiles(Path directory, LevelLog.Content origin, Optional<Entries> entries) {
@@ -80,17 +83,18 @@ public final class LevelFiles {
   }
 
   /**
-   * Verifies every byte of a database and visits its entries. Use this only if peers cannot choose
-   * the content; for block stores use {@link #checkBlocks}. The report is empty if the directory
-   * has no database.
+   * Verifies every byte of a LevelDB and visits its entries. The report is empty if the directory
+   * has no database. For a block store use {@link #checkBlocks} instead, because blocks contain
+   * bytes from peers that could imitate LevelDB records.
    */
   public static Report look(Path directory, Entries entries) {
     return new LevelFiles(directory, LevelLog.Content.OWN, Optional.of(entries)).look();
   }
 
   /**
-   * Verifies every byte of a block store. Unlike {@link #look(Path)}, it allows for blocks in which
-   * a peer has embedded bytes that look like LevelDB records.
+   * Verifies every byte of a block store. A peer may have put bytes into a block that look like
+   * LevelDB records. Unlike {@link #look(Path)}, this method does not mistake such bytes for real
+   * records.
    */
   public static Report checkBlocks(Path directory) {
     return new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE)).look();
@@ -110,8 +114,8 @@ public final class LevelFiles {
   }
 
   /**
-   * Verifies every byte of the live tables. The database may be open, because tables are immutable.
-   * Tables that are deleted meanwhile are ignored.
+   * Verifies every byte of the table files that a LevelDB currently uses. The database may be open,
+   * because table files never change. Tables that LevelDB deletes during the check are ignored.
    */
   public static Report checkTables(Path directory) {
     LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE));
@@ -122,8 +126,8 @@ public final class LevelFiles {
   }
 
   /**
-   * Returns the end position of the newest live log, or the directory with offset 0 if there is no
-   * log.
+   * Returns the path and size of a LevelDB's newest write-ahead log, for use as the position in an
+   * error message. Returns the directory with offset 0 if there is no log.
    */
   public static Torn end(Path directory) {
     return LevelDirectory.live(directory)
@@ -188,7 +192,8 @@ public final class LevelFiles {
   }
 
   /**
-   * Reads the live logs in order, and checks that each batch starts where the previous one ended.
+   * Reads LevelDB's write-ahead logs in order, and checks that no write batch is missing: the
+   * sequence numbers of the batches must be consecutive.
    */
   private final class Batches {
     private boolean begun;

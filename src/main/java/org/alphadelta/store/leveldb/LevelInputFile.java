@@ -21,8 +21,8 @@ final class LevelInputFile implements AutoCloseable {
   private static final int BUFFER = 128 * 1024;
 
   /**
-   * The number of bytes before a requested position that are also buffered, because a record's
-   * header is read again after its content.
+   * The number of extra bytes that are buffered before a requested file position. Callers often
+   * step back to reread a record's header, and this saves them a disk read.
    */
   private static final int BEHIND = 64;
 

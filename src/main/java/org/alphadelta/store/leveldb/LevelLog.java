@@ -7,12 +7,13 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.Checksum;
 
 /**
- * Reads the records of one LevelDB log (write-ahead log or manifest) and classifies each invalid
- * position, which LevelDB itself would skip silently. Source: LevelDB's doc/log_format.md.
+ * Reads the records of one LevelDB log (write-ahead log or manifest). LevelDB itself skips an
+ * invalid record silently; this class reports it as torn or damaged. Source: LevelDB's
+ * doc/log_format.md.
  *
- * <p>A record is <em>torn</em> if a crash can explain it: it is the last write, and part of it
- * never reached the disk. It is <em>damaged</em> if one flipped bit explains it, if a valid record
- * follows it, or if no part of it is missing.
+ * <p>An invalid record is <em>torn</em> if a crash can explain it: it is the last write, and part
+ * of it never reached the disk. It is <em>damaged</em> if one flipped bit explains it, if a valid
+ * record follows it, or if no part of it is missing.
  */
 public final class LevelLog {
   private static final int BLOCK = 32 * 1024;
@@ -26,28 +27,44 @@ public final class LevelLog {
   /** The sector size in bytes. Disks write a sector atomically. */
   private static final int SECTOR = 512;
 
-  /** A record that ends with this many zero bytes is assumed to be incompletely written. */
+  /**
+   * An invalid log record that ends with this many zero bytes is assumed to be a write that a crash
+   * interrupted.
+   */
   private static final int NEVER_WRITTEN = 8;
 
-  /** An invalid position: whether it is torn or damaged, its offset, and a description. */
+  /**
+   * An invalid record or byte in a LevelDB log. {@code torn} is true for a write that a crash
+   * interrupted, and false for corruption. {@code what} describes the problem.
+   */
   record Fault(boolean torn, long offset, String what) {}
 
   /** Receives a log's content in order. */
   interface Records {
-    /** Receives a complete record and its offset. The content is cut to the requested length. */
+    /**
+     * Receives a valid log record and its byte offset. {@code content} is truncated to the maximum
+     * length that was passed to {@link LevelLog#read}.
+     */
     void take(long offset, byte[] content);
 
     void broken(Fault fault);
   }
 
   /**
-   * Whether this node or its peers chose the content of the records. This decides whether a valid
-   * record after an invalid one proves damage.
+   * Says whether a LevelDB log may contain bytes chosen by peers. A valid record after an invalid
+   * one normally proves corruption, because a crash affects only the last write. A peer, however,
+   * can put bytes into a block that imitate a valid record.
    */
   public enum Content {
-    /** Written by this node. Any valid record after an invalid position proves damage. */
+    /**
+     * This node produced all the content of the log. A valid record anywhere after an invalid one
+     * therefore proves corruption.
+     */
     OWN,
-    /** Chosen by peers, who could embed a valid-looking record in the content of a torn one. */
+    /**
+     * The log contains bytes from peers, which could imitate a log record. The reader therefore
+     * looks for records only at real record boundaries.
+     */
     OF_PEERS
   }
 
@@ -77,16 +94,19 @@ public final class LevelLog {
   }
 
   /**
-   * Undoes LevelDB's masking: it stores checksums rotated and offset, because the CRC of bytes that
-   * contain CRCs is weak.
+   * Recovers a CRC-32C from the masked form in which LevelDB stores it. LevelDB rotates the CRC and
+   * adds a constant.
    */
   static int unmask(int masked) {
     return Integer.rotateLeft(masked - 0xa282ead8, 15);
   }
 
   /**
-   * Returns the index (0 to 3) of the corrupted byte in a stored checksum, if that checksum differs
-   * from the computed one in exactly one bit.
+   * Checks whether a checksum mismatch is due to one flipped bit in the stored checksum itself. If
+   * so, returns the index (0 to 3) of the byte with that bit.
+   *
+   * @param masked the stored checksum, in LevelDB's masked form
+   * @param found the checksum computed from the data
    */
   static OptionalLong changedByte(int masked, int found) {
     for (int k = 0; k < Integer.SIZE; k++) {
@@ -220,8 +240,8 @@ public final class LevelLog {
   }
 
   /**
-   * Detects preallocated space that is all zero except for one flipped bit, and returns the offset
-   * of that bit's byte.
+   * Checks whether the rest of the log is unwritten (all zero) except for one flipped bit. If so,
+   * returns the offset of the byte with that bit.
    */
   private Optional<OptionalLong> onlyBitSet() {
     OptionalLong place = file.notZero(at, file.size());
@@ -234,8 +254,8 @@ public final class LevelLog {
   }
 
   /**
-   * Finds the next valid record after the invalid position. Such a record proves that writing
-   * continued.
+   * Returns the offset of the next valid log record after the current, invalid one. If there is
+   * such a record, the invalid one was not the last write, so a crash cannot explain it.
    */
   private OptionalLong nextRecord(Content origin) {
     return switch (origin) {
@@ -245,8 +265,8 @@ public final class LevelLog {
   }
 
   /**
-   * Searches for the next valid record at every offset, because a removed byte shifts all following
-   * records, even across blocks.
+   * Searches for the next valid log record by trying every byte offset. This also finds records
+   * that have shifted because a byte was removed from the file.
    */
   private OptionalLong anywhere() {
     for (long place = at + 1; place + HEADER < file.size(); place++) {
@@ -262,8 +282,8 @@ public final class LevelLog {
   }
 
   /**
-   * Searches for the next valid record only at real record boundaries: directly after the invalid
-   * record, and from the start of each block.
+   * Searches for the next valid log record only where a record can really begin: directly after the
+   * current, invalid record, and from the start of each 32 KiB log block.
    */
   private OptionalLong whereRecordsBegin() {
     if (file.size() - at >= HEADER && fits(at, length(at))) {

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.alphadelta.core.Bytes;
 
 /**
- * The content of a LevelDB manifest: the live tables, the first live log, and the last sequence
- * number at the time of writing. Source: LevelDB's version_edit.cc.
+ * The content of a LevelDB manifest: the table files in use, the oldest write-ahead log in use, and
+ * the last sequence number at the time of writing. Source: LevelDB's version_edit.cc.
  */
 final class LevelManifest {
   /** The size in bytes of the sequence number and type that LevelDB appends to each key. */
@@ -23,7 +23,10 @@ final class LevelManifest {
   private long previousLog;
   private long lastSequence;
 
-  /** A live table with its size in bytes and its key range. */
+  /**
+   * A table file that the database currently uses, with its size in bytes and its smallest and
+   * largest key.
+   */
   record Table(long number, long size, Bytes smallest, Bytes largest) {
     /** Returns the table's file. The suffix depends on the LevelDB version. */
     Path in(Path directory) {
@@ -49,7 +52,10 @@ final class LevelManifest {
     return Collections.unmodifiableSortedMap(tables);
   }
 
-  /** Returns the number of the first live log, or 0 if the database was never used. */
+  /**
+   * Returns the file number of the oldest write-ahead log that LevelDB still needs, or 0 if the
+   * database was never used.
+   */
   long log() {
     return log;
   }

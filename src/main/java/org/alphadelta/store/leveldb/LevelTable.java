@@ -50,9 +50,9 @@ final class LevelTable {
   }
 
   /**
-   * Verifies the footer and the index, which LevelDB needs to open a database.
+   * Verifies only the footer and the index block of a LevelDB table, and returns the first fault.
    *
-   * @param expectedSize the size in the manifest, which is only an estimate with the Java engine
+   * @param expectedSize the file size according to the manifest; used only in the error message
    */
   static Optional<Fault> checkIndex(LevelInputFile file, long expectedSize) {
     return guarded(file, expectedSize, table -> table.index().fault());
@@ -134,7 +134,10 @@ final class LevelTable {
         == MAGIC;
   }
 
-  /** The two blocks that the footer points to, and any fault in the footer or the index. */
+  /**
+   * The locations of a LevelDB table's metaindex and index blocks, as read from its footer. {@code
+   * fault} is present if the footer or the index block is corrupt.
+   */
   private record Index(Handle meta, Handle index, Optional<Fault> fault) {}
 
   private Index index() {
@@ -179,7 +182,10 @@ final class LevelTable {
                 : Optional.of(new Fault(covered, "the table has bytes that belong to no block")));
   }
 
-  /** Remembers the first fault, while later blocks are still visited. */
+  /**
+   * Remembers the first fault found in a table, so that the check can continue with the remaining
+   * blocks.
+   */
   private static final class Faults {
     private Optional<Fault> fault = Optional.empty();
 

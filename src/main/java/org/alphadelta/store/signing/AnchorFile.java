@@ -39,7 +39,10 @@ public final class AnchorFile implements AutoCloseable {
     return SlotFile.open(disk, home.journalAnchor(), SLOT_BYTES).map(AnchorFile::new);
   }
 
-  /** Reads the content without changing the file. This is safe while the node is running. */
+  /**
+   * Reads the content of {@code signing/journal.anchor}, or returns empty if the file does not
+   * exist. This changes nothing and is safe while the node is running.
+   */
   public static Optional<Bytes> read(HomeLayout home) {
     return open(new ReadOnlyDisk(), home).map(AnchorFile::content);
   }

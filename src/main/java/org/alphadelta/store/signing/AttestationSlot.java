@@ -16,9 +16,10 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * Stores a governor's attestation (its signature over both genesis hashes). A key may attest only
- * once per network and generation, so the attestation is durable before it is published and is
- * never replaced. The caller must check that the genesis pair is correct.
+ * Stores a governor's attestation, which is its signature over the Alpha and Delta genesis hashes.
+ * A key may attest only one genesis per network and generation. The attestation is therefore synced
+ * to disk before it is published, and is never replaced. The caller must check that the genesis is
+ * correct.
  */
 public final class AttestationSlot {
   private final Path path;
@@ -33,8 +34,9 @@ public final class AttestationSlot {
   public record Recorded(SignedAttestation attestation) implements Outcome {}
 
   /**
-   * The key has already attested a different genesis pair, or the same pair with different hashes
-   * of its download chunks. The file is unchanged.
+   * The new attestation was not stored, because the key has already signed a conflicting one,
+   * {@code earlier}. The two differ in their genesis hashes or in the hashes of the chunks in which
+   * peers download the genesis.
    */
   public record Refused(SignedAttestation earlier) implements Outcome {}
 

@@ -13,12 +13,13 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * The directory {@code signing/certificates}, which holds every upgrade certificate that this node
- * has accepted. There is one file per source chain and activation block, and it is never replaced
- * or deleted. Callers must verify a certificate before storing it.
+ * The directory {@code signing/certificates}, which holds every upgrade certificate (proof of an
+ * approved upgrade) that this node has accepted. Each file is named by the chain that was upgraded
+ * and the block that approved the upgrade. Files are never replaced or deleted. Callers must verify
+ * a certificate before storing it.
  *
- * <p>Two certificates for one source chain prove a fork. Both are kept, and the caller stops the
- * node.
+ * <p>Certificates for two different blocks of one chain prove a fork. Both are kept, and the caller
+ * stops the node.
  */
 public final class CertificateStore {
   /** The maximum size of a certificate file. */
@@ -41,8 +42,8 @@ public final class CertificateStore {
   }
 
   /**
-   * Stores a certificate durably. If one for the same block exists, possibly with other signers,
-   * that one is kept.
+   * Stores an upgrade certificate durably. Does nothing if a certificate for the same block is
+   * already stored, even one with different signers.
    */
   public void keep(UpgradeCertificate certificate) {
     Path path = path(certificate);

@@ -24,12 +24,13 @@ import org.alphadelta.store.disk.StoreDamage;
  *
  * <p>A record consists of a magic number (4 bytes), a CRC-32C (4), the content length (4), the
  * synced size of the file at the time of writing (8), the kind (1), the content, and the CRC again
- * (4). Numbers are big endian. Kind 1 starts a height and contains that height; kind 2 is an entry.
- * The first record of a file is a start that also contains the file's salt (see {@link
+ * (4). Numbers are big endian. A record of kind 1 starts a height, and a record of kind 2 holds a
+ * log entry. A file's first record is of kind 1 and also holds a random salt (see {@link
  * LogRecords}).
  *
- * <p>An invalid record is damage, and causes a safety stop, if it was written completely or a later
- * record shows that it was synced. Otherwise it is a torn write, which is cut off and reported.
+ * <p>An invalid record at the end of the file is normally a write that a crash interrupted, and is
+ * cut off. If the record is known to have been written completely or synced, the disk has corrupted
+ * it, and the node stops.
  */
 public final class FileConsensusLog implements ConsensusLog {
   /**
@@ -56,8 +57,8 @@ public final class FileConsensusLog implements ConsensusLog {
   private long heightStart;
 
   /**
-   * The incomplete write that was cut off on opening: {@code bytes} bytes starting at {@code
-   * offset}.
+   * An incomplete write that a crash left at the end of the log, and that was cut off when the log
+   * was opened. It had {@code bytes} bytes, starting at {@code offset}.
    */
   public record TornTail(Path file, long offset, long bytes) {
     public String sentence() {
@@ -84,7 +85,10 @@ public final class FileConsensusLog implements ConsensusLog {
     this.synced = end;
   }
 
-  /** Finds the last height and returns the end offset of the last complete record. */
+  /**
+   * Reads the whole log to find the last height that was started. Returns the offset at which the
+   * last complete record ends.
+   */
   private long scan() {
     long at = 0;
     for (Optional<LogRecords.Found> next = records.at(at);

@@ -19,10 +19,10 @@ import org.alphadelta.store.disk.SlotFile;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Stores the last message that one key signed on one chain, in the {@link SlotFile} {@code
- * signing/<genesis>-<key>.state}. A record is durable before {@link #store} returns and is never
- * replaced by a lower one. The file is created once and never deleted. {@link SignRecord#judge}
- * decides what may be signed.
+ * Stores the last consensus message that one key signed on one chain, to prevent double signing.
+ * The {@link SlotFile} {@code signing/<genesis>-<key>.state} is created once and never deleted. A
+ * record is durable before {@link #store} returns, and is never replaced by one for an earlier
+ * height, round or step. {@link SignRecord#judge} decides what may be signed.
  */
 public final class FileSignState implements SignState {
   static final int SLOT_BYTES = 4096;
@@ -51,13 +51,19 @@ public final class FileSignState implements SignState {
     return path;
   }
 
-  /** Creates the file with a fresh record, durably. No other method creates the file. */
+  /**
+   * Creates the signing state file durably, with a record that says that nothing has been signed
+   * yet. Loading and storing never create the file.
+   */
   public void create() throws IOException {
     Bytes first = SignRecord.fresh(chain, key).canonical();
     slots = Optional.of(use.guarded(() -> SlotFile.create(disk, path, SLOT_BYTES, first)));
   }
 
-  /** Calls {@link #create} unless the file exists, for steps that are repeated after a crash. */
+  /**
+   * Creates the signing state file unless it exists. Unlike {@link #create}, this can safely be
+   * repeated after a crash.
+   */
   public void ensure() throws IOException {
     if (!exists()) {
       create();

@@ -15,11 +15,12 @@ import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Reads and encodes the records of one consensus log file. {@link FileConsensusLog} describes the
- * format and the difference between a torn write and damage.
+ * format.
  *
- * <p>Peers control the content of entries and could make it look like a record. Each file therefore
- * has a random salt. Its first half is the magic number of all records but the first, and its
- * second half is included in their checksums.
+ * <p>The log stores messages from peers, and a peer could craft a message whose bytes look like a
+ * log record. Each file therefore has a random salt, stored in its first record. All later records
+ * use the first half of the salt as their magic number, and include the second half in their
+ * checksum.
  */
 final class LogRecords {
   static final int SALT_BYTES = 2 * Integer.BYTES;
@@ -62,7 +63,8 @@ final class LogRecords {
   }
 
   /**
-   * Returns a reader without salt, for the first record of a file and for old files without a salt.
+   * Returns a reader for log records that use the fixed magic number instead of a random salt.
+   * These are the first record of every file, and all records of files from older versions.
    */
   static LogRecords unsalted(Path path, DiskFile file) {
     return new LogRecords(path, file, MARK, Bytes.EMPTY);
@@ -74,8 +76,8 @@ final class LogRecords {
   }
 
   /**
-   * Creates a random salt. Neither half is zero, because a zero magic number would match unwritten
-   * space.
+   * Creates the random salt of a new log file. The first four bytes become the magic number of the
+   * file's records. They are never zero, because zero would match unwritten space.
    */
   static Bytes newSalt() {
     int first = RANDOM.nextInt(1, Integer.MAX_VALUE);
@@ -117,10 +119,11 @@ final class LogRecords {
   }
 
   /**
-   * Truncates the file at an invalid record, after checking that the record was never synced.
+   * Cuts off a write that a crash interrupted, by truncating the log at the invalid record at
+   * offset {@code broken}.
    *
-   * @throws StoreDamage if the record was written completely, or a later record proves that it was
-   *     synced
+   * @throws StoreDamage if a crash cannot explain the invalid record, because it was written
+   *     completely or a later record proves that it was synced
    */
   void cutTorn(long broken) {
     if (broken == 0 || wasWhole(broken)) { // the first record is written atomically
@@ -195,9 +198,11 @@ final class LogRecords {
   }
 
   /**
-   * Returns whether an invalid record was written completely and corrupted later. This is the case
-   * if flipping one bit makes it valid, or if it lies within one disk sector and its trailing
-   * checksum is present. A longer record can lose a middle sector in a power failure.
+   * Returns whether the invalid record at this offset was written completely and corrupted later,
+   * as opposed to being interrupted by a crash. It was complete if flipping one bit makes it valid.
+   * It was also complete if it lies within one disk sector and its trailing checksum is present.
+   * For a longer record the trailing checksum proves nothing, because a power failure can lose a
+   * middle sector.
    */
   private boolean wasWhole(long at) {
     int checksum = number(at + Integer.BYTES);
@@ -223,8 +228,9 @@ final class LogRecords {
   }
 
   /**
-   * Returns whether a record of this length ends with its checksum and is followed by a record
-   * boundary. The checksum alone could belong to an identical later record.
+   * Returns whether the log record at offset {@code at} plausibly has this content length. The
+   * checksum must then appear at the record's end, followed by another record, unwritten space or
+   * the end of the file.
    */
   private boolean endsHere(long at, int length, int checksum) {
     if (!fits(at, length) || number(at + HEADER + length) != checksum) {

@@ -33,8 +33,9 @@ import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * Checks the files that prevent double signing and have no other copy: signing states,
- * attestations, certificates and consensus logs. It changes no file.
+ * Checks the signing states, attestations, upgrade certificates and consensus logs of a home for
+ * damage. These files prevent double signing, and the node cannot restore them from another copy.
+ * The check changes no file.
  */
 public final class SigningCheck {
   private final Disk disk = new ReadOnlyDisk();
@@ -48,12 +49,12 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks the home of a stopped node.
+   * Checks the signing files and consensus logs in the home of a stopped node.
    *
-   * @param shared blocks in the validator's database, which count as stored because a start copies
-   *     them first
-   * @param found receives all damage
-   * @return the writes that a crash left incomplete at the ends of logs
+   * @param shared for a validator that runs on several machines, the blocks in its shared database;
+   *     they count as stored, because the node copies them into the home when it starts
+   * @param found receives each damage that is found
+   * @return the writes that a crash left incomplete at the ends of consensus logs
    */
   public static List<LevelFiles.Torn> run(
       HomeLayout home, GenesisFiles genesis, SharedBlocks shared, Consumer<StoreDamage> found) {
@@ -98,9 +99,9 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks that a governor has its own attestation file for each chain pair in the home. A missing
-   * file was lost, because it is written before the pair's directory is created (for mainnet,
-   * before the earlier network is archived).
+   * Reports damage if this validator is a governor of a chain pair but the file with its own
+   * attestation of that genesis is missing. The node writes that file before it runs the chain
+   * pair, so a missing file must have been lost.
    */
   private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =
@@ -145,8 +146,9 @@ public final class SigningCheck {
   }
 
   /**
-   * Detects an outdated signing state by comparing it with this key's votes in the newest commit
-   * certificate.
+   * Detects a signing state that was restored from an old backup. The commit certificate of the
+   * newest stored block then holds a vote of this key that is later than, or conflicts with, the
+   * recorded last signature.
    */
   private void requireCertified(Path blocks, List<SignRecord> own) {
     if (own.isEmpty()) {
@@ -174,9 +176,9 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks that the block store has reached at least height {@code begun - 1}, where {@code begun}
-   * is the height that consensus has started. Only this check distinguishes a store that lost its
-   * last blocks from one that crashed mid-write.
+   * Checks that the block store has not lost its last blocks. Consensus has started height {@code
+   * begun}, so the store must reach at least {@code begun - 1}. The store's own files cannot reveal
+   * such a loss, because it looks like a crash during a write.
    */
   private static void requireBlocks(Path blocks, long stored, long begun) {
     if (begun > stored + 1) {
@@ -236,7 +238,7 @@ public final class SigningCheck {
     }
   }
 
-  /** Returns this validator's messages at the log's last height. */
+  /** Returns the messages that this validator signed at the last height in its consensus log. */
   private static List<OwnMessage> own(FileConsensusLog log) throws IOException {
     List<OwnMessage> own = new ArrayList<>();
     ConsensusLog.Entries entries = log.entries();
@@ -263,7 +265,8 @@ public final class SigningCheck {
   }
 
   /**
-   * Detects an outdated signing state by comparing it with this validator's messages in the log.
+   * Detects a signing state that was restored from an old backup. The consensus log then holds a
+   * message of this validator that is later than the recorded last signature.
    */
   private void requireNewest(SignRecord record, List<OwnMessage> own) {
     own.stream()

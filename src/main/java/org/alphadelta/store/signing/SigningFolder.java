@@ -32,8 +32,8 @@ public final class SigningFolder {
   private static final String SLOT = ".slot";
 
   /**
-   * A file that is being written can look damaged for a moment, so it is read up to this many
-   * times.
+   * How often a file is read before it is reported as damaged. A file can look damaged for a moment
+   * while the node is writing it.
    */
   private static final int ATTEMPTS = 3;
 
@@ -83,8 +83,9 @@ public final class SigningFolder {
   }
 
   /**
-   * Returns an entry for each current chain that has no signing state although the home has a
-   * validator key. This happens after a disk is lost or restored.
+   * Reports missing signing states, as after a disk was lost or restored. Returns one {@link
+   * Damaged} entry for each current chain that has no signing state. A home without a validator key
+   * needs none, so its list is empty.
    */
   public List<? extends Entry> lacking() {
     try {
@@ -97,8 +98,8 @@ public final class SigningFolder {
   }
 
   /**
-   * Returns an entry for each chain of the given chain pair that has no signing state although the
-   * home has a validator key.
+   * Returns one {@link Damaged} entry for each chain of {@code pair} whose signing state file is
+   * missing. The list is empty if the home has no validator key.
    */
   List<Damaged> lacking(GenesisPairId pair) {
     if (!disk.exists(home.validatorKey())) {

@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code adn chaos cluster}: injects faults into a validator on three machines with a real
- * PostgreSQL.
+ * The {@code adn chaos cluster} command. It runs one validator on three machines that share a real
+ * PostgreSQL database, and injects faults into the machines and the database.
  */
 @Command(
     name = "cluster",

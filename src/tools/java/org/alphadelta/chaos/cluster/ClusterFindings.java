@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.harness.Waiting;
 
-/** Collects the problems that a run finds, one sentence each. Thread-safe. */
+/** Collects the problems that {@code adn chaos cluster} finds, one sentence each. Thread-safe. */
 final class ClusterFindings {
   private static final Duration SELDOM = Duration.ofMillis(500);
 
   private final Duration patience;
   private final List<String> all = new ArrayList<>();
 
-  /** Creates an empty collection. {@code patience} is the timeout of every wait. */
+  /**
+   * Creates an empty list of problems. {@code patience} is the timeout of each call of {@link
+   * #await}.
+   */
   ClusterFindings(Duration patience) {
     this.patience = patience;
   }
@@ -39,8 +42,8 @@ final class ClusterFindings {
   }
 
   /**
-   * Waits like {@link #await} but polls less often, for conditions that take CPU time from the
-   * nodes.
+   * Waits like {@link #await} but polls less often. Use it when checking the condition takes CPU
+   * time away from the nodes.
    */
   boolean awaitSeldom(String what, BooleanSupplier condition) {
     return found(what, Waiting.until(patience, SELDOM, condition));

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The parameters of a run against one clustered validator.
+ * The parameters of one run of {@code adn chaos cluster}, which injects faults into a validator
+ * that runs on several machines.
  *
  * @param faults the faults to inject; each occurs once before any is repeated
  * @param pause how long a paused machine stays suspended
@@ -26,7 +27,7 @@ record ClusterPlan(
     faults = List.copyOf(faults);
   }
 
-  /** Returns the fault of each round. */
+  /** Returns the faults in the order in which they are injected. The seed determines the order. */
   List<MachineFault> order() {
     Random random = new Random(seed);
     List<MachineFault> order = new ArrayList<>();

@@ -23,9 +23,9 @@ import org.alphadelta.harness.SignatureRegistry;
 import org.alphadelta.harness.TransferLoad;
 
 /**
- * Injects one fault after another into a clustered validator. After each, it waits for the
- * validator's next vote and for every machine to recover. An independent peer records all
- * signatures.
+ * Injects one fault after another into a validator that runs on several machines. After each fault,
+ * the run waits for the validator's next vote and for every machine to recover. A separate peer
+ * records all signatures, so that double signing is detected.
  */
 final class ClusterRun {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -184,7 +184,8 @@ final class ClusterRun {
   }
 
   /**
-   * Returns the highest number of offences for which any of the other validators holds evidence.
+   * Asks each single-machine validator how many double signatures it has evidence of, and returns
+   * the highest count. Any such evidence is recorded as a problem.
    */
   private int evidence(LiveCluster cluster) {
     int most = 0;

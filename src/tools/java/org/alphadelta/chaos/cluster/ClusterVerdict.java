@@ -6,10 +6,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The result of a run against one clustered validator.
+ * The result of one run of {@code adn chaos cluster}, which injects faults into a validator that
+ * runs on several machines.
  *
- * @param faults the faults of the completed rounds
- * @param takeovers milliseconds from each fault to the first vote of another machine
+ * @param faults the faults that were injected and removed again
+ * @param takeovers for each fault after which another machine took over signing, the milliseconds
+ *     until that machine's first vote
  * @param missedHeights heights on both chains that were decided without the validator's vote
  * @param resumed whether every machine recovered and the chains advanced
  * @param problems one sentence per violation

@@ -24,16 +24,17 @@ import org.alphadelta.harness.SmallDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * A network of four real validators, the first of which runs on three machines with PostgreSQL. The
- * other three are a quorum, so the chains continue while the clustered validator is down.
+ * A network of four real validators. The first validator is clustered: it runs on three machines
+ * that share a PostgreSQL database. The other three validators form a quorum, so the chains
+ * continue while the clustered validator is down.
  */
 final class LiveCluster implements AutoCloseable {
   private static final int VALIDATORS = 4;
   private static final List<String> MACHINES = List.of("v1", "v1b", "v1c");
 
   /**
-   * An advertised address where nothing listens, so nodes connect only through the configured
-   * relays.
+   * The address that every node advertises to its peers. Nothing listens there, so nodes can
+   * connect only through their configured peer addresses, where the test can cut connections.
    */
   private static final String NOWHERE = "127.0.0.2";
 
@@ -49,7 +50,10 @@ final class LiveCluster implements AutoCloseable {
     this.database = database;
   }
 
-  /** Creates all homes and fills the database, without starting a node. */
+  /**
+   * Creates the home directories of all nodes and sets up the PostgreSQL database. Does not start
+   * any node.
+   */
   static LiveCluster found(ClusterPlan plan) throws IOException {
     LiveCluster cluster =
         new LiveCluster(
@@ -105,8 +109,9 @@ final class LiveCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a relay that gives the machine its own address, so that other relays can identify its
-   * connections.
+   * Gives a machine its own loopback address, and starts the TCP relay through which the
+   * validator's other machines reach it. The distinct addresses let the test cut the connections of
+   * one machine.
    */
   private Relay listen(LiveMember member) {
     String host = "127.0.1." + (machines.size() + 1);
@@ -118,7 +123,10 @@ final class LiveCluster implements AutoCloseable {
     return relay;
   }
 
-  /** Creates the home of another machine of the same validator. */
+  /**
+   * Creates the home directory for an additional machine of the validator {@code first}, with the
+   * same validator key.
+   */
   private LiveMember copy(LiveMember first, String name) throws IOException {
     Path keys = first.home().resolve("keys");
     LiveMember made =
@@ -161,7 +169,7 @@ final class LiveCluster implements AutoCloseable {
     return network;
   }
 
-  /** Returns the validators that are not clustered. */
+  /** Returns the three validators that each run on a single machine. */
   List<LiveMember> others() {
     return network.members().subList(1, VALIDATORS);
   }
@@ -201,7 +209,9 @@ final class LiveCluster implements AutoCloseable {
     before.close();
   }
 
-  /** Returns the highest Alpha height among the validators that are not clustered. */
+  /**
+   * Returns the highest Alpha height among the three validators that each run on a single machine.
+   */
   long height() {
     return others().stream().mapToLong(other -> other.height(ChainKind.ALPHA)).max().orElse(0);
   }

@@ -9,8 +9,9 @@ import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
 
 /**
- * One machine of a clustered validator: its node and the parts around it that can fail. Its
- * connections to the database, to other validators and from other machines all pass through relays.
+ * One of the machines on which a clustered validator runs, together with the clock, disk and
+ * connections that the test can break. All connections pass through TCP relays that the test can
+ * cut.
  */
 record LiveMachine(
     LiveMember member,
@@ -31,7 +32,10 @@ record LiveMachine(
     return clock.map(SettableClock::environment).orElse(Map.of());
   }
 
-  /** Releases the relays and the disk. The node must have exited. */
+  /**
+   * Closes the machine's TCP relays and unmounts its test disk. The machine's node must already
+   * have exited.
+   */
   void close() {
     toDatabase.close();
     fromMachines.close();

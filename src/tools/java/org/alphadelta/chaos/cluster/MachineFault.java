@@ -8,48 +8,79 @@ import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SystemCommand;
 
 /**
- * The faults that can be injected into a clustered validator. The holder is the machine that holds
- * the seat (the exclusive right to sign).
+ * The faults that can be injected into a validator that runs on several machines. The machines
+ * share a PostgreSQL database, and only one machine signs at a time.
  */
 enum MachineFault {
-  /** The machine that signs is killed. */
+  /** The validator's currently signing machine is killed. */
   KILL,
-  /** The machine that signs is suspended and later resumes, unaware that time has passed. */
+  /**
+   * The validator's currently signing machine is suspended. It later resumes, unaware that time has
+   * passed.
+   */
   PAUSE,
-  /** The machine that signs cannot reach the database, but still reaches the other validators. */
+  /**
+   * The validator's currently signing machine cannot reach the shared database, but still reaches
+   * the other validators.
+   */
   DATABASE_CUT,
-  /** The machine that signs cannot reach any other validator, but still reaches the database. */
+  /**
+   * The validator's currently signing machine cannot reach any other validator, but still reaches
+   * the shared database.
+   */
   PEERS_CUT,
-  /** The machine that signs is cut off from the validator's other machines. */
+  /** The validator's currently signing machine is cut off from the validator's other machines. */
   MACHINES_CUT,
-  /** The database is killed and started again. */
+  /** The database that the validator's machines share is killed and started again. */
   DATABASE_RESTART,
-  /** The database is replaced by a base backup, which lacks the last signatures. */
+  /**
+   * The database that the validator's machines share is restored from a base backup. The backup
+   * lacks the validator's latest signatures.
+   */
   DATABASE_RESTORE,
-  /** The database is replaced by a standby, which lacks the last signatures. */
+  /**
+   * The database that the validator's machines share fails over to a standby server. The standby
+   * lacks the validator's latest signatures.
+   */
   FAILOVER,
   /**
-   * The database fails over and the machine that signs dies too, so no running machine knows the
-   * last signatures.
+   * The validator's currently signing machine dies, and at the same time the shared database fails
+   * over to a standby that lags behind. Neither the standby nor any running machine knows the
+   * validator's latest signatures.
    */
   HOLDER_AND_PRIMARY,
-  /** The database's disk is rolled back to a snapshot with the same identifier and timeline. */
+  /**
+   * The disk of the validator's database is rolled back to an earlier snapshot. PostgreSQL's system
+   * identifier and timeline stay the same, so they do not reveal the rollback.
+   */
   DISK_SNAPSHOT,
-  /** The synchronous standby is unavailable, so no write can commit. */
+  /**
+   * The synchronous standby of the validator's database is unavailable, so no database write can
+   * commit.
+   */
   STANDBY_LOST,
-  /** A standby is promoted while the primary still runs, and one machine is redirected to it. */
+  /**
+   * A standby of the validator's database is promoted while the primary still runs. One of the
+   * validator's machines is then redirected to this second primary.
+   */
   TWO_PRIMARIES,
-  /** A connection pooler is placed between the machine that signs and the database. */
+  /**
+   * A connection pooler (PgBouncer) is placed between the validator's currently signing machine and
+   * the shared database.
+   */
   POOLER,
-  /** The wall clock of the machine that signs is an hour off. */
+  /** The wall clock of the validator's currently signing machine is off by an hour. */
   CLOCK,
-  /** The disk of the machine that signs is full. */
+  /** The disk of the validator's currently signing machine is full. */
   FULL_DISK,
-  /** A second node is started from a copy of the signing machine's home. */
+  /**
+   * A second node is started from a copy of the home directory of the validator's currently signing
+   * machine.
+   */
   SECOND_START,
-  /** An operator moves the seat (the right to sign) to another machine. */
+  /** An operator moves the right to sign from one of the validator's machines to another. */
   MOVE,
-  /** An operator stops the machine that signs and starts it again. */
+  /** An operator stops the validator's currently signing machine and starts it again. */
   RESTART;
 
   /**

@@ -23,15 +23,21 @@ import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.SmallDisk;
 import org.alphadelta.harness.SystemCommand;
 
-/** Injects faults into a clustered validator and removes them again. */
+/** Injects faults into a validator that runs on several machines, and removes the faults again. */
 final class Nemesis {
-  /** The number of blocks to wait so that a rolled-back database lacks signatures. */
+  /**
+   * The number of blocks that pass between copying the database and rolling it back to the copy.
+   * The copy therefore lacks the validator's signatures for these blocks.
+   */
   private static final long BLOCKS_ROLLED_BACK = 3;
 
   private static final long BLOCKS_WITH_WRONG_CLOCK = 5;
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** The time for messages that were sent before a fault to arrive. */
+  /**
+   * How long to wait after injecting a fault, so that messages sent before the fault can still
+   * arrive.
+   */
   private static final Duration IN_FLIGHT = Duration.ofMillis(200);
 
   private static final String GIVEN_UP = "has given up the seat";
@@ -61,14 +67,19 @@ final class Nemesis {
   }
 
   /**
-   * An active fault.
+   * A fault that has been injected and not yet removed.
    *
-   * @param since the {@link System#nanoTime} from which another machine could detect it
+   * @param since the earliest {@link System#nanoTime} at which the validator's other machines could
+   *     detect the fault
    * @param end removes the fault
    */
   record Strike(long since, Runnable end) {}
 
-  /** Injects a fault, and returns once earlier signatures have had time to arrive. */
+  /**
+   * Injects a fault, and then waits briefly so that votes sent before the fault can still arrive.
+   *
+   * @param holder the machine that currently signs for the validator
+   */
   Strike strike(MachineFault fault, LiveMachine holder) {
     Strike strike =
         switch (fault) {
@@ -125,8 +136,9 @@ final class Nemesis {
   }
 
   /**
-   * Cuts the signing machine off from its peers. The database sees no fault, so the coordinator
-   * must let another machine sign.
+   * Cuts the validator's signing machine off from the other validators, and waits until the machine
+   * has given up the right to sign. Its database connection stays intact, so the database cannot
+   * detect this fault.
    */
   private Strike cutPeers(LiveMachine holder) {
     Strike strike = cut(holder.toPeers());
@@ -171,8 +183,9 @@ final class Nemesis {
   }
 
   /**
-   * Cuts the signing machine off from the other machines. Akka's split-brain resolver removes it
-   * from the cluster, but it keeps signing and later rejoins.
+   * Cuts the validator's signing machine off from the validator's other machines. Akka's
+   * split-brain resolver then removes the signing machine from the Akka cluster. The machine keeps
+   * signing, and rejoins when the fault ends.
    */
   private Strike cutMachines(LiveMachine holder) {
     awaitJoined();
@@ -299,7 +312,10 @@ final class Nemesis {
         });
   }
 
-  /** Starts a second node on other ports, from a copy of the signing machine's initial home. */
+  /**
+   * Starts a duplicate of the validator's signing machine on other ports. The duplicate uses a copy
+   * of the machine's home directory that was made before its first start.
+   */
   private Strike startAgain(LiveMachine holder) {
     LiveMember first = holder.member();
     String name = first.name() + "-again" + random.nextInt(Integer.MAX_VALUE);

@@ -1,6 +1,7 @@
 /**
- * {@code adn chaos cluster} injects machine, network and database faults into a clustered
- * validator. Read first: {@link org.alphadelta.chaos.cluster.ClusterRun}.
+ * The {@code adn chaos cluster} command. It injects machine, network and database faults into a
+ * validator that runs on several machines. Read {@link org.alphadelta.chaos.cluster.ClusterRun}
+ * first.
  */
 @NullMarked
 package org.alphadelta.chaos.cluster;

@@ -23,12 +23,11 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.WireMessage;
 
 /**
- * One attacker's connections to the node under attack (the victim), with the attacker's address and
- * keys.
+ * One attacker's connections to the node under attack, with the attacker's address and keys.
  *
- * <p>The session counts how much of the attack the victim has handled. It only counts proof that
- * comes from the victim: a response, a pong for a ping that followed a batch of messages, or a
- * closed connection.
+ * <p>The session counts the messages that the node has provably handled. Three things count as
+ * proof: a response, a pong for a ping that followed the messages, or the node closing the
+ * connection.
  */
 final class AttackSession {
   /**
@@ -80,7 +79,10 @@ final class AttackSession {
     }
   }
 
-  /** Waits long enough after sending {@code bytes} to stay within the rate limit. */
+  /**
+   * Waits after {@code bytes} bytes have been sent, so that the attacker stays within {@link
+   * #MOST_BYTES_PER_SECOND}.
+   */
   void pace(long bytes) throws InterruptedException {
     pause(bytes * 1000 / MOST_BYTES_PER_SECOND);
   }
@@ -117,11 +119,12 @@ final class AttackSession {
   }
 
   /**
-   * Starts a thread that reads the attacked node's frames, waits {@code pauseMillis} after each,
-   * and responds to pings.
+   * Starts a thread that reads frames from the attacked node and responds to its pings. The thread
+   * waits {@code pauseMillis} after each frame.
    *
-   * <p>A frame of the {@code awaited} kind counts as one handled message. A pong confirms a whole
-   * batch, and its nonce is the number of messages in that batch.
+   * <p>The thread also counts the messages that the node has handled. A frame of the {@code
+   * awaited} kind counts as one message. A pong counts as a whole batch, because the attacker
+   * follows each batch with a ping whose nonce is the batch size.
    */
   Thread listen(WireClient connection, FrameKind awaited, long pauseMillis) {
     return Thread.ofPlatform()

@@ -5,8 +5,8 @@ import java.io.IOException;
 /** The behaviour of one attacker against one node. */
 interface FloodAttack {
   /**
-   * Runs the attack until the node disconnects or the attack period ends. The caller repeats the
-   * call until that period is over.
+   * Runs the attack until the attacked node disconnects or the attack period ends. After a
+   * disconnect, the caller calls this method again.
    *
    * @throws IOException if the node refuses or closes the connection
    */

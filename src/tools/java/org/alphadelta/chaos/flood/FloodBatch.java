@@ -12,13 +12,14 @@ import org.alphadelta.wire.PeerMessage;
  * Encoded frames that an attacker sends repeatedly.
  *
  * @param messages the number of messages or items in {@code bytes}
- * @param forged the offsets of signatures that are randomized in every copy. The receiver then
- *     cannot reuse a cached result, and must verify each copy in full.
+ * @param forged the offsets of the signatures in {@code bytes}. These signatures are randomized
+ *     before each send, so that the receiver cannot reuse a cached verification result.
  */
 record FloodBatch(byte[] bytes, int messages, int[] forged) {
   /**
-   * The number of bytes to randomize. They belong to the signature's point R, which a verifier
-   * cannot reject cheaply.
+   * The number of leading bytes that are randomized to forge an Ed25519 signature. These bytes
+   * belong to the signature's point R, so the receiver needs a full verification to reject the
+   * forgery.
    */
   private static final int ALTERED_BYTES = 8;
 
@@ -28,8 +29,8 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
   }
 
   /**
-   * Returns a batch of one message with {@code items} entries. The given signatures are randomized
-   * in every copy.
+   * Returns a batch that consists of one message with {@code items} entries. The given signatures
+   * in the message are randomized each time the batch is sent.
    */
   static FloodBatch forging(PeerMessage message, int items, List<Signature> signatures) {
     byte[] bytes = encoded(List.of(message));

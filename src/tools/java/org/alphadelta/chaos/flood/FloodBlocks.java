@@ -10,9 +10,9 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * An attack in which a committee member follows Alpha and proposes a full block whenever it is the
- * proposer. The block's transfers count as handled once the attacked node has responded to the ping
- * that follows the proposal.
+ * An attack in which a Byzantine validator proposes an Alpha block of maximum size whenever it is
+ * the proposer. A ping follows each proposal. When the attacked node responds to the ping, the test
+ * counts the block's transfers as handled.
  */
 record FloodBlocks(FullBlocks chain) implements FloodAttack {
   private static final int MOST_BLOCKS = 50;

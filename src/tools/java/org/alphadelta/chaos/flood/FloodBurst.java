@@ -13,11 +13,11 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 
 /**
- * One period of attack (a burst). It runs all attackers of one flood kind, from construction until
+ * One period of a flood attack. All attackers start when this object is constructed and stop at
  * {@link #close}.
  *
- * <p>Untrusted peers connect from 127.0.1.0/24 and the Byzantine committee member from 127.0.2.4.
- * Honest nodes use other addresses.
+ * <p>Attackers outside the committee connect from 127.0.1.0/24, and the Byzantine validator
+ * connects from 127.0.2.4. Honest nodes use other addresses.
  */
 final class FloodBurst implements AutoCloseable {
   private static final long RECONNECT_MILLIS = 20;

@@ -42,8 +42,9 @@ final class FloodConnections {
   private FloodConnections() {}
 
   /**
-   * Returns an attack that sends a frame of maximum size except for its last byte, cycling through
-   * the given kinds. It counts frames that the node buffered or refused.
+   * Returns an attack that sends a frame of maximum size but withholds the last byte. Successive
+   * connections cycle through the given frame kinds. The attack counts the frames that the node
+   * buffered or refused.
    */
   static FloodAttack unfinishedFrames(FrameKind... kinds) {
     AtomicInteger cursor = new AtomicInteger();
@@ -82,8 +83,8 @@ final class FloodConnections {
   }
 
   /**
-   * Returns an attack that occupies a connection slot and only responds to pings. It counts
-   * accepted connections.
+   * Returns an attack that occupies one of the node's connection slots and sends nothing but
+   * responses to pings. The attack counts the connections that the node accepted.
    */
   static FloodAttack idleConnections() {
     return session -> {
@@ -97,7 +98,8 @@ final class FloodConnections {
   }
 
   /**
-   * Returns an attack that completes a handshake and disconnects, repeatedly. It counts handshakes.
+   * Returns an attack that repeatedly completes a handshake and disconnects. The attack counts the
+   * completed handshakes.
    */
   static FloodAttack reconnecting() {
     return session -> {
@@ -109,8 +111,8 @@ final class FloodConnections {
   }
 
   /**
-   * Returns an attack that replays one TLS ClientHello. Each copy costs the node a key generation
-   * and a signature, and costs the attacker nothing. It counts responses.
+   * Returns an attack that replays one TLS ClientHello. Each replay costs the node a key generation
+   * and a signature, and costs the attacker nothing. The attack counts the node's responses.
    */
   static FloodAttack handshakes(KeyPair key) {
     byte[] hello = clientHello(key);
@@ -138,14 +140,18 @@ final class FloodConnections {
     return hello;
   }
 
-  /** Returns an attack that sends ping frames slowly, one byte at a time. It counts pongs. */
+  /**
+   * Returns an attack that sends pings slowly, one byte at a time. The attack counts the node's
+   * pongs.
+   */
   static FloodAttack byteAtATime() {
     return singleBytes(1);
   }
 
   /**
-   * Returns an attack that sends one byte per TLS record, several times faster than the budget of
-   * all untrusted peers allows. It counts pongs.
+   * Returns an attack that sends pings with only one byte in each TLS record. The records arrive
+   * several times faster than the node's rate limit for untrusted peers allows. The attack counts
+   * the node's pongs.
    */
   static FloodAttack tinyRecords() {
     return singleBytes(50);
@@ -167,8 +173,9 @@ final class FloodConnections {
   }
 
   /**
-   * Returns a Slowloris attack. It sends one complete request to prove that it has a connection
-   * slot, and then a request header that never ends. It counts responses to the first request.
+   * Returns a Slowloris attack on an HTTP port. The attacker first sends a complete request, and
+   * the response proves that the node has accepted the connection. The attacker then sends a
+   * request header that never ends.
    */
   static FloodAttack slowRequests(ToIntFunction<LiveMember> port) {
     return session -> {
@@ -192,7 +199,7 @@ final class FloodConnections {
 
   /**
    * Returns an attack that pipelines many HTTP requests, with a different route for each
-   * connection. It counts responses.
+   * connection. The attack counts the node's responses.
    */
   static FloodAttack requests() {
     AtomicInteger cursor = new AtomicInteger();

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Measures the attackers' CPU use during attacks, and burns the same amount of CPU between attacks.
  *
- * <p>Attackers and nodes share one machine. Without this, the attackers' own CPU use would be
- * mistaken for an effect of the flood.
+ * <p>Attackers and nodes share one machine, so the attackers slow the nodes down merely by using
+ * CPU. Burning CPU between attacks keeps the block rates with and without an attack comparable.
  */
 final class FloodEffort {
   private static final long SLICE_MILLIS = 5;
@@ -35,7 +35,10 @@ final class FloodEffort {
     return burstNanos == 0 ? 0 : (double) burstCpuNanos / burstNanos;
   }
 
-  /** Burns CPU at the attackers' average rate until the returned object is closed. */
+  /**
+   * Burns as much CPU as the attackers use on average during an attack, until the returned object
+   * is closed.
+   */
   Measured idle() {
     CountDownLatch over = new CountDownLatch(1);
     Thread.ofPlatform().daemon().name("flood-idle").start(() -> spend(over));

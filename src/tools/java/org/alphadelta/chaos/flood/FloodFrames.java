@@ -8,11 +8,12 @@ import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * An attack that cycles through prepared batches of frames, as fast as the node reads and the rate
- * limit allows.
+ * An attack that sends prepared batches of frames over and over, as fast as the node reads them and
+ * the attacker's rate limit allows.
  *
- * @param awaited the kind of response that counts as handled. If it is PONG, a ping follows each
- *     batch, and the pong proves that the node has read the batch.
+ * @param awaited the kind of response which proves that the node has handled a message. If it is
+ *     PONG, the attacker sends a ping after each batch, and the pong proves that the node has read
+ *     the whole batch.
  * @param readPauseMillis the time to wait after reading each frame
  */
 record FloodFrames(

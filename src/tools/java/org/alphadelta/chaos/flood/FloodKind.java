@@ -3,91 +3,146 @@ package org.alphadelta.chaos.flood;
 import java.util.Locale;
 
 /**
- * The kinds of flood. Each kind defines who attacks, and how much the attacked nodes must handle
- * per second to prove that the flood reached them.
+ * The kinds of flood that {@code adn chaos flood} can run. Each kind defines its attackers. It also
+ * defines how many messages per second the attacked nodes must handle, as proof that the flood
+ * reached them.
  *
- * <p>Attackers are either untrusted peers with fresh keys, or a Byzantine committee member that
- * holds the fourth validator's key.
+ * <p>The test network has four validators. An attacker is either an untrusted peer with a fresh
+ * key, or a Byzantine committee member that uses the fourth validator's key.
  */
 public enum FloodKind {
-  /** Frames of several megabytes that lack their last byte. Counts frames buffered or refused. */
+  /**
+   * A flood of frames of several megabytes that each lack their last byte. The test counts the
+   * frames that the nodes buffered or refused.
+   */
   UNFINISHED_FRAMES(Network.WHOLE, 16, 1, 1),
-  /** Requests for blocks. Counts responses. */
+  /** A flood of requests for blocks. The test counts the nodes' responses. */
   BLOCKS_REQUESTS(Network.WHOLE, 2, 1, 20),
-  /** Requests for genesis chunks. Counts chunks received. */
+  /**
+   * A flood of requests for chunks of the genesis. The test counts the chunks that the nodes send
+   * back.
+   */
   GENESIS_REQUESTS(Network.WHOLE, 2, 1, 20),
-  /** Requests for a parameter file of 1 MiB. Counts responses. */
+  /**
+   * A flood of requests for a genesis parameter file of 1 MiB. The test counts the nodes'
+   * responses.
+   */
   PARAMETERS_REQUESTS(Network.WHOLE, 2, 1, 2),
-  /** Transfers with forged signatures that never repeat. Counts transfers. */
+  /**
+   * A flood of transfers, each with a different forged signature. The test counts the transfers
+   * that the nodes have read.
+   */
   BAD_TRANSACTIONS(Network.WHOLE, 2, 1, 100),
-  /** Valid transfers from one account. Counts transfers. */
+  /**
+   * A flood of valid transfers from one account. The test counts the transfers that the nodes have
+   * read.
+   */
   ONE_ACCOUNT_QUEUE(Network.WHOLE, 1, 0, 100),
-  /** Valid transfers from many accounts. Counts transfers. */
+  /**
+   * A flood of valid transfers from many accounts. The test counts the transfers that the nodes
+   * have read.
+   */
   MANY_ACCOUNTS(Network.WHOLE, 1, 0, 100),
-  /** Correctly signed transfers with sequence numbers far in the future. Counts transfers. */
+  /**
+   * A flood of correctly signed transfers with sequence numbers far in the future. The test counts
+   * the transfers that the nodes have read.
+   */
   FUTURE_SEQUENCES(Network.WHOLE, 1, 0, 100),
   /**
-   * Announcements of nodes that do not exist, with valid and forged signatures. Counts
-   * announcements.
+   * A flood of address announcements for nodes that do not exist, with both valid and forged
+   * signatures. The test counts the announcements that the attacked nodes have read.
    */
   ENDPOINTS(Network.WHOLE, 2, 1, 100),
-  /** Genesis attestations that no pinned governor signed. Counts attestations. */
+  /**
+   * A flood of forged attestations (signed statements that vouch for a genesis). The test counts
+   * the attestations that the nodes have read.
+   */
   ATTESTATIONS_OF_STRANGERS(Network.WHOLE, 2, 0, 100),
-  /** More idle connections than the node has connection slots. Counts accepted connections. */
+  /**
+   * A flood of more idle connections than a node has connection slots. The test counts the
+   * connections that the nodes accepted.
+   */
   IDLE_PLACES(Network.WHOLE, 80, 0, 1),
-  /** Replayed TLS ClientHello messages. Counts responses. */
+  /** A flood of replayed TLS ClientHello messages. The test counts the nodes' responses. */
   HANDSHAKE_STORM(Network.WHOLE, 4, 0, 20),
-  /** Frames that are sent slowly, one byte at a time. Counts frames. */
+  /**
+   * A flood of pings that are sent slowly, one byte at a time. The test counts the nodes' pongs.
+   */
   BYTE_AT_A_TIME(Network.WHOLE, 32, 0, 1),
-  /** Complete handshakes, each followed by a disconnect. Counts handshakes. */
+  /**
+   * A flood of connections that complete the handshake and then disconnect at once. The test counts
+   * the completed handshakes.
+   */
   RECONNECT_STORM(Network.WHOLE, 4, 0, 5),
-  /** Requests for blocks whose responses are read slowly. Counts responses. */
+  /**
+   * A flood of requests for blocks, in which the attackers read the responses slowly. The test
+   * counts the responses.
+   */
   SLOW_READER(Network.WHOLE, 8, 1, 5),
   /**
-   * Requests to the public HTTP port whose headers never end. Counts connections that were served.
+   * A Slowloris attack on the public HTTP port: the attackers send request headers that never end.
+   * The test counts the connections that the nodes served.
    */
   SLOW_REST(Network.WHOLE, 80, 0, 1),
   /**
-   * Requests to the admin port, without a token, whose headers never end. Counts connections that
-   * were served.
+   * A Slowloris attack on the admin HTTP port: the attackers have no access token and send request
+   * headers that never end. The test counts the connections that the nodes served.
    */
   SLOW_ADMIN(Network.WHOLE, 32, 0, 1),
-  /** Complete requests to the public HTTP port, as fast as it responds. Counts responses. */
+  /**
+   * A flood of complete requests to the public HTTP port, sent as fast as the nodes respond. The
+   * test counts the responses.
+   */
   REST_REQUESTS(Network.WHOLE, 16, 0, 20),
-  /** Frames that are split into TLS records of one byte each. Counts frames. */
+  /**
+   * A flood of pings that are split into TLS records of one byte each. The test counts the nodes'
+   * pongs.
+   */
   TINY_RECORDS(Network.WHOLE, 4, 0, 20),
-  /** Valid frames with a few random bytes changed. Counts frames. */
+  /**
+   * A flood of valid frames in which a few random bytes have been changed. The test counts the
+   * frames that the nodes have read.
+   */
   MUTATED_FRAMES(Network.WHOLE, 8, 0, 50),
-  /** Proposals of 1 MiB from untrusted peers and from a committee member. Counts proposals. */
+  /**
+   * A flood of 1 MiB block proposals from untrusted peers and from a committee member. The test
+   * counts the proposals that the nodes have read.
+   */
   PROPOSALS(Network.WITHOUT_FOURTH, 2, 1, 1),
   /**
-   * Valid blocks of maximum size, whenever the Byzantine member is the proposer. Counts their
-   * transfers.
+   * A Byzantine validator proposes a valid block of maximum size whenever it is the proposer. The
+   * test counts the transfers in these blocks.
    */
   FULL_BLOCKS(Network.WITHOUT_FOURTH, 0, 1, 500),
-  /** Correctly signed votes at heights up to 2^63 - 1. */
+  /** A flood of correctly signed votes for future heights, up to 2^63 - 1. */
   FUTURE_HEIGHT(Network.WITHOUT_FOURTH, 0, 1, 100),
-  /** Correctly signed votes at the current height in rounds up to 10^9. */
+  /**
+   * A flood of correctly signed votes for future rounds of the current height, up to round 10^9.
+   */
   FUTURE_ROUND(Network.WITHOUT_FOURTH, 0, 1, 100),
-  /** Votes with invalid signatures, and malformed frames. The node disconnects the sender. */
+  /**
+   * A flood of votes with invalid signatures and of malformed frames. The attacked node disconnects
+   * the sender.
+   */
   GARBAGE(Network.WITHOUT_FOURTH, 0, 1, 1),
-  /** Conflicting, correctly signed votes for the current height. */
+  /** A flood of conflicting, correctly signed votes for the current height. */
   EVIDENCE(Network.WITHOUT_FOURTH, 0, 1, 100),
   /**
-   * A mix of the four vote floods. It needs a new network, because evidence left from earlier
-   * floods would make it cheaper to handle.
+   * A mix of the floods {@link #FUTURE_HEIGHT}, {@link #FUTURE_ROUND}, {@link #GARBAGE} and {@link
+   * #EVIDENCE}. It runs on a new network, because nodes that already hold evidence from an earlier
+   * flood would have less work to do.
    */
   ALL(Network.NEW_WITHOUT_FOURTH, 0, 1, 100);
 
   /**
-   * The network of four validators that a flood needs. Floods that need the same network run on it
-   * one after another.
+   * The setup of the four-validator test network that a flood needs. Floods that need the same
+   * setup run one after another on the same network.
    */
   enum Network {
     WHOLE,
     /**
-     * The fourth validator's node is not started, because it would stop when it saw the attacker
-     * sign with its key.
+     * Only three of the four validators are started. The attacker signs with the fourth validator's
+     * key, and the real fourth validator would stop on seeing those signatures.
      */
     WITHOUT_FOURTH,
     NEW_WITHOUT_FOURTH
@@ -102,7 +157,8 @@ public enum FloodKind {
    * Defines a flood kind.
    *
    * @param untrustedPeers the number of connections that untrusted peers open to each attacked node
-   * @param members the number of connections that the Byzantine member opens to each attacked node
+   * @param members the number of connections that the Byzantine validator opens to each attacked
+   *     node
    */
   FloodKind(Network network, int untrustedPeers, int members, int leastPerSecond) {
     this.network = network;
@@ -124,7 +180,9 @@ public enum FloodKind {
   }
 
   /**
-   * Returns how many messages or connections the attacked nodes together must handle per second.
+   * Returns the minimum number of messages or connections per second that the attacked nodes
+   * together must handle. A lower rate fails the test, because the flood did not really reach the
+   * nodes.
    */
   int leastPerSecond() {
     return leastPerSecond;

@@ -23,7 +23,10 @@ import org.alphadelta.harness.Waiting;
  * for honest clients.
  */
 final class FloodMeter implements ToLongFunction<ChainKind> {
-  /** How long to wait for a joiner or a response. {@link FloodVerdict} applies stricter limits. */
+  /**
+   * How long to wait for a node's response, or for a new node to download the genesis. This timeout
+   * only ends the wait. {@link FloodVerdict} applies stricter limits to the measured times.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final Duration CATCH_UP = Duration.ofSeconds(20);
@@ -64,7 +67,10 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     return status.chain(kind).map(ChainStatusJson::height).orElse(0L);
   }
 
-  /** Returns the sum of both chains' heights at the observer, or NaN if it does not respond. */
+  /**
+   * Returns the sum of the Alpha and Delta heights at the monitored node, or NaN if that node does
+   * not respond.
+   */
   double blocks() {
     return statusOf(observer)
         .map(s -> (double) height(s, ChainKind.ALPHA) + height(s, ChainKind.DELTA))
@@ -72,8 +78,9 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   }
 
   /**
-   * Waits for the given time and returns the blocks decided per second on both chains together.
-   * Returns NaN if the observer does not respond, which fails every check of the rate.
+   * Waits for the given time and returns the blocks decided per second on Alpha and Delta together.
+   * Returns NaN if the monitored node does not respond, so that every check of the block rate
+   * fails.
    */
   double pace(Duration time) {
     double from = blocks();
@@ -84,7 +91,8 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   }
 
   /**
-   * Returns whether every attacked node soon passes the observer's current height on both chains.
+   * Reads the current Alpha and Delta heights from one node, and returns whether every attacked
+   * node exceeds both heights within {@link #CATCH_UP}.
    */
   boolean bothChainsAdvance() {
     long alpha = observer.height(ChainKind.ALPHA);

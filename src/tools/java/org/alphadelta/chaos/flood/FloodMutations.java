@@ -20,8 +20,8 @@ final class FloodMutations {
   private static final int PER_BATCH = 256;
 
   /**
-   * One malformed frame is sent per this many batches. They are rare because each forces a new
-   * handshake, which other floods already test.
+   * The attacker sends one malformed frame per this many batches of frames. Malformed frames are
+   * kept rare because each forces a new handshake, and other floods already test handshakes.
    */
   private static final int BATCHES_PER_MALFORMED = 16;
 
@@ -51,8 +51,8 @@ final class FloodMutations {
   }
 
   /**
-   * Changes up to three bytes. The length prefix is left intact, so that the receiver finds the
-   * next frame.
+   * Returns a copy of the frame with up to three bytes changed. The length prefix is left intact,
+   * so that the receiver still finds the next frame.
    */
   private static byte[] mutated(byte[] frame, Random random) {
     byte[] mutated = frame.clone();

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The parameters of a flood run.
+ * The parameters of one run of {@code adn chaos flood}.
  *
- * @param seconds how long the block rate is measured under each kind, and again without the flood
+ * @param seconds how long the block rate is measured during each flood. The rate without the flood
+ *     is measured for equally long.
  * @param directory where the nodes' homes and logs are created
  */
 public record FloodPlan(

@@ -42,8 +42,8 @@ final class FloodResources {
   private final FloodStatements statements;
 
   /**
-   * The attacker's copy of the chain. All attacks share it, so that the chain is downloaded only
-   * once.
+   * The attacker's copy of the Alpha chain, on which it builds blocks of maximum size. The copy is
+   * kept between attacks, so that the chain is downloaded only once.
    */
   private final FullBlocks fullBlocks;
 
@@ -59,7 +59,8 @@ final class FloodResources {
   }
 
   /**
-   * Creates the homes of four validators, each with a large parameter file. Does not start them.
+   * Creates the home directories of four validators, and stores a 1 MiB file in each for the
+   * attackers to request. Does not start the validators.
    */
   static FloodResources create(FloodPlan plan, Path directory) throws IOException {
     List<KeyPair> accounts = FloodTransactions.accounts(plan.seed());

@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Runs every flood kind of a plan. Kinds share a network as long as it stays healthy. */
+/**
+ * Runs each kind of flood that a {@link FloodPlan} lists. Successive floods reuse the same test
+ * network, unless it has failed to recover from the previous flood.
+ */
 public final class FloodRun {
   /**
-   * The minimum duration when a flood kind is measured again after it was too slow. In a short
-   * measurement, a single block can decide the result.
+   * The minimum duration of a repeated measurement. A flood is measured a second time if the block
+   * rate was too low the first time. In a shorter measurement, one block more or less could decide
+   * between pass and fail.
    */
   private static final int SECOND_MEASUREMENT_SECONDS = 12;
 
@@ -20,7 +24,7 @@ public final class FloodRun {
   private int networks;
 
   /**
-   * Creates a run.
+   * Creates a run of the flood test.
    *
    * @param remeasure whether to repeat a flood kind on a new network if it passed every safety
    *     check but the block rate was too low

@@ -20,8 +20,8 @@ import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Creates batches of votes and garbage for the vote floods. Signing is slow, so votes for future
- * heights are signed once and reused. Not thread-safe.
+ * Creates the batches of votes and malformed frames that a Byzantine validator floods a node with.
+ * Signing is slow, so votes for future heights are signed once and reused. Not thread-safe.
  */
 final class FloodSource {
   private static final int BATCH = 64;
@@ -73,7 +73,10 @@ final class FloodSource {
     return out.toByteArray();
   }
 
-  /** Picks a kind for the mixed flood. Garbage is rare, because the node disconnects its sender. */
+  /**
+   * Picks the kind of the next batch in a flood that mixes several kinds. {@link FloodKind#GARBAGE}
+   * is picked rarely, because it makes the node disconnect the attacker.
+   */
   private FloodKind any() {
     if (random.nextInt(GARBAGE_IN) == 0) {
       return FloodKind.GARBAGE;
@@ -81,7 +84,10 @@ final class FloodSource {
     return CORRECTLY_SIGNED.get(random.nextInt(CORRECTLY_SIGNED.size()));
   }
 
-  /** Returns the number of items created so far. A pair of conflicting votes counts once. */
+  /**
+   * Returns the number of votes and malformed frames created so far. Two conflicting votes count as
+   * one.
+   */
   long made() {
     return made;
   }

@@ -45,8 +45,9 @@ final class FloodStatements {
   }
 
   /**
-   * Returns endpoint announcements for nodes that do not exist, from keys outside the committee.
-   * Each correctly signed batch is followed by a newer one with forged signatures.
+   * Returns address announcements for nodes that do not exist, signed by keys outside the
+   * committee. Each correctly signed batch is followed by a batch that claims to update the same
+   * addresses but has forged signatures.
    */
   List<FloodBatch> endpoints() {
     List<FloodBatch> all = new ArrayList<>();
@@ -80,8 +81,8 @@ final class FloodStatements {
   }
 
   /**
-   * Returns attestations with forged signatures. About half name the pinned {@code governor} as
-   * their author, and the rest name unknown keys.
+   * Returns genesis attestations with forged signatures. About half name {@code governor}, a
+   * validator that the attacked nodes trust, as their author. The rest name unknown keys.
    */
   List<FloodBatch> attestations(PublicKey governor) {
     List<SignedAttestation> all = new ArrayList<>();

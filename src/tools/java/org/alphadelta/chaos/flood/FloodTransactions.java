@@ -16,8 +16,9 @@ import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * Creates transfers from funded accounts that are not committee members. Each call takes the next
- * unused accounts.
+ * Creates the transfers for transaction floods. The senders are funded accounts outside the
+ * committee. Each flood uses accounts that no earlier flood has used, until all accounts have had a
+ * turn.
  */
 final class FloodTransactions {
   /** The number of funded accounts in the genesis of a flooded network. */

@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 import org.alphadelta.harness.Waiting;
 
 /**
- * A running network of four validators that is flooded with one kind after another.
+ * A running network of four validators, against which one kind of flood after another is run.
  *
- * <p>Each kind attacks in short periods (bursts). During the first burst, a new node joins and
- * clients query the attacked nodes. Then bursts alternate with quiet periods of the same length, so
- * that other load on the machine affects both block rates alike.
+ * <p>Each flood attacks in short bursts. During the first burst, a new node joins and clients query
+ * the attacked nodes. After that, bursts alternate with quiet periods of the same length. Unrelated
+ * load on the machine thus affects the block rates with and without the flood equally.
  */
 final class FloodTrial implements AutoCloseable {
   /**
@@ -29,7 +29,10 @@ final class FloodTrial implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(300);
   private static final long FIRST_BLOCKS = 10;
 
-  /** A node keeps at most 16 evidence items per offender on each of the two chains. */
+  /**
+   * The maximum number of evidence items that a node may hold after a flood. A node keeps at most
+   * 16 items per offending validator on each of its two chains.
+   */
   private static final long MOST_EVIDENCE = 32;
 
   private final FloodResources resources;
@@ -91,7 +94,10 @@ final class FloodTrial implements AutoCloseable {
     return healthy;
   }
 
-  /** Floods the network with one kind and measures the block rate for {@code seconds}. */
+  /**
+   * Runs one kind of flood against the network, and measures the block rate under the flood for
+   * {@code seconds}.
+   */
   FloodVerdict flood(FloodKind kind, int seconds) throws IOException {
     FloodEffort effort = new FloodEffort();
     List<String> problems = new ArrayList<>();
@@ -151,8 +157,8 @@ final class FloodTrial implements AutoCloseable {
   }
 
   /**
-   * Measures the block rate until it has recovered or the recovery time is over, and returns the
-   * best rate.
+   * Measures the block rate after a flood, and returns the best rate seen. Measuring stops when the
+   * rate is close to the earlier rate {@code before}, or when {@link #RECOVERY} has passed.
    */
   private double after(double before) {
     long begin = System.nanoTime();

@@ -8,8 +8,8 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Json.Numeric;
 
 /**
- * The result of one measurement of one flood kind. Safety and speed are checked separately, because
- * only speed depends much on other load on the machine.
+ * The result of measuring a network under one kind of flood. The safety checks are kept apart from
+ * the block-rate checks, because unrelated load on the machine can lower the block rate.
  *
  * @param handled the number of messages or connections that the attacked nodes handled
  * @param residentMib the highest resident memory of any attacked node
@@ -34,7 +34,7 @@ public record FloodVerdict(
   static final long MOST_STATUS_MILLIS = 5_000;
 
   /**
-   * Block rates, in blocks per second on both chains together.
+   * The block rates around one flood, in blocks per second on Alpha and Delta together.
    *
    * @param initial the rate of the new network, before any flood
    * @param before the rate in the quiet periods that precede this flood's attacks

@@ -10,8 +10,9 @@ import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * An attack in which a committee member sends votes as fast as the node reads them. A batch counts
- * as handled when the node responds to the ping that follows it.
+ * An attack in which a committee member sends batches of votes as fast as the attacked node reads
+ * them. A ping follows each batch. When the node responds to the ping, the test counts the batch as
+ * handled.
  */
 record FloodVotes(
     FloodKind kind, GenesisPairId pair, Signer key, ToLongFunction<ChainKind> working, long seed)

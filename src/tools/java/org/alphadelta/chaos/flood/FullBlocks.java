@@ -30,13 +30,14 @@ import org.alphadelta.ledger.Transaction;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * A Byzantine member's copy of the Alpha chain, from which it builds valid blocks of maximum size.
- * The transfers in these blocks were never gossiped, so the other validators must verify every
- * signature. Thread-safe.
+ * A Byzantine validator's copy of the Alpha chain, on which the validator builds valid blocks of
+ * maximum size. The transfers in these blocks were never gossiped, so the other validators must
+ * verify every signature. Thread-safe.
  */
 final class FullBlocks {
   /**
-   * Skips signature checks: the blocks come from honest nodes, and the transfers are signed here.
+   * A verifier that accepts every signature. The attacker needs no checks, because it gets its
+   * blocks from honest nodes and signs its transfers itself.
    */
   private static final SignatureVerifier TRUSTING = (key, message, signature) -> true;
 
@@ -65,7 +66,10 @@ final class FullBlocks {
     return head.nextHeight();
   }
 
-  /** Applies the block if it is the next one, and ignores it otherwise. */
+  /**
+   * Applies the block to the attacker's copy of the chain if the block has the next height. Other
+   * blocks are ignored.
+   */
   synchronized void follow(CertifiedBlock block) {
     if (block.block().height() != head.nextHeight()
         || !(Ledger.apply(head, block, alpha, TRUSTING) instanceof LedgerStep.Applied applied)) {
@@ -78,7 +82,10 @@ final class FullBlocks {
     }
   }
 
-  /** Returns the proposal for the next height if this member is the proposer of round 0. */
+  /**
+   * Returns a proposal with a block of maximum size for the next height, or empty if the attacker
+   * is not the proposer of round 0.
+   */
   synchronized Optional<PeerMessage> proposal() {
     boolean due =
         Proposers.ROTATING

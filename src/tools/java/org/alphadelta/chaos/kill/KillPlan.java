@@ -2,7 +2,10 @@ package org.alphadelta.chaos.kill;
 
 import java.nio.file.Path;
 
-/** The parameters of a kill run. {@code directory} receives the homes and logs. */
+/**
+ * The parameters of one run of {@code adn chaos kill}. The nodes' home directories and logs are
+ * created in {@code directory}.
+ */
 public record KillPlan(
     int kills, int validators, long seed, long blockIntervalMillis, Path directory) {
   static final int FEWEST_VALIDATORS = 4;

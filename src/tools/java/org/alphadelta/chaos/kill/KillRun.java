@@ -26,10 +26,11 @@ import org.alphadelta.harness.Waiting;
 
 /**
  * Kills random validators of a network under load, one or two at a time, and restarts each at once.
- * Afterwards it checks the recorded signatures and the disks.
+ * Afterwards the run checks for double signatures and lost blocks.
  *
  * <p>The next kill often comes while other validators are still restarting, so the network
- * repeatedly loses its quorum. A kill counts only if the validator had responded since its start.
+ * repeatedly loses its quorum. Killing a validator that is still starting does not count towards
+ * the planned number of kills.
  */
 public final class KillRun {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
@@ -37,13 +38,22 @@ public final class KillRun {
   private static final int MOST_BLOCKS_BETWEEN = 3;
   private static final long TRANSFER_PAUSE_MILLIS = 100;
 
-  /** One in this many rounds kills two validators at once. */
+  /**
+   * The test kills two validators at once with a probability of 1 in this number. Otherwise it
+   * kills one validator.
+   */
   private static final int PAIR_IN = 4;
 
-  /** One in this many rounds also kills a validator that is still starting. */
+  /**
+   * With a probability of 1 in this number, a kill also hits a validator that is still starting
+   * after an earlier kill.
+   */
   private static final int EARLY_IN = 6;
 
-  /** After this many kills, all validators must be running and both chains must advance. */
+  /**
+   * Each time this many more validators have been killed, the test pauses and checks that all
+   * validators come back and that both chains advance.
+   */
   private static final int PROOF_EVERY = 25;
 
   private final KillPlan plan;
@@ -173,7 +183,10 @@ public final class KillRun {
     return shuffled;
   }
 
-  /** Records which validators respond again, and returns whether any does. */
+  /**
+   * Polls the validators that have not responded since their restart, and records those that now
+   * respond. Returns whether at least one validator of the network is up.
+   */
   private boolean poll(LiveNetwork network) {
     network.members().stream()
         .filter(m -> !responding.contains(m))
@@ -182,7 +195,10 @@ public final class KillRun {
     return !responding.isEmpty();
   }
 
-  /** Waits, at random, either until the killed validators respond or for a few blocks. */
+  /**
+   * Waits between two kills. A random choice decides whether to wait until the killed validators
+   * respond again or until a few more blocks are decided.
+   */
   private void awaitProgress(LiveNetwork network, List<LiveMember> victims) {
     ChainKind kind = random.nextBoolean() ? ChainKind.ALPHA : ChainKind.DELTA;
     long wanted = reported.highest(kind) + 1 + random.nextInt(MOST_BLOCKS_BETWEEN);
@@ -244,8 +260,8 @@ public final class KillRun {
   }
 
   /**
-   * Queries a node, records the heads it reports, and returns whether both chains have reached the
-   * height.
+   * Queries a node and records its latest block on each chain. Returns whether both chains have
+   * reached {@code height}.
    */
   private boolean poll(LiveMember member, long height) {
     return member

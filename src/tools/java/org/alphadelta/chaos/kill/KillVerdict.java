@@ -9,11 +9,12 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.SignatureRegistry;
 
 /**
- * The result of a kill run.
+ * The result of one run of {@code adn chaos kill}.
  *
- * @param kills kills of validators that had responded since their start
- * @param earlyKills kills of validators that were still starting
- * @param resumptions how often all validators came back and both chains advanced on each
+ * @param kills the number of kills that hit a fully started validator
+ * @param earlyKills the number of kills that hit a validator that was still starting
+ * @param resumptions how often the test confirmed that all validators were back and advancing on
+ *     both chains
  * @param problems one sentence per violation
  */
 public record KillVerdict(
@@ -32,8 +33,8 @@ public record KillVerdict(
     double seconds,
     List<String> problems) {
   /**
-   * The minimum number of observed votes per kill. Fewer would not prove that the recording peer
-   * was connected.
+   * The minimum number of votes per kill that the test must have recorded. With fewer votes, the
+   * test may have been disconnected from the validators and missed a double signature.
    */
   private static final long VOTES_PER_KILL = 20;
 
@@ -42,7 +43,10 @@ public record KillVerdict(
     problems = List.copyOf(problems);
   }
 
-  /** Returns whether enough was observed and no problem was found. */
+  /**
+   * Returns whether the run passed: all planned kills happened, enough votes were recorded, the
+   * network resumed, and no problem was found.
+   */
   public boolean ok() {
     return kills >= plan.kills()
         && resumed

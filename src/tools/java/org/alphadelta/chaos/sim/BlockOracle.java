@@ -32,7 +32,10 @@ public interface BlockOracle {
    */
   Optional<String> judge(StoredBlock block);
 
-  /** Validates {@link SimValue} blocks at height 1. The Twins test uses it. */
+  /**
+   * A block validator for the Twins test, which simulates only height 1 and uses {@link SimValue}
+   * stand-ins instead of real blocks.
+   */
   record OneHeight(ChainId chain, Committee members, SignatureVerifier verifier)
       implements BlockOracle {
     @Override

@@ -3,7 +3,9 @@ package org.alphadelta.chaos.sim;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.Engine;
 
-/** A placeholder for a node that does not run this chain. It ignores all messages. */
+/**
+ * A placeholder for a simulated node that does not take part in a chain. It ignores all messages.
+ */
 record Bystander() implements SimPeer {
   @Override
   public void deliver(int from, Packet packet) {}

@@ -55,7 +55,7 @@ final class ByzantineBehavior {
     this.sender = new SelectiveSender(world, index, random);
   }
 
-  /** Records a message, so that later attacks can use it. */
+  /** Records a consensus message, so that the Byzantine validator can use it in later attacks. */
   void receive(ConsensusMessage message) {
     if (message instanceof ProposalMessage m) {
       body = m.body().or(() -> body);
@@ -76,7 +76,9 @@ final class ByzantineBehavior {
   }
 
   /**
-   * Reacts to a new proposal at once, before honest validators have counted any prevotes for it.
+   * Attacks a newly proposed block at once, before honest validators have counted any prevotes for
+   * it. Depending on the misbehaviour, the Byzantine validator votes for the block or forges a
+   * polka for it.
    */
   private void onFresh(BlockProposal p) {
     if (misbehavior == Misbehavior.AMNESIA) {
@@ -168,7 +170,9 @@ final class ByzantineBehavior {
     }
   }
 
-  /** Sends a prevote and a precommit for the value, ignoring any lock. */
+  /**
+   * Makes the Byzantine validator send a prevote and a precommit for the value, ignoring any lock.
+   */
   private void assent(long height, int round, Hash value) {
     for (VoteType type : VoteType.values()) {
       world.broadcast(index, forger.vote(type, height, round, Optional.of(value)));
@@ -267,7 +271,10 @@ final class ByzantineBehavior {
     assent(own.height(), own.round(), fresh.hash());
   }
 
-  /** Sends the messages that this misbehaviour adds on its own. It is called periodically. */
+  /**
+   * Sends the Byzantine validator's unprompted messages, such as replayed old messages or votes for
+   * far-future rounds. The simulated node calls this method periodically.
+   */
   void sendUnprompted(long height) {
     switch (misbehavior) {
       case OUTDATED -> {

@@ -19,13 +19,13 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * A simulated Byzantine validator. It runs an honest engine and ledger, and {@link
+ * A simulated Byzantine validator. It runs an honest consensus engine and ledger, and {@link
  * ByzantineBehavior} tampers with the engine's outgoing messages.
  *
- * <p>Messages with the validator's own signature are filtered from the engine's input, because the
- * engine would stop on seeing a forged one. The validator proposes empty blocks. On Delta, their
- * anchor (the Alpha block that they refer to) is the oldest permitted or lies above the activation
- * height. It keeps signing after it should have left a chain.
+ * <p>The engine never receives messages signed with its own key, because it would stop on seeing a
+ * message that it did not sign itself. The validator proposes empty blocks. Its Delta blocks refer
+ * to an extreme Alpha block: either the oldest permitted, or a block above an upgrade's activation
+ * height. It also keeps signing after an upgrade has removed it from the committee.
  */
 final class ByzantineNode implements SimPeer {
   private static final int TICK_MILLIS = 250;
@@ -40,9 +40,9 @@ final class ByzantineNode implements SimPeer {
   private int incarnation;
 
   /**
-   * Creates a Byzantine node for one chain.
+   * Creates the part of a Byzantine validator that runs one chain.
    *
-   * @param alpha for a Delta node, the same operator's Alpha node; otherwise empty
+   * @param alpha the same validator's Alpha part if this part runs Delta; otherwise empty
    */
   ByzantineNode(SimWorld world, int index, Misbehavior misbehavior, Optional<ByzantineNode> alpha) {
     this.world = world;
@@ -283,9 +283,9 @@ final class ByzantineNode implements SimPeer {
   }
 
   /**
-   * Builds a block with the oldest permitted anchor (the Alpha block that a Delta block refers to).
-   * On Delta it sometimes uses the newest Alpha block instead, even if that is above the activation
-   * height.
+   * Builds a block that tests the limits on which Alpha block a Delta block may refer to. The block
+   * refers either to the oldest permitted Alpha block or to the newest Alpha block. The newest may
+   * lie above an upgrade's activation height.
    */
   private Optional<Block> buildOnExtremeAnchor() {
     boolean passing = world.kind == ChainKind.DELTA && world.random.nextBoolean();

@@ -3,10 +3,11 @@ package org.alphadelta.chaos.sim;
 import java.util.List;
 
 /**
- * Runs many simulation seeds in parallel. The result does not depend on the number of cores.
+ * Runs one simulation for each of many seeds, in parallel. The result does not depend on the number
+ * of cores.
  *
- * <p>Every hundredth seed runs a second time without the verification cache and must produce the
- * same trace.
+ * <p>Every hundredth seed runs a second time without the signature verification cache, and must
+ * produce the same events.
  *
  * @param split whether each seed simulates an upgrade. The seed then determines the number of
  *     heights.
@@ -16,8 +17,8 @@ record Campaign(Seeds seeds, int heights, Engines engines, boolean split, EventL
   private static final int UNCACHED_EVERY = 100;
 
   /**
-   * Totals over all seeds. {@code mostHeights} is the highest number of heights that one seed
-   * decided, and {@code bad} lists the seeds that failed.
+   * The totals over the simulations of all seeds. {@code mostHeights} is the highest number of
+   * heights decided in one simulation, and {@code bad} lists the simulations that failed.
    */
   record Result(
       int seeds,

@@ -10,13 +10,15 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * The files of one chain on the disk of the machine that signs: blocks, write-ahead log and signing
- * state.
+ * The files that a simulated validator keeps for one chain: blocks, write-ahead log and signing
+ * state. If the validator runs on several machines, the files are those of the machine that
+ * currently signs.
  */
 record ChainHome(HonestNode node, SimWorld world) {
   /**
-   * Returns a file's path. A clustered validator uses the real directory layout, because its
-   * machines share the write-ahead log by path.
+   * Returns the path of the chain's file with this name. A validator on several machines uses the
+   * directory layout of a real node, because the code that shares the write-ahead log between
+   * machines recognizes the log by its path.
    */
   private Path path(String what) {
     ChainId chain = world.chain;
@@ -45,8 +47,8 @@ record ChainHome(HonestNode node, SimWorld world) {
   }
 
   /**
-   * Creates the signing state and syncs it, before any other file of the chain. It is safe to
-   * repeat after a crash.
+   * Creates and syncs the signing state, the file that prevents double signing. Call it before
+   * creating any other file of the chain. It is safe to repeat after a crash.
    */
   void place() throws IOException {
     signState().ensure();
@@ -61,7 +63,10 @@ record ChainHome(HonestNode node, SimWorld world) {
     return path("blocks");
   }
 
-  /** Opens the chain on the disk of a follower machine and returns the height stored there. */
+  /**
+   * Returns the number of blocks that are stored on the disk of one of the validator's non-signing
+   * machines. Creates an empty block file if there is none.
+   */
   long follow(Disk disk) {
     disk.mkdirs(directory());
     if (!disk.exists(blocksFile())) {

@@ -104,8 +104,8 @@ final class ConductOracle {
   }
 
   /**
-   * Records that an honest validator sent a message, and checks that its own re-proposal carries a
-   * polka.
+   * Records that an honest validator sent a message. If the validator is proposing a block again
+   * from an earlier round, checks that the proposal carries that round's polka.
    */
   void sent(PublicKey author, ConsensusMessage message) {
     if (message instanceof ConsensusMessage.PolkaMessage m) {
@@ -141,7 +141,7 @@ final class ConductOracle {
   }
 
   /**
-   * Checks a signature that an honest validator has sent.
+   * Checks that an honest validator was allowed to sign a vote or proposal that it has sent.
    *
    * @param first whether this signature is seen for the first time
    */

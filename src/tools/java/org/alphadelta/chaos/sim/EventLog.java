@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Writes a readable log of one run. Each line has the virtual time, the node, the chain, the node's
- * height, round and step, and the event. Logging does not change the run or its trace.
+ * Writes a readable log of one simulation. Each line has the virtual time, the node, the chain, the
+ * node's height, round and step, and the event. Logging does not affect the simulation.
  */
 final class EventLog implements AutoCloseable {
   /** A log that discards all events. */

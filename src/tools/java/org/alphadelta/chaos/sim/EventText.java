@@ -84,8 +84,8 @@ record EventText(SimWorld world) {
   }
 
   /**
-   * Returns the chain, height, round and step. A dash stands for a node that does not run this
-   * chain.
+   * Formats a node's chain, height, round and step for the event log. If the node does not run the
+   * chain, a dash replaces the height, round and step.
    */
   String position(Optional<Engine.View> view) {
     return world.label()

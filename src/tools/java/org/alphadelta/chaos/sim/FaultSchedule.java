@@ -14,27 +14,31 @@ final class FaultSchedule {
   private static final int CALM_AFTER_RESTORE_MILLIS = 2_000;
 
   /**
-   * The average number of polls before a fault period starts. It is small because an undisturbed
-   * upgrade takes only about a second.
+   * The average length of a fault-free period, in steps of {@link #POLL_MILLIS}. The period is
+   * short because an undisturbed upgrade takes only about a second.
    */
   private static final int CALM_POLLS = 5;
 
   private static final int STORM_POLLS = 40;
 
-  /** The average number of polls between new partitions or disk faults during a fault period. */
+  /**
+   * The average time between new partitions or disk faults during a fault period, in steps of
+   * {@link #POLL_MILLIS}.
+   */
   private static final int FAULT_POLLS = 4;
 
   /**
-   * The average number of polls in a fault-free period while a restore from backup is still due.
-   * Restores only happen in such periods.
+   * The average length of a fault-free period, in steps of {@link #POLL_MILLIS}, while a node is
+   * still due to be restored from a backup. These periods are longer than usual, because a restore
+   * can only happen during one.
    */
   private static final int LONG_CALM_POLLS = 20;
 
   private static final int RESTORE_POLLS = 8;
 
   /**
-   * Byzantine departing validators start the target chains this many blocks before the activation
-   * height.
+   * Byzantine validators start the new chains of an upgrade too early, this many blocks before its
+   * activation height.
    */
   private static final int EARLY = 2;
 
@@ -124,8 +128,8 @@ final class FaultSchedule {
   }
 
   /**
-   * Returns whether all heights affected by the last fault period are decided, so that peers know
-   * everything that was signed during it.
+   * Returns whether every height that the last fault period affected has been decided. Peers then
+   * know all messages that were signed during that period.
    */
   private boolean settled() {
     return livenessOracles.stream().allMatch(LivenessOracle::settled);

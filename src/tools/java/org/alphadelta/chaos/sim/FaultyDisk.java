@@ -24,8 +24,8 @@ import org.alphadelta.store.disk.DiskFile;
  */
 public final class FaultyDisk implements Disk {
   /**
-   * The faults that can hit an operation. For operations other than writes, CRASH_TORN behaves like
-   * CRASH_AFTER.
+   * The faults that can hit an operation of the simulated disk. CRASH_TORN crashes in the middle of
+   * a write. For any other operation, it behaves like CRASH_AFTER.
    */
   public enum Fault {
     CRASH_BEFORE,
@@ -52,7 +52,8 @@ public final class FaultyDisk implements Disk {
     }
 
     /**
-     * Returns true if the crash must be treated as a power loss. Otherwise the caller may choose.
+     * Returns true if this crash is a power loss. If false, the caller may treat it as either a
+     * power loss or a killed process.
      */
     boolean isPowerLoss() {
       return powerLoss;
@@ -85,7 +86,10 @@ public final class FaultyDisk implements Disk {
     return operations;
   }
 
-  /** Schedules one fault for the operation with this number. */
+  /**
+   * Schedules one fault for the disk operation with this number. Modifying operations are numbered
+   * from 1.
+   */
   public FaultyDisk strike(long operation, Fault kind) {
     faultAt = operation;
     fault = kind;
@@ -182,8 +186,8 @@ public final class FaultyDisk implements Disk {
   }
 
   /**
-   * Creates directories durably at once. The node's crash recovery does not depend on when a
-   * directory becomes durable.
+   * Creates directories and makes them durable at once. This simplification is safe, because the
+   * node's crash recovery does not depend on when a directory becomes durable.
    */
   @Override
   public void mkdirs(Path directory) {
@@ -205,8 +209,8 @@ public final class FaultyDisk implements Disk {
   }
 
   /**
-   * Makes all pending name changes durable in their original order, as a journaling file system
-   * does.
+   * Makes all pending file creations, renames and deletions durable in their original order, as a
+   * journaling file system does.
    */
   @Override
   public void syncDirectory(Path directory) {
@@ -258,8 +262,9 @@ public final class FaultyDisk implements Disk {
   }
 
   /**
-   * Counts an operation and throws if a fault prevents it. Returns the crash to throw after the
-   * operation, if one is scheduled.
+   * Counts a disk operation that is about to run, and throws if a scheduled fault prevents the
+   * operation. If a crash is scheduled for just after the operation, returns that crash for the
+   * caller to throw.
    */
   private Optional<Crash> enter(String operation, Path file, long bytes) {
     checkState(!dead, "the disk was used after its process crashed: %s %s", operation, file);

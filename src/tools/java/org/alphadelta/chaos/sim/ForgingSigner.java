@@ -25,8 +25,8 @@ import org.alphadelta.ledger.Block;
  */
 record ForgingSigner(SimWorld world, Signer signer, Random random) {
   /**
-   * The index of a key that belongs to no committee. The largest simulated committee has 13
-   * members.
+   * The index of a simulated key that belongs to no committee. Committees use at most the keys 0 to
+   * 12.
    */
   private static final int NON_MEMBER = 15;
 
@@ -34,7 +34,7 @@ record ForgingSigner(SimWorld world, Signer signer, Random random) {
     return under(new Vote(type, height, round, value, signer.publicKey()));
   }
 
-  /** Returns a vote for the same height, round and step, but for another value. */
+  /** Returns a vote with the height, round and step of {@code like}, but for the given value. */
   ConsensusMessage.VoteMessage vote(Vote like, Optional<Hash> value) {
     return vote(like.type(), like.height(), like.round(), value);
   }
@@ -49,7 +49,7 @@ record ForgingSigner(SimWorld world, Signer signer, Random random) {
         new SignedVote(vote, signer.sign(vote.signingBytes(world.chain))));
   }
 
-  /** Returns a proposal of the block for that round, ignoring any lock. */
+  /** Returns a proposal of the block for the given height and round, ignoring any lock. */
   ConsensusMessage proposal(long height, int round, Block block) {
     return proposal(
         new BlockProposal(height, round, block.hash(), Optional.empty(), signer.publicKey()),
@@ -57,14 +57,17 @@ record ForgingSigner(SimWorld world, Signer signer, Random random) {
         Optional.empty());
   }
 
-  /** Returns a proposal of another block for the same height and round, ignoring any lock. */
+  /**
+   * Returns a proposal of {@code block} for the height and round of {@code like}, ignoring any
+   * lock.
+   */
   ConsensusMessage proposal(BlockProposal like, Block block) {
     return proposal(like.height(), like.round(), block);
   }
 
   /**
-   * Returns a proposal of another block for the same height and round, with the given valid round
-   * and polka.
+   * Returns a proposal of {@code block} for the height and round of {@code like}, with the given
+   * valid round and polka.
    */
   ConsensusMessage proposal(
       BlockProposal like, Block block, int validRound, Optional<PolkaCertificate> polka) {
@@ -105,7 +108,10 @@ record ForgingSigner(SimWorld world, Signer signer, Random random) {
         height, round, value, names.stream().map(n -> new VoteSignature(n, signature)).toList());
   }
 
-  /** Returns one key per validator, with the last replaced by the key at index {@code last}. */
+  /**
+   * Returns the keys of all validators, with the final key replaced by the simulated key at index
+   * {@code last}.
+   */
   private List<PublicKey> names(int last) {
     List<PublicKey> names = new ArrayList<>();
     for (int i = 0; i < world.plan.validators() - 1; i++) {

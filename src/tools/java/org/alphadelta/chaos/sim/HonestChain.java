@@ -20,9 +20,9 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * One chain in an honest node's process. It restores the chain from disk, stores blocks, starts
- * each height, and stops signing when the validator leaves the committee. {@link HonestNode}
- * handles crashes.
+ * The part of a simulated honest node that runs one chain. It loads the chain from disk, stores
+ * blocks and starts each height. It stops signing when an upgrade removes the validator from the
+ * committee. {@link HonestNode} handles crashes.
  */
 final class HonestChain implements SimPeer, HonestSync.Process {
   private final SimWorld world;
@@ -82,12 +82,15 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     return voter.or(() -> ended).map(v -> v.round(height)).orElse(-1);
   }
 
-  /** Returns the tracker that finds this validator's own signatures in certificates. */
+  /** Returns the tracker that finds this validator's own signatures in commit certificates. */
   OwnSignatures own() {
     return own;
   }
 
-  /** Returns whether this node has all the blocks that the run requires. */
+  /**
+   * Returns whether this node has stored all the blocks of this chain that the simulation waits
+   * for.
+   */
   boolean done() {
     return sync.done();
   }
@@ -97,16 +100,16 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Returns whether this process has permanently closed the chain's signing state with a terminal
-   * mark.
+   * Returns whether the validator has left this chain through an upgrade. It has then recorded on
+   * disk that it must never sign on the chain again.
    */
   boolean left() {
     return left;
   }
 
   /**
-   * Returns the last height that the signing state on disk allows, if an upgrade has set such a
-   * limit (a terminal mark).
+   * Returns the last height at which the validator may sign on this chain, as recorded on its disk.
+   * Returns empty unless the validator has left the chain through an upgrade.
    */
   Optional<Long> mark() {
     try {
@@ -157,7 +160,10 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     startNextHeight();
   }
 
-  /** Appends the blocks that the previous signing machine left in the shared database. */
+  /**
+   * Brings the stored blocks up to date when a machine takes over signing for a clustered
+   * validator. The missing blocks come from the database that the validator's machines share.
+   */
   private List<StoredBlock> caughtUp(List<StoredBlock> blocks) {
     while (true) {
       Optional<StoredBlock> next =
@@ -188,8 +194,9 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Records that the database was rolled back, so that blocks missing on the next signing machine
-   * are not reported as a violation.
+   * Records that the database of this clustered validator was rolled back. The next machine that
+   * takes over signing may then lack blocks, and the simulation must not report that as a
+   * violation.
    */
   void mayLackBlocks() {
     mayLackBlocks = true;
@@ -210,7 +217,9 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     left = false;
   }
 
-  /** Notifies the observer that the disk was replaced by an old backup. */
+  /**
+   * Tells the simulation's {@link Observer} that this node's disk was replaced by an old backup.
+   */
   void restored() {
     world.observer.onRestored(index, home.blocks().size());
   }
@@ -250,8 +259,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Retries work that was waiting for an Alpha block. It is called whenever the matching Alpha
-   * chain has executed a block.
+   * Retries the Delta work that was waiting for an Alpha block. It is called whenever the same node
+   * has executed an Alpha block.
    */
   void alphaAdvanced() {
     later(
@@ -324,14 +333,15 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     later(1 + world.random.nextInt(10), this::wake);
   }
 
-  /** Starts the next height if it is ready to start. */
+  /** Starts consensus for the next height, unless the chain still has to wait. */
   void wake() {
     node.guarded(this::startNextHeight);
   }
 
   /**
-   * Starts the next height. If the validator has left the committee, permanently closes its signing
-   * state instead, and does so again after a restart.
+   * Starts consensus for the next height. If an upgrade has removed the validator from the
+   * committee, this method instead records on disk that the validator must never sign on this chain
+   * again.
    */
   private void startNextHeight() {
     PublicKey self = world.key(index);

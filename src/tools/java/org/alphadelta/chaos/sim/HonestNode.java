@@ -9,8 +9,8 @@ import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
- * A simulated honest node: one process that runs all of an operator's chains on one disk. A crash
- * destroys everything except the disk.
+ * A simulated honest node. It is one process that runs all of a validator's chains and keeps their
+ * files on one disk. A crash destroys everything except the disk.
  */
 final class HonestNode {
   private static final int RESTART_MILLIS = 2_000;
@@ -42,9 +42,9 @@ final class HonestNode {
   /**
    * Adds a chain to this node and registers the node as a peer on that chain.
    *
-   * @param alpha for a Delta chain, the matching Alpha chain
-   * @param due whether the node should run the chain yet; checked at every start and after every
-   *     block
+   * @param alpha if the added chain is a Delta chain, the Alpha chain that its blocks refer to
+   * @param due tests whether it is time for the node to start the chain; it is checked whenever the
+   *     node starts and after every block
    */
   HonestChain add(SimWorld of, Optional<HonestChain> alpha, Predicate<HonestNode> due) {
     ChainHome place = new ChainHome(this, of);
@@ -62,7 +62,7 @@ final class HonestNode {
     return cluster.map(SimCluster::home).orElse(home);
   }
 
-  /** Returns the node's machines if it is a clustered validator. */
+  /** Returns the machines on which this validator runs, or empty if it runs on a single machine. */
   Optional<SimCluster> cluster() {
     return cluster;
   }
@@ -90,7 +90,8 @@ final class HonestNode {
   }
 
   /**
-   * Returns the round of the node's first chain at this height, or -1 if it is at another height.
+   * Returns the node's consensus round at this height of its original Alpha chain, or -1 if the
+   * node is at another height.
    */
   int round(long height) {
     return chains.getFirst().round(height);
@@ -100,7 +101,7 @@ final class HonestNode {
     return running;
   }
 
-  /** Starts the node, or all its machines if it is clustered. */
+  /** Starts the node. If the validator runs on several machines, starts all of them. */
   void boot() {
     cluster.ifPresentOrElse(SimCluster::start, this::run);
   }
@@ -129,7 +130,10 @@ final class HonestNode {
     later(TICK_MILLIS, this::tick);
   }
 
-  /** Wakes the chains that may have been waiting for {@code chain} to advance. */
+  /**
+   * Called when {@code chain} has advanced. Wakes the node's other chains, which may have been
+   * waiting for one of its blocks.
+   */
   void advanced(HonestChain chain) {
     chains.stream().filter(c -> c.isAnchoredTo(chain)).forEach(HonestChain::alphaAdvanced);
     later(1, () -> guarded(this::openDue));
@@ -142,9 +146,11 @@ final class HonestNode {
   }
 
   /**
-   * Stops the process and restarts it from an old disk backup. The node may then refuse to
-   * continue. A clustered validator instead loses the machine that signs, and its database is
-   * rolled back.
+   * Stops the node and restarts it from an old disk backup. The node may detect the rollback and
+   * refuse to continue.
+   *
+   * <p>A validator on several machines suffers a different fault instead: its signing machine goes
+   * down, and its database loses the latest writes.
    */
   void restore() {
     if (running && cluster.isPresent()) {
@@ -223,8 +229,8 @@ final class HonestNode {
   }
 
   /**
-   * Stops the process because a chain cannot continue. This is a violation unless an injected fault
-   * explains it.
+   * Stops the node's process because one of its chains cannot continue. The simulation reports a
+   * violation unless an injected fault explains the stop.
    */
   void stop(String reason) {
     world.note(index, () -> "stops: " + reason);

@@ -13,8 +13,8 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * The ledger and block sync of one honest process. It drives the node's real {@link BlockSync}
- * without an actor.
+ * The ledger and block sync for one chain of a simulated honest node. This class calls the
+ * production {@link BlockSync} directly, without an actor.
  */
 final class HonestSync {
   /** How long a misbehaving peer stays disconnected. */
@@ -58,7 +58,10 @@ final class HonestSync {
     return ledger.head();
   }
 
-  /** Returns whether this node has all the blocks that the run requires. */
+  /**
+   * Returns whether this node has stored all the blocks of this chain that the simulation waits
+   * for.
+   */
   boolean done() {
     return sync.finished(head()) || world.enough.test(head());
   }
@@ -152,8 +155,8 @@ final class HonestSync {
   }
 
   /**
-   * Announces the height again, as a real node does. After a failover, a delayed response may have
-   * lowered the height that a peer has on record.
+   * Periodically announces this node's height again, as a real node does. A peer may have too low a
+   * height on record, because a message from before a failover can arrive late.
    */
   void repeatHeight() {
     if (world.time.now() - announcedMillis >= REPEAT_MILLIS) {

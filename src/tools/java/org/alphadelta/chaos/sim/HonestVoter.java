@@ -43,12 +43,18 @@ final class HonestVoter {
     return engine.view();
   }
 
-  /** Passes this validator's own signature in a certificate to the engine, if there is one. */
+  /**
+   * Passes this validator's own precommit to the consensus engine, if the commit certificate
+   * contains it.
+   */
   void seeOwn(CommitCertificate certificate) {
     chain.own().in(certificate).forEach(vote -> handle(new EngineInput.SeeOwn(vote)));
   }
 
-  /** Passes an input to the engine and carries out the effects. This may crash the process. */
+  /**
+   * Passes an input to the consensus engine and carries out the effects that the engine returns. An
+   * injected fault may crash the simulated process during this call.
+   */
   void handle(EngineInput input) {
     perform(engine.handle(input));
   }
@@ -158,8 +164,8 @@ final class HonestVoter {
   }
 
   /**
-   * Simulates a process that resumes after a long pause. All its timers fire, and the resulting
-   * broadcasts are sent.
+   * Simulates a process that resumes after a long pause. All pending consensus timeouts fire, and
+   * the resulting messages are broadcast.
    */
   void wakeUp() {
     for (Timeout timeout : armed) {

@@ -11,20 +11,20 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Checks that an undisturbed chain decides each height within 2f + 2 rounds, provided that at most
- * f committee members are faulty. It samples the nodes every 50 ms of virtual time.
+ * Checks that a simulated chain decides each height within 2f + 2 rounds, provided that at most f
+ * committee members are faulty. It samples the nodes every 50 ms of virtual time.
  *
- * <p>A chain counts as hindered while faults are injected, and while an honest member is not
- * running it. Delta is also hindered while an honest member lacks an Alpha block for about as long
- * as the propose timeout. That member cannot validate a Delta block that refers to the missing
- * block and prevotes nil, which fails the round if f other members are silent.
+ * <p>Rounds do not count while faults are injected, or while an honest committee member is not
+ * running the chain. On Delta, rounds also do not count while an honest member lags behind on Alpha
+ * for about a propose timeout. Such a member prevotes nil, because it cannot validate a Delta block
+ * that refers to an Alpha block it lacks.
  */
 final class LivenessOracle {
   private static final int POLL_MILLIS = 50;
 
   /**
-   * A member may lag on Alpha for this many samples without harm, because that is shorter than the
-   * propose timeout.
+   * The number of consecutive polls for which a validator may lag behind on Alpha without hindering
+   * consensus on Delta. Together these polls take less time than the propose timeout.
    */
   private static final int TOLERATED_POLLS = 3;
 
@@ -78,8 +78,9 @@ final class LivenessOracle {
   }
 
   /**
-   * Returns whether all members are at the same Alpha height, ignoring Alpha blocks that Delta may
-   * not refer to yet. Always true for an Alpha chain.
+   * Returns whether the given validators are all at the same Alpha height, so that each can
+   * validate the others' Delta blocks. Alpha blocks that Delta may not refer to yet are ignored.
+   * Always true if the checked chain is itself Alpha.
    */
   private boolean level(List<HonestNode> members) {
     return alpha.isEmpty()
@@ -91,8 +92,8 @@ final class LivenessOracle {
   }
 
   /**
-   * Returns whether every honest node has finished, or has decided the last height that a fault
-   * disturbed.
+   * Returns whether the chain has recovered from the injected faults. Each honest node must have
+   * decided the last height that a fault disturbed, or have no more blocks to decide.
    */
   boolean settled() {
     return world.time.now() < world.opensAtMillis

@@ -18,8 +18,7 @@ enum Misbehavior implements Labeled {
   SELECTIVE_DELIVERY,
   HIDDEN_LOCK,
   /**
-   * Lets a single honest validator see a polka that no other validator sees, and is otherwise
-   * silent.
+   * The Byzantine validator lets exactly one honest validator see a polka, and is otherwise silent.
    */
   LONE_POLKA,
   FAKE_POLKA,
@@ -29,7 +28,10 @@ enum Misbehavior implements Labeled {
   IMPERSONATOR,
   BAD_SYNC;
 
-  /** Returns whether the validator sends only the messages that its attack needs. */
+  /**
+   * Returns whether a Byzantine validator with this misbehaviour withholds all messages except
+   * those that its attack needs.
+   */
   boolean isSilent() {
     return this == MUTE || this == LONE_POLKA;
   }

@@ -19,10 +19,13 @@ final class NodeHome {
   /** A scheduled fault occurs within this many disk operations. */
   private static final int SOON = 30;
 
-  /** A scheduled power loss occurs within this many syncs of a file. */
+  /**
+   * A power loss that is scheduled to follow a file sync occurs after at most this many syncs of
+   * the file.
+   */
   private static final int SOON_SYNCED = 2;
 
-  /** One in this many faults is a power loss right after a sync. */
+  /** One in this many injected disk faults is a power loss right after a file has been synced. */
   private static final int SYNCED_EVERY = 3;
 
   private final SimWorld world;
@@ -56,7 +59,10 @@ final class NodeHome {
     disk.strike(disk.operations() + 1 + random.nextInt(SOON), kinds[kind]);
   }
 
-  /** Schedules a power loss for right after this key's next signature on the chain is synced. */
+  /**
+   * Schedules a power loss for the moment right after the key's next signature on this chain has
+   * been synced to disk.
+   */
   void strikeAfterSignature(ChainId chain, PublicKey key) {
     disk.strikeAfterSync(LAYOUT.signState(chain, key), 1);
   }

@@ -18,8 +18,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * All correctly signed votes and proposals that any node sent at one height. Conflicting votes from
- * one key are all kept, because different receivers may have counted different ones.
+ * All correctly signed votes and proposals that any simulated node sent at one height. If a key
+ * signed conflicting votes, all of them are kept, because different nodes may have counted
+ * different votes.
  */
 final class ObservedVotes {
   private final ChainId chain;

@@ -65,7 +65,7 @@ public final class Observer {
     return violations.isEmpty();
   }
 
-  /** Returns the highest block that a node has stored. */
+  /** Returns the height of the highest block that a node has stored. */
   long height(int node) {
     return heights.getOrDefault(node, 0L);
   }
@@ -125,7 +125,10 @@ public final class Observer {
     }
   }
 
-  /** Checks an honest validator's signature that was seen in a message or in a signing state. */
+  /**
+   * Checks a signature of an honest validator for double signing and other violations. The
+   * signature was seen either on the network or on the validator's disk.
+   */
   void onSignature(OwnMessage message) {
     Bytes bytes = message.signingBytes(oracle.chain());
     SortedMap<Position, Bytes> of = signed.computeIfAbsent(message.author(), k -> new TreeMap<>());
@@ -145,7 +148,10 @@ public final class Observer {
     conductOracle.signed(message, before.isEmpty());
   }
 
-  /** Records that this honest key has left the chain and must never sign above {@code height}. */
+  /**
+   * Records that an honest validator has left the chain through an upgrade and must never sign
+   * above {@code height}.
+   */
   void onMark(PublicKey key, long height) {
     marks.put(key, height);
     if (signed.getOrDefault(key, new TreeMap<>()).keySet().stream()

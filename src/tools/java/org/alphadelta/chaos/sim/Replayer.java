@@ -7,9 +7,9 @@ import java.util.Random;
 import org.alphadelta.consensus.engine.Engine;
 
 /**
- * Mounts a cross-chain replay attack. It resends messages that a Byzantine node received on one
- * chain to peers on other chains, either at once or much later. Signed bytes include the chain's
- * identity, so honest nodes must reject them all.
+ * Mounts a cross-chain replay attack. A Byzantine node resends the messages that it received on one
+ * chain to its peers on other chains, either at once or much later. Every signature covers the
+ * chain's identity, so honest nodes must reject all replayed messages.
  */
 final class Replayer implements SimPeer {
   private static final int REMEMBERED = 200;

@@ -18,22 +18,24 @@ final class SelectiveSender {
   }
 
   /**
-   * Sends one message to a random subset of the peers and the other message to the rest. The subset
-   * changes occasionally.
+   * Sends message {@code one} to a random subset of the peers and message {@code two} to the other
+   * peers. The subset changes occasionally.
    */
   void split(ConsensusMessage one, ConsensusMessage two) {
     side = random.nextInt(8) == 0 ? random.nextLong() : side;
     world.others(index).forEach(to -> world.send(index, to, (side >> to & 1) == 0 ? one : two));
   }
 
-  /** Picks a new subset for {@link #split}. */
+  /**
+   * Picks a new random subset of peers to receive the first of the two messages in {@link #split}.
+   */
   void changeSides() {
     side = random.nextLong();
   }
 
   /**
-   * Sends message {@code one} to the Byzantine peers and, just before the timeout, to one randomly
-   * chosen target. All other peers get {@code other}.
+   * Sends message {@code one} to the Byzantine peers, and to one randomly chosen validator just
+   * before its prevote timeout. All other peers get message {@code other}.
    */
   void toOneVictim(ConsensusMessage one, ConsensusMessage other) {
     int victim = random.nextInt(world.plan.validators());
@@ -44,8 +46,8 @@ final class SelectiveSender {
   }
 
   /**
-   * Sends the message only to the previously chosen target validator, just before the prevote
-   * timeout.
+   * Sends the message to a single validator, just before its prevote timeout. That validator was
+   * chosen by the last call of {@link #toVictimAndNotToAll}.
    */
   void toVictim(ConsensusMessage message) {
     int to = victim;
@@ -53,8 +55,8 @@ final class SelectiveSender {
   }
 
   /**
-   * Chooses a target validator and sends the message to it and to enough other peers that their
-   * votes are one short of a quorum.
+   * Sends a proposal to so few peers that their prevotes fall one short of a quorum. One of these
+   * peers is chosen as the victim, which later receives the missing prevote from {@link #toVictim}.
    */
   void toVictimAndNotToAll(ConsensusMessage message) {
     int first = random.nextInt(world.plan.validators() - 1);
@@ -67,8 +69,8 @@ final class SelectiveSender {
   }
 
   /**
-   * Sends the message to just enough peers for a quorum, each after a random part of the prevote
-   * timeout.
+   * Sends the message to just enough peers for a quorum. Each copy is delayed by a random fraction
+   * of the prevote timeout.
    */
   void toJustEnough(ConsensusMessage message) {
     int enough = 2 * world.plan.validators() / 3;
@@ -82,7 +84,7 @@ final class SelectiveSender {
     }
   }
 
-  /** Sends the message to a subset of peers whose votes together are one short of a quorum. */
+  /** Sends a proposal to so few peers that their prevotes fall one short of a quorum. */
   void toAlmostEnough(ConsensusMessage message) {
     toTwoThirds(random.nextInt(world.plan.validators()), message);
   }

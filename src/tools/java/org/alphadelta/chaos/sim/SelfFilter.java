@@ -7,8 +7,9 @@ import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Removes one key's signatures from a message. A Byzantine node's engine would stop if it saw its
- * own key on a message that it did not sign.
+ * Removes one key's signatures from a message. The simulator applies this filter to the messages
+ * that a Byzantine node receives. The node's honest consensus engine would otherwise stop when it
+ * saw its own key on a message that it did not sign.
  */
 public final class SelfFilter {
   private SelfFilter() {}

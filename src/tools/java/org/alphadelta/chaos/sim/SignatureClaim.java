@@ -14,9 +14,11 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**
- * Checks that one signature of an honest validator is justified by the observed messages. It
- * computes quorums itself, because the node's thresholds are under test. "L14" refers to a line of
- * the algorithm in the Tendermint paper.
+ * Checks that one signature of an honest validator is justified by the messages seen on the
+ * simulated network. This class computes quorums itself, because the node's quorum code is under
+ * test.
+ *
+ * <p>Comments such as "L14" refer to lines of the algorithm in the Tendermint paper.
  *
  * @param proposer the proposer of the signature's round
  */
@@ -35,15 +37,18 @@ record SignatureClaim(
   }
 
   /**
-   * Returns whether these keys plus the signature's author are more than two thirds of the
-   * committee. The author is always included, because it may have counted its own vote without
-   * sending it.
+   * Returns whether these validators, together with the signer of the checked message, are more
+   * than two thirds of the committee. The signer is always included, because it may have counted
+   * its own vote without sending that vote.
    */
   private boolean quorum(SortedSet<PublicKey> of) {
     return 3 * (weight(of) + 1) > 2L * committee.size();
   }
 
-  /** Returns whether the keys, not counting the author, are more than a third of the committee. */
+  /**
+   * Returns whether these validators are more than a third of the committee. The signer of the
+   * checked message is not counted.
+   */
   boolean oneHonest(SortedSet<PublicKey> of) {
     return 3 * weight(of) > committee.size();
   }

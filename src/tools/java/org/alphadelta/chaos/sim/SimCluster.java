@@ -11,9 +11,9 @@ import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
- * A simulated clustered validator: two or three machines that share one database. The validator
- * runs on the machine that holds the seat, which is the exclusive right to sign. This class also
- * injects the cluster's faults.
+ * A simulated validator that runs on two or three machines with a shared database. Only one machine
+ * at a time has the right to sign. This class also injects faults into the machines and the
+ * database.
  */
 final class SimCluster {
   private static final int POLL_MILLIS = 200;
@@ -22,8 +22,8 @@ final class SimCluster {
   private static final int LOST_MILLIS = 10_000;
 
   /**
-   * A scheduled fault occurs within this many database writes. This exceeds the writes of one
-   * height, so any of them can fail.
+   * A scheduled database fault occurs within this many database writes. The number is larger than
+   * the writes of one height, so a fault can hit any write of a height.
    */
   private static final int SOON_WRITES = 12;
 
@@ -47,7 +47,10 @@ final class SimCluster {
     machines.forEach(this::tick);
   }
 
-  /** Returns the home of the machine that signs, or that signed most recently. */
+  /**
+   * Returns the disk of the validator's currently signing machine. If no machine is signing,
+   * returns the disk of the machine that signed last.
+   */
   NodeHome home() {
     return last.map(SimMachine.Taken::machine).orElse(machines.getFirst()).home();
   }
@@ -130,15 +133,15 @@ final class SimCluster {
     }
   }
 
-  /** Handles a crash of the machine that was running the validator. */
+  /** Handles a crash of the clustered validator's currently signing machine. */
   void crashed(boolean powerLoss) {
     last.orElseThrow().session().close();
     fail(last.orElseThrow().machine(), powerLoss);
   }
 
   /**
-   * Returns the highest block that a non-signing machine can fetch. While faults are injected,
-   * these machines receive nothing.
+   * Returns the highest block height that the validator's non-signing machines can fetch from other
+   * nodes. Returns 0 while network faults are being injected, so that those machines fall behind.
    */
   private long served(SimWorld chain) {
     if (world.network.storming()) {
@@ -182,8 +185,8 @@ final class SimCluster {
   }
 
   /**
-   * Takes the signing machine down for a long time, and fails over to a database that lacks the
-   * latest writes.
+   * Takes the validator's signing machine down for a long time. At the same moment, the shared
+   * database fails over to a standby that lacks the latest writes.
    */
   void loseHolderAndPrimary() {
     node.die(true);
@@ -192,8 +195,8 @@ final class SimCluster {
   }
 
   /**
-   * Pauses the signing machine. When it resumes it tries to carry on signing, although another
-   * machine may have taken over by then.
+   * Pauses the validator's signing machine. When the machine resumes, it tries to carry on signing,
+   * although another of the validator's machines may have taken over.
    */
   private void pause(long millis) {
     if (!node.runs()) {

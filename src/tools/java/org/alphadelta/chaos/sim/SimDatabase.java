@@ -24,21 +24,24 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * An in-memory model of a clustered validator's database. Transactions run serially, and only the
- * machine that holds the seat (the right to sign) may write. The database can drop connections,
- * commit late, restart and roll back.
+ * An in-memory model of the database that the machines of one validator share. Transactions run
+ * serially, and only the machine with the right to sign may write signatures. The database can drop
+ * connections, commit late, restart and roll back.
  */
 final class SimDatabase {
   /**
-   * After a database restart, no machine may take over signing until every machine has polled or
-   * this time has passed.
+   * The grace period after a database restart. During this time, none of the validator's machines
+   * may take over signing until all of them have polled the database.
    */
   private static final long GRACE_MILLIS = 3_000;
 
-  /** The maximum number of writes that one rollback loses. */
+  /** The maximum number of writes that the simulated database loses when it is rolled back. */
   static final int HISTORY = 40;
 
-  /** The faults that can hit a write. Each of them closes the session. */
+  /**
+   * The faults that can hit a write to the simulated database. Each fault also closes the writer's
+   * database session.
+   */
   enum Fault {
     LOST_BEFORE_COMMIT,
     LOST_AFTER_COMMIT,
@@ -62,7 +65,10 @@ final class SimDatabase {
       return decided.computeIfAbsent(chain, any -> new TreeMap<>());
     }
 
-    /** Increments the epoch of the seat (the right to sign) and records its holder. */
+    /**
+     * Assigns the right to sign to the machine {@code holder}, or to nobody if the name is empty.
+     * Also raises the epoch, so that writes from the previous signing machine are rejected.
+     */
     void raise(String holder, String token, Seat.Doubt doubt) {
       seat = new Seat("", Math.max(seat.epoch() + 1, doubt.since()), token, holder, "", doubt, "");
     }
@@ -106,7 +112,10 @@ final class SimDatabase {
     return tables;
   }
 
-  /** Returns the number of restarts. A session is only valid until the next restart. */
+  /**
+   * Returns how often the database has restarted. A database session is valid only until the next
+   * restart.
+   */
   int server() {
     return server;
   }
@@ -124,7 +133,10 @@ final class SimDatabase {
     tables.log++;
   }
 
-  /** Schedules a fault for the given write, counted from now. Zero cancels it. */
+  /**
+   * Schedules a fault for the n-th database write from now, where n is {@code writes}. Zero cancels
+   * a scheduled fault.
+   */
   void strike(int writes) {
     writesToFault = writes;
   }

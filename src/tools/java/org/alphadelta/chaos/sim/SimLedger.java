@@ -85,14 +85,16 @@ final class SimLedger {
         executor.build(head, self, world.genesis.candidates(world.kind, head.nextHeight()), now()));
   }
 
-  /** Builds an empty block that refers to the oldest permitted Alpha block. */
+  /**
+   * Builds an empty block. A Delta block refers to the oldest Alpha block that the rules permit.
+   */
   Optional<Block> buildOld(PublicKey self) {
     return buildOn(world.kind == ChainKind.ALPHA ? alpha : new Old(alpha, head), self);
   }
 
   /**
-   * Builds an empty block that refers to the newest Alpha block, even if that is above the
-   * activation height.
+   * Builds an empty block. A Delta block refers to the newest Alpha block, even if an upgrade
+   * forbids references above its activation height.
    */
   Optional<Block> buildPassing(PublicKey self) {
     return buildOn(world.kind == ChainKind.ALPHA ? alpha : new Uncapped(alpha), self);
@@ -107,8 +109,8 @@ final class SimLedger {
   }
 
   /**
-   * Builds an invalid block that claims the source committee is still in charge after the
-   * activation height.
+   * Builds an invalid block which claims that the old committee is still in charge after an upgrade
+   * has changed the committee.
    */
   Block pretend(PublicKey self, Committee old) {
     return new Block(
@@ -171,8 +173,8 @@ final class SimLedger {
   }
 
   /**
-   * A view of the same node's Alpha ledger. It looks the ledger up on each call, because a restart
-   * replaces it.
+   * The view through which a node's Delta ledger reads the same node's Alpha ledger. Each call
+   * fetches the Alpha ledger anew, because a restart replaces the ledger object.
    */
   private record Following(Supplier<SimLedger> ledger) implements AlphaView {
     @Override
@@ -196,7 +198,10 @@ final class SimLedger {
     }
   }
 
-  /** A view of Alpha that ignores the activation height. */
+  /**
+   * A view of Alpha that hides an upgrade's activation height. A Byzantine proposer uses it to
+   * build Delta blocks that refer to Alpha blocks above that height.
+   */
   private record Uncapped(AlphaView alpha) implements AlphaView {
     @Override
     public Optional<AlphaBlock> at(long height) {
@@ -219,7 +224,10 @@ final class SimLedger {
     }
   }
 
-  /** A view of Alpha whose newest block is the oldest block that Delta may still refer to. */
+  /**
+   * A view of Alpha that hides recent blocks. A Byzantine proposer uses it to build Delta blocks
+   * that refer to the oldest permitted Alpha block.
+   */
   private record Old(AlphaView alpha, ChainHead head) implements AlphaView {
     @Override
     public Optional<AlphaBlock> at(long height) {

@@ -18,13 +18,14 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
- * One machine of a simulated clustered validator. It has its own disk, follows the chains, and
- * competes for the seat (the right to sign) with the node's real rules.
+ * One of the machines on which a simulated clustered validator runs. The machine has its own disk
+ * and follows the chains. It competes with the validator's other machines for the right to sign,
+ * using the same code as a real node.
  */
 final class SimMachine {
   /**
-   * A machine that has acquired the right to sign, with its database session and its view of the
-   * shared files.
+   * A machine that has acquired the right to sign for its validator, with its database session and
+   * its access to the files that are kept in the database.
    */
   record Taken(SimMachine machine, SimSession session, SharedHome shared) {}
 
@@ -82,8 +83,9 @@ final class SimMachine {
   }
 
   /**
-   * Polls the database and returns the action that this machine should take, if any. After a start,
-   * reads the stored heights from disk first.
+   * Polls the database that the validator's machines share, and returns the action that this
+   * machine should take, such as taking over signing. The first call after a start also reads the
+   * chain heights from this machine's disk.
    */
   Optional<SeatWatch.Call> look() throws SQLException {
     if (watch.isEmpty()) {
@@ -97,8 +99,9 @@ final class SimMachine {
   }
 
   /**
-   * Stores decided blocks up to height {@code served}, as long as the validator is a committee
-   * member.
+   * Copies decided blocks up to height {@code served} to this machine's disk, as a non-signing
+   * machine does to keep up. Stops at the first height at which the validator is not in the
+   * committee.
    */
   void follow(HonestChain chain, long served) {
     SimWorld of = chain.world();
@@ -172,8 +175,9 @@ final class SimMachine {
   }
 
   /**
-   * Collects heights from a random subset of the running members. Returns the highest height at
-   * which this validator may have signed on each chain, once enough members have responded.
+   * Estimates how far this validator may have signed before its database lost writes. The estimate
+   * is based on the heights of a random subset of the other validators. Returns one height for each
+   * chain, or empty until enough validators have responded.
    */
   private Optional<Map<ChainId, Long>> askMembers(SeatWatch.Doubted doubted) {
     if (askedAt != doubted.sinceMillis()) {

@@ -47,11 +47,13 @@ final class SimNetwork {
     PRECOMMITS_AND_ANSWERS,
     ANSWERS,
     /**
-     * Few nodes see a polka, and they cannot pass it on. This produces locks that other nodes do
-     * not know about.
+     * Prevotes and polka certificates are dropped. Few nodes see a polka and they cannot pass it
+     * on, so they hold locks that the other nodes do not know about.
      */
     PREVOTES_AND_POLKAS,
-    /** Many nodes see a polka, but proposals are lost and no node sees a decision. */
+    /**
+     * Proposals and precommits are dropped. Many nodes see a polka, but no node sees a decision.
+     */
     PROPOSALS_AND_PRECOMMITS;
 
     boolean hits(Packet packet) {
@@ -104,8 +106,8 @@ final class SimNetwork {
   }
 
   /**
-   * Sets the predicate that identifies nodes which are ahead of the others. Some partitions isolate
-   * exactly these nodes.
+   * Sets the predicate that identifies the nodes which are at a greater height than the others.
+   * Some network partitions isolate exactly these nodes.
    */
   void watch(IntPredicate nodesAhead) {
     ahead = nodesAhead;
@@ -169,8 +171,8 @@ final class SimNetwork {
   }
 
   /**
-   * Returns whether to drop a packet under the harshest loss pattern. Only one node receives the
-   * precommits of round 0 and decides, while all others stay locked.
+   * Returns whether to drop a packet because one node has been singled out to decide alone. Only
+   * that node receives the precommits of round 0. All other nodes stay locked and undecided.
    */
   private boolean unfavoured(int to, Packet packet) {
     if (favourite == NOBODY || favourite == to || !(packet instanceof Packet.Consensus p)) {

@@ -13,7 +13,10 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
-/** The {@link SimDatabase} session of a machine that has taken the seat (the right to sign). */
+/**
+ * A session with the simulated database. It belongs to the machine that has taken the right to sign
+ * for a clustered validator.
+ */
 final class SimSession implements SharedStore {
   private static final int LATE_COMMIT_MILLIS = 300;
 
@@ -35,12 +38,18 @@ final class SimSession implements SharedStore {
     return !closed && passesFence();
   }
 
-  /** Returns whether this session holds the right to sign and looks alive to the other machines. */
+  /**
+   * Returns whether this session's machine has the right to sign for the validator, and also
+   * appears alive to the validator's other machines.
+   */
   boolean looksAlive() {
     return holds() && !silent;
   }
 
-  /** Marks the session's process as paused. The session stays open. */
+  /**
+   * Marks this session's machine as paused, so that it appears dead to the validator's other
+   * machines. The database session stays open.
+   */
   void fallSilent() {
     silent = true;
   }

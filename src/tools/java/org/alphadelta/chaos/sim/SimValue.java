@@ -6,15 +6,15 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 
 /**
- * A minimal block for the Twins test. It has a height, a parent, a nonce that makes it unique, and
- * a validity flag.
+ * A minimal stand-in for a block in the Twins test. It has a height, a parent, a nonce that makes
+ * it unique, and a validity flag.
  */
 public record SimValue(long height, Hash parent, long nonce, long anchor, boolean valid) {
   private static final int HEADER = 1 + Long.BYTES + Hash.LENGTH + Long.BYTES + Long.BYTES;
 
   public static final Hash GENESIS = Sha256.tagged("sim/genesis");
 
-  /** Creates a value that refers to no Alpha block. */
+  /** Creates a stand-in block that does not refer to any Alpha block. */
   public SimValue(long height, Hash parent, long nonce, boolean valid) {
     this(height, parent, nonce, 0, valid);
   }

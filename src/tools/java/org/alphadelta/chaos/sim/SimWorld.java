@@ -28,8 +28,8 @@ import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.wire.PeerMessage;
 
 /**
- * The environment of one simulated chain: virtual time, clocks, network, keys, random source, trace
- * and observer. All nodes of the chain share it.
+ * The environment that all nodes of one simulated chain share: virtual time, wall clocks, network,
+ * keys, random numbers, the event trace and the safety checker.
  */
 final class SimWorld {
   static final Timeouts TIMEOUTS = new Timeouts(300, 150, 150, 700, 150);
@@ -62,13 +62,17 @@ final class SimWorld {
   /** Called with every consensus message as it leaves a node. */
   BiConsumer<PublicKey, ConsensusMessage> tap = (author, message) -> {};
 
-  /** The parts of a run that do not depend on its seed. */
+  /**
+   * The helpers of a simulation that do not depend on its seed: the verification cache, the factory
+   * for consensus engines and the event log.
+   */
   record Instruments(VerificationCache cache, Engines engines, EventLog events) {}
 
   /**
-   * Creates the world of a run's first Alpha chain.
+   * Creates the environment of a simulation's first Alpha chain.
    *
-   * @param enough tests whether a node with this head has all the blocks that the run requires
+   * @param enough tests whether a node with this chain head has all the blocks that the simulation
+   *     waits for
    */
   SimWorld(
       SimulationPlan plan,
@@ -93,10 +97,10 @@ final class SimWorld {
   }
 
   /**
-   * Creates the world of another chain on the same nodes. It shares time, network, random source
-   * and trace with {@code first}.
+   * Creates the environment of an additional chain that runs on the same simulated nodes. It shares
+   * time, network, random numbers and event trace with {@code first}.
    *
-   * @param alpha for a Delta chain, the matching Alpha chain
+   * @param alpha if the new chain is a Delta chain, the Alpha chain that its blocks refer to
    */
   SimWorld(
       SimWorld first,
@@ -143,7 +147,7 @@ final class SimWorld {
     return new Member(KEYS.get(index).publicKey(), role);
   }
 
-  /** Returns a committee of the first {@code size} keys. */
+  /** Returns a committee that consists of the first {@code size} simulated validators. */
   static Committee committee(int size) {
     return Committee.of(IntStream.range(0, size).mapToObj(i -> member(i, Role.GOVERNOR)).toList());
   }
@@ -200,7 +204,7 @@ final class SimWorld {
     packet.ifPresent(p -> post(from, to, p));
   }
 
-  /** Sends a message to the given members, except the sender. */
+  /** Sends a message to the given committee members, except the sender. */
   void sendToMembers(int from, Collection<PublicKey> members, ConsensusMessage message) {
     members.stream()
         .map(this::index)

@@ -25,7 +25,8 @@ import org.alphadelta.ledger.Transaction;
 
 /**
  * The Alpha and Delta genesis blocks of a simulated network, created by the real genesis generator.
- * For an upgrade it also holds the proposal, the votes and the target chains' genesis blocks.
+ * If the simulation includes an upgrade, this record also holds the upgrade proposal, the votes on
+ * it and the genesis blocks of the new chains.
  */
 record SimulatedGenesis(
     GenesisPair pair,
@@ -58,12 +59,18 @@ record SimulatedGenesis(
             .toList();
   }
 
-  /** Returns a network with this committee on both chains and no transactions. */
+  /**
+   * Returns the genesis of a network with this committee on both chains. No transactions are
+   * planned for the network.
+   */
   static SimulatedGenesis quiet(Committee members, long deltaMin) {
     return of(pair(0, members, deltaMin, Optional.empty()));
   }
 
-  /** Returns the target network of the upgrade, with no transactions. */
+  /**
+   * Returns the genesis of the new network that the upgrade creates. No transactions are planned
+   * for that network.
+   */
   SimulatedGenesis next() {
     return of(successor.orElseThrow());
   }
@@ -77,17 +84,21 @@ record SimulatedGenesis(
         Optional.empty());
   }
 
-  /** Returns the minimum number of blocks from a proposal's inclusion to its activation height. */
+  /**
+   * Returns the minimum number of blocks between the block that includes an upgrade proposal and
+   * the proposal's activation height.
+   */
   static long leastNotice(int members) {
     return VOTING + FREEZE + members;
   }
 
   /**
-   * Adds an upgrade whose target committee consists of the voters. The first voter proposes it and
-   * all vote Yes.
+   * Returns the genesis {@code quiet} with the transactions of an upgrade planned on top. The first
+   * voter proposes the upgrade, and all voters vote Yes and form the committee of the new chains.
    *
    * @param fromHeights the height from which each voter's vote is available to proposers
-   * @param nextMin the lowest Alpha height that the target Delta's first block may refer to
+   * @param nextMin the lowest height of the new Alpha chain that the new Delta chain's first block
+   *     may refer to
    */
   static SimulatedGenesis upgrade(
       SimulatedGenesis quiet,

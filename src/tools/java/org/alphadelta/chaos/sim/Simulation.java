@@ -10,11 +10,11 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Simulates one chain for one seed. Storms (periods with faults) alternate with calms until every
- * honest node has decided all heights.
+ * Simulates one chain for one seed. Periods with faults alternate with fault-free periods until
+ * every honest node has decided all heights.
  *
- * <p>After each storm, honest nodes must decide within 2f + 2 rounds. The {@link Observer} checks
- * safety after every event.
+ * <p>After each period with faults, honest nodes must decide within 2f + 2 rounds. The {@link
+ * Observer} checks safety after every event.
  */
 public final class Simulation implements Listener {
   /** A run that decides nothing for this long in virtual time is reported as undecided. */
@@ -27,8 +27,8 @@ public final class Simulation implements Listener {
   private static final int BLACKOUT_RARER = 4;
 
   /**
-   * When the scenario targets locks (see {@link SimulationPlan#hidesLocks}), one in this many
-   * prevotes for a value schedules a power loss.
+   * In the scenario that tries to make a validator forget its lock, one in this many prevotes for a
+   * block is followed by a power loss. See {@link SimulationPlan#hidesLocks}.
    */
   private static final int HIDDEN_LOCK_EVERY = 2;
 
@@ -39,7 +39,7 @@ public final class Simulation implements Listener {
   private static final long EVENTS_PER_HEIGHT = 20_000;
 
   /**
-   * The result of one seed.
+   * The result of simulating one seed.
    *
    * @param undecided the liveness failures
    * @param splits 1 if an upgrade was approved, otherwise 0
@@ -122,8 +122,9 @@ public final class Simulation implements Listener {
   }
 
   /**
-   * Schedules a power loss for right after a validator's next signature, when it has just prevoted
-   * a value. If the validator sees a polka, that signature is the precommit that locks it.
+   * Tries to make a validator lose power just as it locks. When the validator has prevoted a block,
+   * this method may schedule a power loss for right after its next signature. If the validator sees
+   * a polka, that next signature is the locking precommit.
    */
   private void losePowerAfterLocking(PublicKey author, ConsensusMessage message) {
     boolean prevoted =
@@ -219,9 +220,9 @@ public final class Simulation implements Listener {
   }
 
   /**
-   * Backs up one node's disk and restores it a moment later. This only happens while no faults are
-   * injected. Otherwise the node's messages could be lost, and then no peer could remind it of what
-   * it signed.
+   * Backs up one node's disk and restores the backup a moment later, so that the node forgets its
+   * latest signatures. This is done only in fault-free periods. The node relies on its peers to
+   * show it the forgotten signatures, so the peers must have received them.
    */
   private void restore() {
     HonestNode node = honest.get(world.random.nextInt(honest.size()));

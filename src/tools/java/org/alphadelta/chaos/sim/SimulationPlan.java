@@ -26,7 +26,10 @@ public record SimulationPlan(
   /** One in this many seeds has only one to three validators, all of them honest. */
   private static final int SMALL_EVERY = 10;
 
-  /** One in this many seeds runs the hidden-lock scenario; see {@link #hidesLocks}. */
+  /**
+   * One in this many seeds runs the scenario that tries to make a validator forget its lock. See
+   * {@link #hidesLocks}.
+   */
   private static final int HIDDEN_LOCK_EVERY = 12;
 
   private static final int HIDDEN_LOCK_SEED = 6;
@@ -36,21 +39,24 @@ public record SimulationPlan(
   }
 
   /**
-   * Returns whether this scenario tries to make a validator lose a lock that no other node knows
-   * about. It does so by cutting the power between two disk syncs.
+   * Returns whether this scenario tries to make a validator forget a lock that no other node knows
+   * about. The scenario cuts the validator's power between two disk syncs.
    */
   boolean hidesLocks() {
     return byzantine.contains(Misbehavior.LONE_POLKA);
   }
 
-  /** Returns how many more faulty validators the committee could tolerate. */
+  /**
+   * Returns how many faulty validators the committee could tolerate in addition to those that this
+   * scenario already has.
+   */
   int spared() {
     return (validators - 1) / 3 - byzantine.size() - (restores ? 1 : 0);
   }
 
   /**
-   * Returns whether this validator is Byzantine. Byzantine validators have the highest indices,
-   * which does not affect the proposer order.
+   * Returns whether the validator with this index is Byzantine. Byzantine validators have the
+   * highest indices. The index does not determine a validator's place in the proposer order.
    */
   boolean byzantine(int index) {
     return index >= validators - byzantine.size();
@@ -109,7 +115,10 @@ public record SimulationPlan(
     return changed(most, clustered);
   }
 
-  /** Returns this plan with the honest validators either clustered or on single machines. */
+  /**
+   * Returns a copy of this plan. If {@code several} is true, each honest validator runs on several
+   * machines, and otherwise on one.
+   */
   SimulationPlan onMachines(boolean several) {
     return changed(byzantine.size(), several);
   }

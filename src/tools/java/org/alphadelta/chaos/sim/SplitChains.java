@@ -49,8 +49,8 @@ final class SplitChains {
   }
 
   /**
-   * Returns whether less than a third of the chain's next committee is faulty. Otherwise honest
-   * validators do not continue the chain.
+   * Returns whether less than a third of the committee for the chain's next height is faulty. If
+   * more are faulty, the simulation does not continue the chain.
    */
   private static boolean trusted(SplitPlan plan, ChainHead head) {
     return plan.sound(head.committee());

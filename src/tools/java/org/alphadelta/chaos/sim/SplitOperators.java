@@ -7,16 +7,16 @@ import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Creates and starts the honest and Byzantine nodes of a simulated upgrade, and decides which of
- * the four chains each runs.
+ * Creates and starts the honest and Byzantine nodes of a simulated upgrade. It also decides for
+ * each node when it runs the old Alpha and Delta chains and when it runs the new chains.
  */
 final class SplitOperators {
   private static final int LATE_MILLIS = 8_000;
   private static final int SOON_MILLIS = 50;
 
   /**
-   * The time scale of the random delay before Delta starts. Alpha often passes the activation
-   * height within this time.
+   * The time scale of the random delay between the start of Alpha and the start of Delta. The delay
+   * is often so long that Alpha passes the upgrade's activation height before Delta has started.
    */
   private static final int LAG_MILLIS = 12_000;
 
@@ -50,7 +50,7 @@ final class SplitOperators {
     }
   }
 
-  /** Adds placeholders on the target chains for a validator that remains on the source chains. */
+  /** Adds placeholders to the upgrade's new chains for a validator that stays on the old chains. */
   private void sitsOut() {
     worlds.nextAlpha.peers.add(new Bystander());
     worlds.nextDelta.peers.add(new Bystander());
@@ -100,8 +100,9 @@ final class SplitOperators {
   }
 
   /**
-   * Returns whether the node may start the target Alpha. It must have left the source Alpha. With a
-   * handover to another build, it must have left the source Delta too.
+   * Returns whether the node may start the new Alpha chain of the upgrade. The node must have left
+   * the old Alpha chain. If a different build of the node runs the new chains, the node must also
+   * have left the old Delta chain.
    */
   private boolean mayBegin(HonestNode node) {
     return left(node, worlds.alpha) && (!plan.handover() || left(node, worlds.delta));
@@ -114,8 +115,8 @@ final class SplitOperators {
   }
 
   /**
-   * Returns whether this honest validator has permanently stopped signing on the source chains, as
-   * required before it signs on the target chains.
+   * Returns whether this honest validator has permanently stopped signing on the old chains. An
+   * upgrade requires this before the validator signs on the new chains.
    */
   boolean hasLeft(PublicKey key) {
     HonestNode node = honest.get(worlds.alpha.index(key));
@@ -150,8 +151,8 @@ final class SplitOperators {
   }
 
   /**
-   * Starts the Byzantine nodes on the target chains. They do not wait until they have left the
-   * source chains.
+   * Starts the Byzantine validators on the new chains of the upgrade. Unlike honest validators,
+   * they do not wait until they have left the old chains.
    */
   void startNextByzantineNodes() {
     nextByzantineNodes.forEach(ByzantineNode::boot);

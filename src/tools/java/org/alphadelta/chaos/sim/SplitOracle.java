@@ -18,16 +18,14 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Checks the source chains of an upgrade, without using the node's own rules. A Delta block's
- * anchor is the Alpha block that it refers to.
+ * Checks the old Alpha and Delta chains during a simulated upgrade, without using the node's own
+ * rules. Each Delta block refers to an Alpha block. The first Delta block that refers to the
+ * upgrade's activation height is called the closing block.
  *
- * <ul>
- *   <li>Exactly the Yes voters leave the committee: on Alpha after the activation height, and on
- *       Delta after the closing block.
- *   <li>Delta's anchors never decrease.
- *   <li>Exactly one Delta block, the closing block, is the first to be anchored at the activation
- *       height. No earlier block is anchored above it.
- * </ul>
+ * <p>Three rules are checked. First, exactly the Yes voters leave the committee: on Alpha after the
+ * activation height, and on Delta after the closing block. Second, the Alpha heights that Delta
+ * refers to never decrease. Third, there is exactly one closing block, and no earlier Delta block
+ * refers to a greater Alpha height.
  */
 final class SplitOracle {
   private final Committee founders;
@@ -59,8 +57,8 @@ final class SplitOracle {
   }
 
   /**
-   * Returns the height of the source committee's last Delta block (the closing block), once it is
-   * decided.
+   * Returns the height of the last Delta block that the pre-upgrade committee signs, or empty until
+   * that block is decided.
    */
   OptionalLong closing() {
     return closing;
@@ -71,17 +69,17 @@ final class SplitOracle {
   }
 
   /**
-   * Returns the node's Alpha height, capped at the highest Alpha block that Delta may currently
-   * refer to.
+   * Returns the node's Alpha height, capped at the highest Alpha height that a Delta block may
+   * currently refer to. During an upgrade, the cap is the activation height.
    */
   long capped(HonestChain alpha) {
     return approved && closing.isEmpty() ? Math.min(alpha.height(), activation) : alpha.height();
   }
 
   /**
-   * Checks a Delta message that the node of {@code author} sends. Until the source committee's last
-   * Delta block, no honest node may propose or vote for a block that refers to an Alpha block above
-   * the activation height.
+   * Checks a Delta consensus message that {@code author} sends. While the pre-upgrade committee
+   * still signs on Delta, a Delta block must not refer to an Alpha block above the upgrade's
+   * activation height. An honest node that proposes or votes for such a block is reported.
    *
    * @param body the proposed block, if the message is a proposal
    */
@@ -185,12 +183,13 @@ final class SplitOracle {
   }
 
   /**
-   * Checks the final heights. Departing validators must have stopped at the activation height and
-   * the closing block, and remaining validators must have continued. If no validator remains, both
-   * chains must have ended.
+   * Checks the nodes' heights on the old chains at the end of a simulated upgrade. Validators that
+   * voted Yes must have stopped exactly where the upgrade removed them from each committee. The
+   * other validators must have continued. If all voted Yes, both old chains must have ended.
    *
    * @param arrived the honest nodes that are still running
-   * @param goesOn whether less than a third of the remaining validators are faulty
+   * @param goesOn whether less than a third of the validators that stay on the old chains are
+   *     faulty
    */
   void end(SimWorld alpha, SimWorld delta, List<Integer> arrived, boolean goesOn) {
     if (!approved) {

@@ -15,21 +15,21 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
 /**
- * The upgrade scenario that a seed selects.
+ * The upgrade scenario that a seed selects. Validators that vote Yes move to the new chains, and
+ * the others stay on the old chains.
  *
- * <p>Usually at most a third of the validators remain on the source chains. In one seed of eight,
- * half or more remain. The faulty validators are always less than a third of the source committee.
- * In three seeds of four, they are also less than a third of the remaining validators and of the
- * departing validators.
+ * <p>Usually at most a third of the validators stay. In one seed of eight, half or more stay. Less
+ * than a third of all validators are faulty. In three seeds of four, that limit also holds
+ * separately for those that move and for those that stay.
  *
- * @param deltaMin the lowest Alpha height that the source Delta's first block may refer to
- * @param nextMin the same limit for the target Delta
- * @param stayers the validators that do not vote Yes and remain on the source chains
- * @param publics the remaining validators that are not governors
+ * @param deltaMin the lowest Alpha height that the old Delta chain's first block may refer to
+ * @param nextMin the same limit for the new Delta chain
+ * @param stayers the validators that stay on the old chains
+ * @param publics those of the staying validators that are not governors
  * @param voteHeights the height from which each Yes vote is available to proposers
  * @param restored the validator that is restored from an old backup, or -1 for none
- * @param handover whether another build runs the target chains, so that they start only after both
- *     source chains have ended
+ * @param handover whether a different build of the node runs the new chains, which then start only
+ *     after both old chains have ended
  * @param replays whether Byzantine nodes replay messages from one chain on the others
  */
 record SplitPlan(
@@ -109,8 +109,8 @@ record SplitPlan(
   }
 
   /**
-   * Returns whether less than a third of the remaining validators, and of the departing validators,
-   * are faulty.
+   * Returns whether both groups into which an upgrade splits the committee have less than a third
+   * faulty validators. One group stays on the old chains, and the other moves to the new chains.
    */
   private static boolean sound(SimulationPlan faults, SortedSet<Integer> stayers, int restored) {
     int bad = 0;
@@ -142,8 +142,8 @@ record SplitPlan(
   }
 
   /**
-   * Picks which of the remaining validators are not governors. It picks enough of them that the Yes
-   * voters make up 67% of the governors.
+   * Picks the validators that are not governors. Only validators that do not vote Yes are picked.
+   * Enough are picked for the Yes voters to make up the 67% of governors that an upgrade needs.
    */
   private static SortedSet<Integer> publics(
       int validators, SortedSet<Integer> stayers, Random random) {
@@ -170,7 +170,9 @@ record SplitPlan(
     return Committee.of(members);
   }
 
-  /** Returns the target committee. */
+  /**
+   * Returns the validators that vote Yes on the upgrade and form the committee of the new chains.
+   */
   Committee leavers() {
     SortedSet<PublicKey> staying = new TreeSet<>();
     stayers.forEach(i -> staying.add(SimWorld.pair(i).publicKey()));

@@ -11,10 +11,10 @@ import org.alphadelta.core.PublicKey;
 /**
  * Simulates an upgrade for one seed, with real genesis blocks, transactions and ledger rules.
  *
- * <p>A proposal is submitted and approved. Departing validators stop at Alpha's activation height
- * and at Delta's closing block, and then start the target chains. The remaining validators continue
- * the source chains. Byzantine validators sign on both. Faults are injected for a while, and then
- * every honest node must finish.
+ * <p>An upgrade proposal is submitted and approved. The validators that voted Yes leave the old
+ * Alpha and Delta chains and start the new chains. The other validators continue the old chains.
+ * Byzantine validators sign on both the old and the new chains. Faults are injected for a while,
+ * and afterwards every honest node must reach its final heights.
  */
 final class SplitSimulation implements Listener {
   private static final long TIMEOUT_MILLIS = 20 * 60 * 1_000;
@@ -132,8 +132,8 @@ final class SplitSimulation implements Listener {
   }
 
   /**
-   * Returns whether every honest node has finished all its chains. If the upgrade was not approved,
-   * only Alpha counts.
+   * Returns whether every honest node has reached its final height on all its chains. If the
+   * upgrade was not approved, only the Alpha chain is considered.
    */
   private boolean done() {
     if (worlds.alpha.oracle.head().height() < plan.activation()) {

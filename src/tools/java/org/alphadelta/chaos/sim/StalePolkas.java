@@ -47,7 +47,8 @@ final class StalePolkas {
   }
 
   /**
-   * Moves to a later height, if its committee is known, and discards the previous height's data.
+   * Starts collecting prevotes for the later height {@code next}, and discards the prevotes and
+   * blocks of the previous height. Does nothing if the committee of {@code next} is not known yet.
    */
   private void enter(long next) {
     if (next > height && world.oracle.committee(next).isPresent()) {

@@ -13,14 +13,13 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.CertifiedBlock;
 
 /**
- * Checks the target chains of an upgrade, using only messages and decided blocks.
+ * Checks the new Alpha and Delta chains that a simulated upgrade creates, using only messages and
+ * decided blocks.
  *
- * <ul>
- *   <li>No honest validator signs on them before it has left the source chains.
- *   <li>Only the target committee signs, and that committee does not change.
- *   <li>The Alpha heights that Delta blocks refer to start at or above the required minimum and
- *       never decrease.
- * </ul>
+ * <p>Three rules are checked. First, no honest validator signs on the new chains before it has left
+ * the old chains. Second, only the new committee signs, and that committee does not change. Third,
+ * the Alpha heights that Delta blocks refer to start at or above the required minimum and never
+ * decrease.
  */
 final class SuccessorOracle {
   private final Committee members;
@@ -34,10 +33,10 @@ final class SuccessorOracle {
   private long anchored;
 
   /**
-   * Creates the oracle.
+   * Creates the checker for the new chains of an upgrade.
    *
-   * @param gate the lowest Alpha height that the target Delta's first block may refer to
-   * @param mayBegin tests whether a validator has permanently stopped signing on the source chains
+   * @param gate the lowest Alpha height that the new Delta chain's first block may refer to
+   * @param mayBegin tests whether a validator has permanently stopped signing on the old chains
    */
   SuccessorOracle(
       Committee members, SortedSet<PublicKey> honest, long gate, Predicate<PublicKey> mayBegin) {
@@ -55,7 +54,10 @@ final class SuccessorOracle {
     return violations.isEmpty();
   }
 
-  /** Checks a message on a target chain as it leaves the node of {@code author}. */
+  /**
+   * Checks that {@code author}, if it is honest, was allowed to send this message on one of the
+   * upgrade's new chains.
+   */
   void onWire(PublicKey author, ConsensusMessage message) {
     boolean signs =
         message instanceof ConsensusMessage.VoteMessage v
@@ -89,7 +91,8 @@ final class SuccessorOracle {
   }
 
   /**
-   * Checks at the end of the run that every honest member has made progress on both target chains.
+   * Checks at the end of the simulation that every honest member of the new committee has made
+   * progress on both new chains.
    */
   void end(SimWorld alpha, SimWorld delta, List<Integer> arrived) {
     for (int node : arrived) {

@@ -18,8 +18,8 @@ import org.alphadelta.core.PublicKey;
  * The observable history of one honest validator: its signatures, polkas, stored blocks and
  * restarts.
  *
- * <p>This class checks that signatures come in the right order. {@link SignatureClaim} checks that
- * the votes of others justify them.
+ * <p>This class checks that the validator's signatures come in the right order. {@link
+ * SignatureClaim} checks that the other validators' votes justify each signature.
  */
 final class ValidatorHistory {
   private final SortedMap<Position, Optional<Hash>> signed = new TreeMap<>();
@@ -46,8 +46,10 @@ final class ValidatorHistory {
   private record Answer(long height, PublicKey from) {}
 
   /**
-   * Records a process start with this many blocks on disk and {@code last} as the signing state's
-   * last signature.
+   * Records that the validator's process has started.
+   *
+   * @param blocks the number of blocks found on its disk
+   * @param last the last signed message that is recorded on its disk
    */
   void starts(long blocks, Optional<OwnMessage> last) {
     newestBefore = signed.isEmpty() ? Position.NONE : signed.lastKey();
@@ -101,8 +103,8 @@ final class ValidatorHistory {
   }
 
   /**
-   * Returns whether the validator prevoted in this round. At the height of a restart it may have
-   * done so without sending the vote.
+   * Returns whether the validator prevoted in this round. Always true at the height where the
+   * validator restarted, because it may have signed a prevote and crashed before sending it.
    */
   boolean hasPrevoted(Position at) {
     return at.height() == startedAt
@@ -110,8 +112,8 @@ final class ValidatorHistory {
   }
 
   /**
-   * Checks that a validator with an outdated signing state does not sign again at a position it had
-   * already reached.
+   * Checks a validator that restarted from a disk which lacks its latest signatures. The validator
+   * must not sign again at a height, round and step that it had reached before the restart.
    */
   void checkShown(Position at, Consumer<String> wrong) {
     if (at.compareTo(signState) > 0 && at.compareTo(newestBefore) <= 0) {

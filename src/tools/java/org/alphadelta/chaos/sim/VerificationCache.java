@@ -14,11 +14,11 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.ChainHead;
 
 /**
- * Caches signatures, decoded blocks and executed chain heads for all simulated validators of a run,
+ * Caches signatures, decoded blocks and executed chain heads for all validators of one simulation,
  * to save time.
  *
- * <p>A verification result is keyed by public key, message and signature together (rule 17). A run
- * must behave identically with the cache disabled.
+ * <p>A verification result is keyed by public key, message and signature together (rule 17 in
+ * docs/consensus-rules.md). A simulation must behave identically with the cache disabled.
  */
 public final class VerificationCache implements SignatureVerifier {
   private record Verification(PublicKey key, Bytes message, Signature signature) {}

@@ -11,15 +11,18 @@ import java.util.stream.IntStream;
  * <p>Timeouts use {@link VirtualTime}, which is monotonic.
  */
 final class WallClocks {
-  /** The true time at virtual time zero. */
+  /** The Unix time in milliseconds at which every simulation starts. */
   private static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
   private static final long HOUR_MILLIS = 3_600_000;
 
-  /** The maximum offset of a correctly set clock. */
+  /**
+   * The maximum difference between the true time and a simulated wall clock that counts as
+   * correctly set.
+   */
   private static final int APART_MILLIS = 2_000;
 
-  /** The maximum drift, in parts per million. */
+  /** The maximum drift of a simulated wall clock, in parts per million. */
   private static final int MOST_PPM = 500;
 
   private static final int PPM = 1_000_000;
@@ -78,8 +81,8 @@ final class WallClocks {
   }
 
   /**
-   * Corrects the honest validators' clocks when a fault period ends, except for {@code faulty} of
-   * them.
+   * Corrects the honest validators' clocks when a fault period ends. The clocks of the first {@code
+   * faulty} honest validators and of all Byzantine validators are set wrong instead.
    */
   void calm(int faulty) {
     int left = faulty;

@@ -2,9 +2,10 @@
  * A deterministic simulator that runs the real consensus engine and ledger in virtual time ({@code
  * adn chaos simulate}).
  *
- * <p>A run alternates between storms, in which the network, disks and clocks fail, and calms.
- * Oracles check safety and liveness from outside the nodes. A seed determines the whole run, so
- * changing the order of random draws changes the trace hashes.
+ * <p>A simulation alternates between periods in which the network, disks and clocks fail (storms)
+ * and fault-free periods (calms). The classes named Oracle check safety and liveness from outside
+ * the nodes. A seed determines the whole simulation, so changing the order of random draws changes
+ * what each seed does.
  *
  * <p>Read {@link org.alphadelta.chaos.sim.Simulation} first, then {@link
  * org.alphadelta.chaos.sim.Observer}. {@link org.alphadelta.chaos.sim.SplitSimulation} simulates an

@@ -7,8 +7,8 @@ import org.alphadelta.chaos.sim.Simulation;
 import org.alphadelta.chaos.sim.SimulationPlan;
 
 /**
- * Lets tests run the simulation or the Twins schedules with their own engines and get the first
- * failure.
+ * Lets a unit test run the simulator or the Twins test with a consensus engine of its own, and
+ * returns the first failure.
  */
 public final class Trial {
   private Trial() {}
@@ -19,7 +19,10 @@ public final class Trial {
     return first(outcome.violations()).or(() -> first(outcome.undecided()));
   }
 
-  /** Runs every {@code step}th schedule and returns the first failure, if any. */
+  /**
+   * Runs every {@code step}th schedule of the Twins test and returns the first failure, if any. A
+   * schedule is one choice of proposers and network partitions.
+   */
   public static Optional<String> twins(int step, Engines engines) {
     Twins.World world = new Twins.World(engines);
     int tried = 0;

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One Twins schedule. For each of three rounds it names the proposer and splits the five nodes into
- * two partitions. Node 4 is the twin of node 0.
+ * One scenario of the Twins test. For each of three rounds, it names the proposer and splits five
+ * nodes into two groups that cannot reach each other. Node 4 uses the same validator key as node 0.
  *
- * <p>A partition is a bit set of nodes. Node 4's bit is always zero, so each partition is counted
- * once. With 16 partitions and 4 proposers per round, there are 262,144 schedules.
+ * <p>Each split is stored as a bit set of nodes. Node 4's bit is always zero, so that no split is
+ * counted twice. With 16 splits and 4 proposers per round, there are 262,144 scenarios.
  */
 record TwinSchedule(List<Integer> leaders, List<Integer> sides) {
   static final int ROUNDS = 3;

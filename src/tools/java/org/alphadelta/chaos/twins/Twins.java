@@ -41,18 +41,23 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 
 /**
- * Runs one schedule of the Twins test with real engines. There are four validators, and one of them
- * runs as two correct processes with the same key, which makes it equivocate. After the schedule,
- * the network heals and all honest nodes must decide the same block.
+ * Runs one scenario of the Twins test with real consensus engines. There are four validators. One
+ * validator runs as two correct processes with the same key, and therefore equivocates.
+ *
+ * <p>The scenario fixes the proposer and the network partition for three rounds. Afterwards the
+ * network heals, and all honest nodes must decide the same block.
  */
 final class Twins {
   /**
-   * The number of rounds after healing within which every honest node must decide. It covers the
-   * current round and 2f + 2 more.
+   * The number of rounds within which every honest node must decide once the network partitions
+   * have ended. It covers the current round and 2f + 2 more.
    */
   private static final int ROUNDS_TO_HEAL = 6;
 
-  /** The result of one schedule. */
+  /**
+   * The result of one scenario of the Twins test: the safety violations, and whether all honest
+   * nodes decided.
+   */
   record Outcome(List<String> violations, boolean decided) {}
 
   private record Delivery(int from, int to, ConsensusMessage message) {}
@@ -67,7 +72,10 @@ final class Twins {
   private final List<Optional<StoredBlock>> blocks = new ArrayList<>();
   private int round = -1;
 
-  /** The keys and the cache that all schedules on one thread share. */
+  /**
+   * The keys and the verification cache that are shared by all Twins scenarios that run on one
+   * thread.
+   */
   static final class World {
     private final ChainId chain =
         new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.tagged("twins/chain"));
@@ -144,9 +152,9 @@ final class Twins {
   }
 
   /**
-   * Runs one round under one partition. Precommits are held back until the next round's partition
-   * applies, so that nodes can lock without deciding. Timers fire when no message is left to
-   * deliver.
+   * Runs one consensus round under that round's network partition. Precommits are held back until
+   * the next round, so that nodes can lock without deciding. Timeouts fire when no message is left
+   * to deliver.
    */
   private void play() {
     mail.addAll(held);
@@ -164,8 +172,9 @@ final class Twins {
   }
 
   /**
-   * Simulates block sync by giving a decided block to the nodes that lack it. Liveness needs this:
-   * a node that counted the equivocator's other vote may never see a quorum of precommits.
+   * Simulates block sync by giving a decided block to the nodes that lack it. Without block sync, a
+   * node could stay undecided: if it counted a conflicting precommit from the equivocating
+   * validator, it may never see a quorum.
    */
   private void synchronize() {
     Optional<StoredBlock> block = blocks.stream().flatMap(Optional::stream).findFirst();
@@ -266,8 +275,9 @@ final class Twins {
   }
 
   /**
-   * Queues a message. The two processes that share a key never receive each other's signatures,
-   * because they would notice the duplicate and stop.
+   * Queues a message for delivery. In the Twins test, two processes share one validator key.
+   * Neither receives signatures made with that key, because it would notice the other process and
+   * stop.
    */
   private void post(int from, int to, ConsensusMessage message) {
     if (from == to) {

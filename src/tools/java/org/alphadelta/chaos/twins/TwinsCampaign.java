@@ -5,7 +5,10 @@ import java.util.List;
 import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.chaos.sim.Parallel;
 
-/** Runs every {@code step}th Twins schedule of a range, in parallel on all cores. */
+/**
+ * Runs the scenarios of the Twins test that are numbered from {@code first} to below {@code end},
+ * in steps of {@code step}. The scenarios run in parallel on all cores.
+ */
 record TwinsCampaign(int first, int end, int step, Engines engines) {
   private static final int MAX_REPORTED = 20;
 

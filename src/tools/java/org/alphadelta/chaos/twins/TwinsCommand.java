@@ -13,7 +13,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@code adn chaos twins} command, which runs every Twins schedule. */
+/**
+ * The {@code adn chaos twins} command. It tests consensus against a validator that runs twice with
+ * the same key, under every combination of proposers and network partitions in three rounds.
+ */
 @Command(
     name = "twins",
     description =

@@ -18,9 +18,12 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Intercepts every file change and journal event inside a node's process. Without a plan, it writes
- * each {@link FaultPoint} to a file. With a plan, it injects one fault at one point: it halts the
- * process, or fails the operation until the marker file is deleted.
+ * Intercepts every file change and journal event inside a node's process. Each is a {@link
+ * FaultPoint} at which a fault could be injected.
+ *
+ * <p>If no fault is planned, the injector only lists the fault points in a file. Otherwise it
+ * injects the planned fault at one point. It either halts the process, or makes the operation fail
+ * until the test deletes a marker file.
  */
 final class FaultInjector {
   /** The exit code of a process that received SIGKILL. */
@@ -35,7 +38,10 @@ final class FaultInjector {
   /** A planned fault. The marker file {@code mark} exists while the fault is active. */
   record Plan(InjectedFault fault, FaultPoint point, Path mark) {}
 
-  /** Returns the directory to which the injector moves the parameter files that a fault removes. */
+  /**
+   * Returns the directory to which the node's genesis parameter files are moved when a fault
+   * simulates their loss.
+   */
   static Path backup(Path mark) {
     return mark.resolveSibling(mark.getFileName() + ".params");
   }
@@ -46,7 +52,10 @@ final class FaultInjector {
   private final Map<FaultPoint, Integer> counts = new HashMap<>();
   private final IntConsumer stepBegins;
 
-  /** The actors that are in the middle of a step. */
+  /**
+   * The names of the actors that are in the middle of a step. A step is a series of file changes
+   * that ends when {@link FaultPoint#endsStep} is true.
+   */
   private final Set<String> withinStep = new HashSet<>();
 
   private int passed;
@@ -54,11 +63,11 @@ final class FaultInjector {
   private volatile boolean persisting;
 
   /**
-   * Creates the injector of one process.
+   * Creates the fault injector for one node process.
    *
-   * @param points the file that receives the points when there is no plan
-   * @param stepBegins called before each step of an actor when there is no plan, with the number of
-   *     points passed so far
+   * @param points the file in which the fault points are listed if no fault is planned
+   * @param stepBegins if no fault is planned, called whenever an actor begins a new series of file
+   *     changes; it receives the number of fault points passed so far
    */
   FaultInjector(HomeLayout home, Path points, Optional<Plan> plan, IntConsumer stepBegins) {
     this.stepBegins = stepBegins;
@@ -82,7 +91,10 @@ final class FaultInjector {
         .ifPresent(p -> end());
   }
 
-  /** Called just before an event is persisted. */
+  /**
+   * Called just before the node writes an event to its journal, which is a point where a fault can
+   * be injected.
+   */
   void persist(String manifest) {
     point(FaultPoint.PERSIST, manifest).ifPresent(point -> reached(point, home.journal()));
   }

@@ -6,14 +6,19 @@ import java.util.regex.Pattern;
 import org.alphadelta.actor.genesis.GenesisStore;
 
 /**
- * A point at which a fault can be injected: an actor is about to change a file or persist an event,
- * for the n-th time since the process started.
+ * A point in a node's execution at which a fault can be injected. At this point, an actor is about
+ * to change a file or write a journal event.
  *
- * @param place a path in the home or an event's manifest, with hashes and keys replaced by {@code
- *     *} so that it is the same in every network
+ * @param place the file's path in the node's home directory, or the event's type name. Hashes and
+ *     keys are replaced by {@code *}, so that the text is the same in every test network.
+ * @param occurrence counts how often the actor has reached this operation since the process
+ *     started, from 1
  */
 public record FaultPoint(String actor, String operation, String place, int occurrence) {
-  /** The operation of persisting an event. All other operations are disk methods. */
+  /**
+   * The operation name for writing an event to the journal. All other operations are named after
+   * disk methods.
+   */
   static final String PERSIST = "persist";
 
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{8,}|[a-z0-9]{40,}");
@@ -29,8 +34,9 @@ public record FaultPoint(String actor, String operation, String place, int occur
   }
 
   /**
-   * Returns whether this fault point ends a step of its actor. A step of the genesis store, which
-   * has no events, ends when a file is durable.
+   * Returns whether the actor completes a step at this fault point. A step is a series of file
+   * changes that ends with a journal event. {@link GenesisStore} writes no events, so its steps end
+   * when a directory is synced.
    */
   boolean endsStep() {
     return isEvent()

@@ -15,22 +15,32 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Runs {@code adn start} with a {@link FaultInjector} in front of the node's disk and journal. The
- * last argument must be the home.
+ * Runs {@code adn start} with a {@link FaultInjector} that intercepts the node's disk and journal
+ * operations. The last argument must be the node's home directory.
  */
 public final class FaultyNode {
-  /** System property: the file that receives the passed points, or the fault's marker file. */
+  /**
+   * The system property that names the file through which the node communicates with the test. If
+   * no fault is planned, the node lists its {@link FaultPoint}s in the file. Otherwise the file
+   * exists while the fault is active.
+   */
   static final String FILE = "adn.chaos.file";
 
-  /** System property: the fault to inject. Without it, the points are only recorded. */
+  /**
+   * The system property that names the fault to inject. If it is not set, the node only records the
+   * {@link FaultPoint}s that it passes.
+   */
   static final String FAULT = "adn.chaos.fault";
 
-  /** System property: the point at which to inject the fault. */
+  /** The system property that names the {@link FaultPoint} at which the fault is injected. */
   static final String POINT = "adn.chaos.point";
 
   private FaultyNode() {}
 
-  /** Returns the JVM options for a fault that lasts as long as its marker file exists. */
+  /**
+   * Returns the JVM options that make a node inject this fault at this point. The node then creates
+   * the file {@code mark}, and the fault lasts until that file is deleted.
+   */
   public static List<String> options(InjectedFault fault, FaultPoint point, Path mark) {
     return List.of(
         "-D" + FAULT + "=" + fault, "-D" + POINT + "=" + point, "-D" + FILE + "=" + mark);
@@ -70,8 +80,9 @@ public final class FaultyNode {
   }
 
   /**
-   * Hooks into the codec's subject function, which the journal calls just before it persists an
-   * event.
+   * Returns a codec that calls {@code before} whenever an event is about to be persisted. The call
+   * is placed in the codec's subject function, because the journal invokes that function just
+   * before each write.
    */
   private static <E extends Canonical> EventCodec<E> announced(
       EventCodec<E> codec, Consumer<String> before) {

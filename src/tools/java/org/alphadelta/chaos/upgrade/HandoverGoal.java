@@ -12,8 +12,8 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * The test goal that the only validator has exited with code 20 and left a home that the mainnet
- * build can take over.
+ * The expected outcome of a fault test in which a one-validator testnet upgrades to mainnet. The
+ * node must exit with code 20 and leave a home directory that the mainnet build can take over.
  */
 final class HandoverGoal extends TrialGoal {
   private final LiveNetwork network;

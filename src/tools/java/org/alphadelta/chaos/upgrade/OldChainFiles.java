@@ -15,7 +15,11 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 
-/** The hashes of all files of a closed chain pair, by path relative to the pair's directory. */
+/**
+ * The hashes of all files of the Alpha and Delta chains that a node has left in an upgrade. Tests
+ * use them to check that these files no longer change. The keys are paths relative to {@code
+ * directory}.
+ */
 record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
   static OldChainFiles of(Path directory) {
     SortedMap<Path, Hash> hashes = new TreeMap<>();
@@ -35,8 +39,8 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
   }
 
   /**
-   * Reads a file without the zeros that LevelDB preallocates in its manifest and log and trims on
-   * close.
+   * Reads a file. For LevelDB's manifest and log, trailing zeros are dropped. LevelDB preallocates
+   * those zeros and trims them on close, which must not count as a change.
    */
   private static Bytes content(Path file) throws IOException {
     byte[] content = Files.readAllBytes(file);
@@ -59,8 +63,9 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
   }
 
   /**
-   * Returns whether LevelDB logged a compaction, which reads alone can trigger. The blocks are
-   * compared separately.
+   * Returns whether LevelDB has logged a compaction since the file hashes were taken. Even reads
+   * can trigger a compaction, so it does not count as a change to the chain. A separate check
+   * compares the stored blocks.
    */
   private boolean wasCompacted(Path notes, SortedMap<Path, Hash> now) {
     try {

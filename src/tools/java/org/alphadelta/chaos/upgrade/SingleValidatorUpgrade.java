@@ -13,14 +13,21 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 
 /**
- * A network whose only validator was killed while an upgrade proposal was open. No peer remembers
- * its signatures, so its home can be restored repeatedly.
+ * A test network whose only validator was killed while an upgrade proposal was open. The test can
+ * restore the validator's home directory again and again, because no peer exists that could show
+ * the validator its later signatures.
  */
 record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements AutoCloseable {
-  /** The voting period in blocks, which is longer than all cases take together. */
+  /**
+   * A voting period, in blocks, that is long enough to keep the upgrade proposal open during all
+   * fault tests.
+   */
   private static final int ENDLESS_VOTING = 500_000;
 
-  /** Prepares a validator that is ready to vote. */
+  /**
+   * Prepares a one-validator network with an open upgrade proposal on which the validator is ready
+   * to vote.
+   */
   static SingleValidatorUpgrade beforeVote(Path directory) throws IOException {
     ChainTiming timing = new ChainTiming(200, ENDLESS_VOTING);
     LiveNetwork network = LiveNetwork.found(directory, 1, timing);
@@ -35,7 +42,8 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
   }
 
   /**
-   * Prepares a testnet validator that has voted for mainnet and is close to the activation height.
+   * Prepares a one-validator testnet that has approved an upgrade to mainnet and is a few blocks
+   * before the upgrade's activation height.
    */
   static SingleValidatorUpgrade beforeHandover(Path directory) throws IOException {
     LiveNetwork network =
@@ -56,7 +64,10 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
         });
   }
 
-  /** Runs the validator and kills it. The goal is created afterwards, because it reads the home. */
+  /**
+   * Starts the network's only validator, applies {@code life} to it, and kills it. The {@link
+   * TrialGoal} is created only after the kill, because creating it reads the validator's files.
+   */
   private static SingleValidatorUpgrade killedAfter(
       LiveNetwork network, Function<LiveMember, Supplier<TrialGoal>> life) {
     Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-sole"));

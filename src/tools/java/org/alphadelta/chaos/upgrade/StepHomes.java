@@ -7,13 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Snapshots of a node's home, taken at the start of each step of a run without faults. Each is
- * named after the number of {@link FaultPoint}s that the node had passed.
+ * Snapshots of a node's home directory, taken before each step of an upgrade that runs without
+ * faults. Fault tests start from these snapshots. Each snapshot is named after the number of {@link
+ * FaultPoint}s that the node had passed.
  */
 record StepHomes(Path folder) {
   /**
-   * Copies the home while all threads are suspended, which yields the files that a kill would
-   * leave.
+   * A shell script that suspends a node's process, copies its home directory and resumes the
+   * process. The copy holds the same files as a kill at that moment would leave.
    */
   private static final String COPY_FROZEN =
       """
@@ -23,15 +24,25 @@ record StepHomes(Path folder) {
       mkdir -p "${3%/*}" && cp -a "$2" "$3"
       """;
 
-  /** A snapshot, and a fault point whose occurrence is counted from that snapshot. */
+  /**
+   * The starting point of one fault test: a snapshot of the node's home directory, and the point at
+   * which to inject the fault. The point's occurrence number counts from the node's start on this
+   * snapshot.
+   */
   record Entry(Path home, FaultPoint point) {}
 
-  /** Returns the snapshots of the run whose fault points are listed in the given file. */
+  /**
+   * Returns the home directory snapshots that belong to a fault-free run. {@code points} is the
+   * file in which that run lists its fault points.
+   */
   static StepHomes beside(Path points) {
     return new StepHomes(points.resolveSibling(points.getFileName() + ".steps"));
   }
 
-  /** Saves the home of the node in this process. */
+  /**
+   * Takes a snapshot of the home directory of the node that runs in this process. {@code passed} is
+   * the number of fault points that the node has passed so far.
+   */
   void save(Path home, int passed) {
     String self = String.valueOf(ProcessHandle.current().pid());
     try {
@@ -48,7 +59,10 @@ record StepHomes(Path folder) {
     }
   }
 
-  /** Returns the snapshot from the start of the step that contains this fault point. */
+  /**
+   * Returns the latest snapshot of the node's home directory that the point's actor took before it
+   * reached this fault point.
+   */
   Entry before(FaultPoint point, List<FaultPoint> passed) {
     int occurrence = 0;
     for (int i = passed.indexOf(point); i >= 0; i--) {

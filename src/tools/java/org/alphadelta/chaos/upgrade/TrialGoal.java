@@ -17,12 +17,18 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.HomeLayout;
 
-/** The state that a node must reach after each fault case, checked over REST and in its home. */
+/**
+ * The state that a node must reach after a fault was injected into its upgrade. The state is
+ * checked through the node's REST API and in its home directory.
+ */
 public abstract class TrialGoal {
   private final LiveMember member;
   private final GenesisPairId source;
 
-  /** The certified blocks of the source chains before the current case. */
+  /**
+   * The blocks of the pre-upgrade chains that the node had stored when the current fault test
+   * began.
+   */
   private Map<ChainKind, List<Bytes>> before;
 
   private final Path scratch;
@@ -34,30 +40,40 @@ public abstract class TrialGoal {
     this.before = oldBlocks();
   }
 
-  /** Records the blocks of the restored home, which the node must keep. */
+  /**
+   * Called at the start of a fault test. Records the blocks in the node's home directory, so that
+   * the test can later check that the node has kept them.
+   */
   void begin() {
     before = oldBlocks();
   }
 
   /**
-   * Returns whether the node leaves the source chains, whose files must not change after their last
-   * blocks.
+   * Returns whether the node is expected to leave the pre-upgrade chains. If so, the files of those
+   * chains must not change after their last blocks.
    */
   boolean leavesOldChains() {
     return false;
   }
 
-  /** Performs the operator's part in reaching the goal. Called on every poll. */
+  /**
+   * Runs any operator command that the node needs in order to reach the expected state, such as a
+   * vote. It is called each time the test polls the node.
+   */
   void pursue() {}
 
   abstract boolean isReached();
 
   /**
-   * Checks the running node once it has reached the goal, and returns a description of any problem.
+   * Checks the running node once it has reached the expected state, and returns a description of
+   * any problem.
    */
   abstract Optional<String> wrong();
 
-  /** Describes a problem in the home of a killed node, if any. */
+  /**
+   * Checks the journal and the stored blocks of the node after it has been killed, and returns a
+   * description of any problem.
+   */
   public Optional<String> wrongOnDisk() {
     try {
       OperatorCommands.run(List.of("journal", "verify", "--home", member.home().toString()));

@@ -7,17 +7,26 @@ import java.util.Locale;
  * injected.
  */
 record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
-  /** The state of the node's home at the start of the case. */
+  /** The state of the node's home directory at the start of a fault test. */
   enum Start {
-    /** A validator that voted Yes and was killed a few blocks before the activation. */
+    /**
+     * The node is a validator that voted Yes on an upgrade and was killed a few blocks before the
+     * activation height.
+     */
     BEFORE_ACTIVATION,
 
-    /** A joiner with only keys and a pin file, which encounters the upgrade while it syncs. */
+    /**
+     * The node is new and has no genesis yet. It downloads the genesis from its peers, and
+     * encounters the upgrade while it syncs the blocks.
+     */
     BEFORE_GENESIS,
 
-    /** The only validator of a chain, whose operator is about to vote Yes. */
+    /**
+     * The node is the only validator of its network, and its operator is about to vote Yes on an
+     * upgrade.
+     */
     BEFORE_VOTE,
-    /** The only validator of a testnet, which has voted for the upgrade to mainnet. */
+    /** The node is the only validator of a testnet and has voted Yes on an upgrade to mainnet. */
     BEFORE_HANDOVER
   }
 
@@ -29,8 +38,9 @@ record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
   }
 
   /**
-   * Returns whether this fault makes the node exit. A disk error does not if it hits the chain
-   * swap, which blocks, or the genesis store, which retries.
+   * Returns whether this fault makes the node exit. The node survives a full disk or a denied
+   * permission in two places: {@code ChainSwap} pauses the upgrade, and {@code GenesisStore}
+   * retries the write.
    */
   boolean endsTheNode() {
     return switch (fault) {
@@ -42,7 +52,10 @@ record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
     };
   }
 
-  /** Returns a hash that is stable across runs, so that a seed always chooses the same cases. */
+  /**
+   * Returns a hash of this test case that is the same in every run, so that a given seed always
+   * selects the same test cases.
+   */
   long hash() {
     return toString().hashCode();
   }

@@ -8,7 +8,8 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 
 /**
- * The test goal that the node runs the expected chains and has journaled one decision per proposal.
+ * The expected outcome of a fault test during an upgrade. The node must run the expected chains,
+ * and its journal must hold exactly one decision for each upgrade proposal.
  */
 public final class UpgradeGoal extends TrialGoal {
   private final LiveMember member;
@@ -25,8 +26,8 @@ public final class UpgradeGoal extends TrialGoal {
   }
 
   /**
-   * Returns whether the node has reached the goal. A joiner has no upgrade to complete, so it only
-   * needs to have journaled the decision.
+   * Returns whether the node has completed the upgrade. A node that stays on the pre-upgrade chains
+   * has nothing to complete, so it only needs to have the upgrade decision in its journal.
    */
   @Override
   public boolean isReached() {

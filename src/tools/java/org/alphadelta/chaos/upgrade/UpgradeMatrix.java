@@ -23,16 +23,20 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 
 /**
- * Tests that a node survives faults during an upgrade. It records every {@link FaultPoint} of a run
- * without faults, and then injects each fault at each point.
+ * Tests that a node survives faults during an upgrade. A first run without faults records every
+ * file change and journal write ({@link FaultPoint}). Further runs then inject each kind of fault
+ * at each of these points.
  */
 final class UpgradeMatrix {
-  /** A repeated operation is failed only at its first two occurrences. */
+  /**
+   * If a node repeats the same disk or journal operation during an upgrade, faults are injected
+   * only at this many of its first occurrences.
+   */
   private static final int MOST_OCCURRENCES = 2;
 
   /**
-   * Limits the parallel cases. A case is mostly two process starts, each of which occupies one
-   * core.
+   * Limits the fault tests that run in parallel to the number of cores. A test spends most of its
+   * time starting node processes, which keeps one core busy.
    */
   private final Semaphore cores = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
@@ -40,7 +44,9 @@ final class UpgradeMatrix {
   private final String matching;
   private final Consumer<String> log;
 
-  /** Creates a matrix of the cases whose description contains {@code matching}. */
+  /**
+   * Creates a set of fault tests, limited to the tests whose description contains {@code matching}.
+   */
   UpgradeMatrix(Path directory, String matching, Consumer<String> log) {
     this.directory = directory;
     this.matching = matching;
@@ -48,8 +54,8 @@ final class UpgradeMatrix {
   }
 
   /**
-   * Runs up to {@code most} cases, chosen by the seed. A case does not count if the node never
-   * reaches its fault point.
+   * Runs up to {@code most} fault tests, chosen by the seed. A test does not count if the node
+   * never reaches the point at which the fault would be injected.
    */
   UpgradeMatrixResult run(long seed, int most) throws IOException {
     long began = System.nanoTime();
@@ -86,7 +92,7 @@ final class UpgradeMatrix {
     }
   }
 
-  /** Runs one node's cases until the fault has been injected in {@code most} of them. */
+  /** Runs fault tests on one node until {@code most} of them have actually injected their fault. */
   private Map<UpgradeCase, UpgradeTrial.Outcome> run(
       UpgradeTrial trial, List<UpgradeCase> cases, long most) {
     Map<UpgradeCase, UpgradeTrial.Outcome> outcomes = new LinkedHashMap<>();
@@ -111,7 +117,8 @@ final class UpgradeMatrix {
   }
 
   /**
-   * Runs the work for each node on its own thread, so that no core idles while a case is waiting.
+   * Applies {@code work} to each node under test, with one thread per node. While one node's test
+   * is waiting, another can use the CPU.
    */
   private static <T> Map<UpgradeCase.Start, T> inParallel(
       Map<UpgradeCase.Start, UpgradeTrial> trials,
@@ -129,9 +136,9 @@ final class UpgradeMatrix {
   }
 
   /**
-   * Orders the cases round-robin over initial states and faults, so that a short run includes rare
-   * faults. It sorts by a seeded hash instead of shuffling, because the input order varies between
-   * runs.
+   * Orders the fault tests round-robin over initial states and kinds of fault, so that even a short
+   * run includes rare faults. Within each group, tests are sorted by a seeded hash. A shuffle would
+   * not be repeatable, because the input order varies between runs.
    */
   static List<UpgradeCase> roundRobin(List<UpgradeCase> all, long seed) {
     List<UpgradeCase> bySeed =
@@ -144,7 +151,10 @@ final class UpgradeMatrix {
         UpgradeCase::start);
   }
 
-  /** Interleaves the groups round-robin, keeping the order within each group. */
+  /**
+   * Groups the test cases by {@code group} and interleaves the groups round-robin. The order within
+   * each group is kept.
+   */
   private static List<UpgradeCase> roundRobin(
       List<UpgradeCase> cases, Function<UpgradeCase, ?> group) {
     Map<Object, Integer> turns = new HashMap<>();
@@ -173,8 +183,9 @@ final class UpgradeMatrix {
   }
 
   /**
-   * Fails if some upgrade step occurs in none of the runs, because it would go untested. The first
-   * step is exempt, because it journals no event.
+   * Fails if some step of an upgrade occurs in none of the fault-free runs, because no fault would
+   * then be injected into that step. The first step is exempt, because it writes no journal event
+   * by which it could be recognized.
    */
   static void requireEveryStep(List<FaultPoint> passed) {
     List<UpgradeStep> missing =

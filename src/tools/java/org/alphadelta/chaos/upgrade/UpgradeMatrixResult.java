@@ -17,7 +17,10 @@ final class UpgradeMatrixResult {
   private double seconds;
   private double slowestSeconds;
 
-  /** Creates an empty result for a matrix of {@code available} cases. */
+  /**
+   * Creates an empty result. {@code available} is the total number of fault tests from which a run
+   * can choose.
+   */
   UpgradeMatrixResult(int available) {
     this.available = available;
   }

@@ -16,9 +16,10 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Four validators that all approve an upgrade. The validator under test (the victim) is killed
- * shortly before the activation height. The others complete the upgrade and keep serving all
- * chains, so the victim can repeat the upgrade from a restored home.
+ * A network of four validators that all approve an upgrade. The validator under test is killed
+ * shortly before the activation height. The other three complete the upgrade and keep serving the
+ * old and the new chains. The validator under test can therefore repeat the upgrade many times from
+ * a backup of its home directory.
  */
 final class UpgradeNetwork implements AutoCloseable {
   private static final int VALIDATORS = 4;
@@ -31,8 +32,9 @@ final class UpgradeNetwork implements AutoCloseable {
   }
 
   /**
-   * Starts the network, and returns once the validator under test is stopped before the activation
-   * height and all others have upgraded.
+   * Starts a network and takes it through an upgrade. Returns once the validator under test has
+   * been killed just before the activation height and the other validators have completed the
+   * upgrade.
    */
   static UpgradeNetwork found(Path directory, Consumer<String> log) throws IOException {
     LiveNetwork network = LiveNetwork.found(directory, VALIDATORS, ChainTiming.ON_DEMAND);
@@ -84,14 +86,14 @@ final class UpgradeNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the validator under test. It proposes last on the target chains, so the others can
-   * upgrade without it.
+   * Returns the validator into which faults are injected. Its turn to propose comes last on the new
+   * chains, so the other validators can complete the upgrade without it.
    */
   private LiveMember victim() {
     return network.proposer(0);
   }
 
-  /** Prepares the node that runs the cases with this initial state. */
+  /** Prepares the node on which the fault tests with this initial state run. */
   UpgradeTrial trial(UpgradeCase.Start start) throws IOException {
     LiveMember node =
         switch (start) {
@@ -110,7 +112,8 @@ final class UpgradeNetwork implements AutoCloseable {
   }
 
   /**
-   * Creates a joiner that stays on the source chains, so it encounters the upgrade in their blocks.
+   * Creates a new node without a genesis. It is configured to follow the pre-upgrade chains, so it
+   * learns of the upgrade from their blocks.
    */
   private LiveMember newcomer() throws IOException {
     LiveMember newcomer = network.newcomer("newcomer");

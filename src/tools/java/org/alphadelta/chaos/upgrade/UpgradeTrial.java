@@ -20,8 +20,9 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
- * Runs the fault cases of one node. Each case restores the home from the start of a step, injects
- * one fault, removes its cause, and checks that the node reaches its goal.
+ * Runs upgrade fault tests on one node. Each test restores the node's home directory from a
+ * snapshot, starts the node and injects one fault. The test then removes the cause of the fault and
+ * checks that the node reaches the expected state ({@link TrialGoal}).
  */
 final class UpgradeTrial {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
@@ -29,8 +30,8 @@ final class UpgradeTrial {
   private static final Duration ENDING = Duration.ofSeconds(30);
 
   /**
-   * The interval between polls. It is long because each poll reads the journal, which takes CPU
-   * time from a starting node.
+   * The interval at which the test polls the node. It is long because each poll makes the node read
+   * its journal, which slows down a node that is starting.
    */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
@@ -42,19 +43,24 @@ final class UpgradeTrial {
   private final TrialGoal goal;
 
   /**
-   * The file in which the node lists the fault points that it passes. When a fault is planned, it
-   * is the fault's marker file instead.
+   * The file through which the node communicates with the test. In a run without faults, the node
+   * lists its {@link FaultPoint}s in this file. In a run with a fault, the file exists while the
+   * fault is active.
    */
   private final Path file;
 
-  /** The fault points that the run without faults passed, in order. */
+  /**
+   * The points at which a fault can be injected, in the order in which the node passed them during
+   * a run without faults.
+   */
   private List<FaultPoint> passed = List.of();
 
   /**
-   * The outcome of a case. The case passed if {@code problem} is empty.
+   * The outcome of one fault test. The test passed if {@code problem} is empty.
    *
-   * @param reached whether the node got to the fault point; it may reach its goal first
-   * @param fromFirstHome whether the node started from its initial home instead of a snapshot
+   * @param reached whether the node got to the point at which the fault is injected
+   * @param fromFirstHome whether the node started from its initial home directory instead of a
+   *     later snapshot
    */
   record Outcome(
       boolean reached,
@@ -73,8 +79,8 @@ final class UpgradeTrial {
   }
 
   /**
-   * Runs the node without faults and returns the fault points that it passes. Saves its home before
-   * each step.
+   * Runs the node without faults, and returns the points at which a fault could be injected. The
+   * node's home directory is saved before each step of the upgrade.
    */
   synchronized List<FaultPoint> points() {
     begin(firstHome, List.of("-D" + FaultyNode.FILE + "=" + file));
@@ -88,7 +94,10 @@ final class UpgradeTrial {
     }
   }
 
-  /** Runs a case. Cases run one at a time, because they share the node's home. */
+  /**
+   * Runs one fault test. Tests run one at a time, because they all use the same node and home
+   * directory.
+   */
   synchronized Outcome run(UpgradeCase one) {
     Outcome outcome = run(one, StepHomes.beside(file).before(one.point(), passed));
     // Some points are not passed after a restart, so try again from the initial home.
@@ -132,7 +141,8 @@ final class UpgradeTrial {
   }
 
   /**
-   * Returns whether every removed parameter file is back. {@code journal verify} checks the content
+   * Returns whether the node has fetched again every genesis parameter file that the injected fault
+   * removed. Only file sizes are compared here. {@code adn journal verify} checks the content
    * later.
    */
   private boolean hasItsParameters() {
@@ -170,8 +180,8 @@ final class UpgradeTrial {
   }
 
   /**
-   * Removes the cause of the fault once it takes effect, and returns whether it blocked the
-   * upgrade.
+   * Waits until the injected fault takes effect, removes its cause, and restarts the node or
+   * retries the upgrade if necessary. Returns whether the fault had blocked the upgrade.
    */
   private boolean fail(UpgradeCase one) {
     require("exit, blocked upgrade or goal", () -> ended() || blocked() || goal.isReached());
@@ -195,8 +205,9 @@ final class UpgradeTrial {
   }
 
   /**
-   * Resumes a blocked upgrade after the source chains have closed. Their files must not change,
-   * whether the step fails again or succeeds.
+   * Waits until the node has closed the pre-upgrade chains, and then retries its blocked upgrade
+   * twice: with the fault still active, and with the fault removed. Fails if either retry changes a
+   * file of the closed chains.
    */
   private void resumeBesideOldChains() {
     require("close of the source chains", () -> node.has("succession", "source-closed"));
@@ -273,7 +284,10 @@ final class UpgradeTrial {
     return network.exitCode(node).isPresent();
   }
 
-  /** Returns whether the node exited for any reason other than a handover. */
+  /**
+   * Returns whether the node has exited. The planned exit at the end of an upgrade to mainnet does
+   * not count.
+   */
   private boolean ended() {
     return network.exitCode(node).filter(code -> code != ExitCode.OTHER_BUILD).isPresent();
   }

@@ -9,8 +9,9 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.OperatorCommands;
 
 /**
- * The test goal that a validator's Yes vote and readiness attestation are on the chain, each
- * journaled exactly once.
+ * The expected outcome of a fault test during voting. The validator's Yes vote and its statement of
+ * readiness for the upgrade must be on the chain. Each must appear exactly once in the node's
+ * journal.
  */
 final class VoteGoal extends TrialGoal {
   private static final String STREAM = "governor";

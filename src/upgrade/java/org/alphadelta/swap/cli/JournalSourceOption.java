@@ -27,8 +27,9 @@ final class JournalSourceOption {
   }
 
   /**
-   * Returns the journal of a home. It is read from the database of a clustered validator, through a
-   * running node, or from the files of a stopped node.
+   * Returns the journal of a home. If the validator runs on several machines, the journal is read
+   * from their shared database. Otherwise it is read through the node's API if the node is running,
+   * and from the files if it is stopped.
    */
   static SwapJournal journal(Home home, CliContext context) throws IOException, ConfigException {
     Optional<NodeHttpClient> running =

@@ -23,8 +23,9 @@ import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
 
 /**
- * The preflight checks that need a running node. They compare this machine's clock with other
- * validators, and predict the committees after the split.
+ * The checks of {@code adn upgrade preflight} that need a running node. One compares this machine's
+ * clock with those of other validators. Another predicts how the upgrade would divide the
+ * validators between the old and the new chains.
  */
 final class NodeChecks {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -107,8 +108,9 @@ final class NodeChecks {
   }
 
   /**
-   * Reports the size and fault tolerance of both committees after the split, given the current
-   * votes. The check fails if the proposal can no longer pass.
+   * Reports how many validators the old and the new chains would have if the upgrade happened with
+   * the current votes, and how many faults each could tolerate. The check fails if the proposal can
+   * no longer be approved.
    */
   Check split(Hash proposal) {
     return node.find("/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class)

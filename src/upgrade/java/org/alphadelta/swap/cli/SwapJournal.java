@@ -41,8 +41,9 @@ sealed interface SwapJournal {
   }
 
   /**
-   * A journal in files or in a database. With a database, {@code node} is the local machine, which
-   * may be a follower.
+   * A journal that is read directly, either from a stopped node's files or from the shared database
+   * of a validator that runs on several machines. {@code node} is a client for the node on this
+   * machine, if one is running.
    */
   record OfFiles(RecordSource source, Optional<NodeHttpClient> node) implements SwapJournal {
     @Override
