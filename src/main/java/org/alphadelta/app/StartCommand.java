@@ -57,7 +57,9 @@ final class StartCommand extends AdnCommand {
 
   @Option(
       names = "--archive",
-      description = "Serve the stored chains read-only. Needs no keys and signs nothing.")
+      description =
+          "Run as an archive node, which serves the stored chains read-only. It needs no "
+              + "keys and signs nothing.")
   private boolean archive;
 
   StartCommand(CliContext context) {

@@ -64,23 +64,25 @@ final class AgreementBench extends Benchmark {
       paramLabel = "WINDOW,VIA,BYTES",
       description =
           "Afterwards, measure another load on the same network, for example "
-              + "1000,p2p,256. Each gets up to 8 s of warm-up and 15 s of measurement. May be "
-              + "repeated.")
+              + "1000,p2p,256. Each extra load gets up to 8 s of warm-up and 15 s of "
+              + "measurement. May be repeated.")
   private List<String> then = new ArrayList<>();
 
   @Option(
       names = "--overload",
       paramLabel = "TIMES",
       description =
-          "Finally, submit transfers over REST at this multiple of the last load's "
-              + "throughput, even if the validators refuse them.")
+          "After the other measurements, overload the validators: submit transfers over "
+              + "REST at this multiple of the last measured throughput, even if the validators "
+              + "refuse them.")
   private int overload;
 
   @Option(
       names = "--floor-seconds",
       description =
-          "Limit the baseline's warm-up and its measurement to this many seconds each; "
-              + "0 skips the baseline (default: the same times as for the network).")
+          "Maximum seconds for each of the warm-up and the measurement of the baseline "
+              + "('adn bench floor'), which runs first; 0 skips the baseline (default: the same "
+              + "times as for the main benchmark).")
   private int floorSeconds = LoadOptions.MOST_SECONDS;
 
   /**

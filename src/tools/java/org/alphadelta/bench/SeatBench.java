@@ -40,8 +40,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "seat",
     description =
-        "Compares a clustered validator's signing-state write with a plain UPDATE, on "
-            + "a temporary PostgreSQL server.",
+        "Measures the database write with which a validator that runs on several machines "
+            + "records each signature. Compares it with a plain UPDATE, on a temporary "
+            + "PostgreSQL server.",
     mixinStandardHelpOptions = true)
 final class SeatBench extends Benchmark {
   private static final PublicKey VALIDATOR = PublicKey.ofHex("ab".repeat(32));
@@ -51,8 +52,8 @@ final class SeatBench extends Benchmark {
   @Option(
       names = "--writes",
       description =
-          "Number of writes of each kind to measure, after as many for warm-up "
-              + "(default: ${DEFAULT-VALUE}).")
+          "Number of writes to measure for each kind of write, after the same number of "
+              + "warm-up writes (default: ${DEFAULT-VALUE}).")
   private int writes = 5_000;
 
   @Override

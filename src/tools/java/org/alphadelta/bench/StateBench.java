@@ -59,7 +59,8 @@ final class StateBench extends Benchmark {
 
   @Option(
       names = "--proposals",
-      description = "Number of rejected proposals in the state (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of rejected upgrade proposals in the state (default: ${DEFAULT-VALUE}).")
   private int proposals;
 
   private final MonotonicClock clock = MonotonicClock.system();

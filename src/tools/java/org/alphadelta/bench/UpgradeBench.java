@@ -36,9 +36,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "upgrade",
     description =
-        "Measures how long both chains pause during an upgrade of four real "
-            + "validators. Runs three scenarios: all validators take part, one has crashed, "
-            + "and one votes No.",
+        "Measures how long the Alpha and Delta chains pause during an upgrade of four "
+            + "real validators. Runs three scenarios: all validators take part, one has "
+            + "crashed, and one votes No.",
     mixinStandardHelpOptions = true)
 final class UpgradeBench implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -81,7 +81,9 @@ final class UpgradeBench implements Callable<Integer> {
 
   @Option(
       names = "--dir",
-      description = "New directory for homes and logs (default: a temporary one, which is kept).")
+      description =
+          "New directory for the nodes' home directories and logs (default: a temporary "
+              + "directory, which is kept).")
   private Optional<Path> directory = Optional.empty();
 
   @Mixin private final OutputOption output = new OutputOption();

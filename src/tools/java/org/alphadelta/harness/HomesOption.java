@@ -10,7 +10,9 @@ import picocli.CommandLine.Option;
 public final class HomesOption {
   @Option(
       names = "--dir",
-      description = "New directory for homes and logs (default: a temporary one, which is kept).")
+      description =
+          "New directory for the nodes' home directories and logs (default: a temporary "
+              + "directory, which is kept).")
   private Optional<Path> directory = Optional.empty();
 
   /** Returns the chosen directory, or a new temporary directory with the prefix {@code name}. */

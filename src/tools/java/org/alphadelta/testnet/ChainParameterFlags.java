@@ -24,8 +24,9 @@ final class ChainParameterFlags {
       names = "--block-interval-ms",
       paramLabel = "MS",
       description =
-          "Time to wait before an empty block (default: 80 per validator). Without this "
-              + "option and --keep, the source chains slow down while the validators vote.")
+          "Time to wait before an empty block (default: 80 per validator). If neither "
+              + "this option nor --keep is given, the chains slow down while the validators "
+              + "vote on the upgrade.")
   private Optional<Long> blockInterval = Optional.empty();
 
   @Option(
@@ -38,29 +39,32 @@ final class ChainParameterFlags {
       names = "--notice",
       paramLabel = "BLOCKS",
       description =
-          "Minimum number of blocks from the end of voting to activation (default: 2 more than "
-              + "the chain requires).")
+          "Minimum number of blocks from the end of voting on an upgrade to its "
+              + "activation (default: 2 more than the chain requires).")
   private Optional<Long> notice = Optional.empty();
 
   @Option(
       names = "--freeze",
       paramLabel = "BLOCKS",
       description =
-          "Validators must attest readiness this many blocks before activation "
-              + "(default: ${DEFAULT-VALUE}).")
+          "Validators that vote Yes on an upgrade must report that they are ready at "
+              + "least this many blocks before it activates (default: ${DEFAULT-VALUE}).")
   private long freeze = 5;
 
   @Option(
       names = "--horizon",
       paramLabel = "BLOCKS",
       description =
-          "Maximum number of blocks from a proposal to its activation (default: ${DEFAULT-VALUE}).")
+          "Maximum number of blocks from the submission of an upgrade proposal to its "
+              + "activation (default: ${DEFAULT-VALUE}).")
   private long horizon = 1_000;
 
   @Option(
       names = "--delta-min-alpha-blocks",
       paramLabel = "BLOCKS",
-      description = "Number of final Alpha blocks before Delta starts (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of blocks that the Alpha chain must finalize before the Delta chain "
+              + "produces its first block (default: ${DEFAULT-VALUE}).")
   private long deltaMinAlphaBlocks = 3;
 
   long deltaMinAlphaBlocks() {

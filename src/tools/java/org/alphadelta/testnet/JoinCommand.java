@@ -31,7 +31,9 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "join",
-    description = "Add an observer to a network that 'run --keep' left running.",
+    description =
+        "Add an observer (a node that follows the chains but never signs) to a network "
+            + "that 'adn testnet run --keep' left running.",
     footer = {"  adn testnet join", "  adn testnet join --name v8"})
 final class JoinCommand extends AdnCommand {
   private static final String STEP = "join";

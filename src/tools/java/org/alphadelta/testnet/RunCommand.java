@@ -41,8 +41,10 @@ final class RunCommand extends AdnCommand {
       names = "--until",
       paramLabel = "STEP",
       description =
-          "Stop after this step: agreement, transfer, votes, split, swap or joiner "
-              + "(default: run all steps).")
+          "Stop after this step: agreement (the validators finalize blocks), transfer, "
+              + "votes (on the upgrade), split (the Yes voters leave the old chains), swap "
+              + "(they start the new chains) or joiner (a new node joins) (default: run all "
+              + "steps).")
   private Optional<ScenarioStep> until = Optional.empty();
 
   @Mixin private final Scenario scenario = new Scenario();

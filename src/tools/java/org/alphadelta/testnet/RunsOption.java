@@ -8,7 +8,9 @@ final class RunsOption {
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "Directory that holds the runs (default: ${DEFAULT-VALUE}).")
+      description =
+          "Directory that holds the files of each 'adn testnet' run (default: "
+              + "${DEFAULT-VALUE}).")
   private Path base = Path.of(TestnetCommand.DIRECTORY);
 
   Path base() {

@@ -32,8 +32,8 @@ final class Scenario {
       names = "--to",
       paramLabel = "NETWORK",
       description =
-          "Network to upgrade to. For mainnet, the mainnet build takes over (default: "
-              + "${DEFAULT-VALUE}).")
+          "Network to upgrade to. For mainnet, the upgraded nodes exit and are restarted "
+              + "with the mainnet build of adn (default: ${DEFAULT-VALUE}).")
   private NetworkId to = NetworkId.TESTNET;
 
   @Option(
@@ -47,28 +47,31 @@ final class Scenario {
       names = "--stay",
       paramLabel = "N",
       description =
-          "Number of validators that vote No and remain on the source chains. With 0, "
-              + "those chains end (default: 1).")
+          "Number of validators that vote No on the upgrade and keep running the old "
+              + "chains. With 0, the old chains end (default: 1).")
   private Optional<Integer> staying = Optional.empty();
 
   @Option(
       names = "--one-short",
-      description = "Cast one Yes vote too few, and check that no upgrade happens.")
+      description =
+          "Cast one Yes vote fewer than approval requires, and check that no upgrade "
+              + "happens.")
   private boolean oneShort;
 
   @Option(
       names = "--late",
       description =
-          "Keep some validators offline during the upgrade, restore one from an old "
-              + "backup, and add an observer afterwards. With --to mainnet, only archive "
-              + "nodes still serve the source chains.")
+          "Keep some validators offline during the upgrade, restore one validator from an "
+              + "old backup, and add a non-signing node afterwards. With --to mainnet, only "
+              + "read-only archive nodes still serve the old chains.")
   private boolean late;
 
   @Option(
       names = "--cluster",
       description =
-          "Run the first validator on three machines with PostgreSQL. The signing "
-              + "machine is killed after the votes, and its successor during the swap.")
+          "Run the first validator on three machines with PostgreSQL. The signing machine "
+              + "is killed after the votes, and the machine that takes over is killed while it "
+              + "switches to the new chains.")
   private boolean cluster;
 
   @Option(

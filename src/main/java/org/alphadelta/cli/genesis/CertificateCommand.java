@@ -39,7 +39,9 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "certificate",
-    description = "Show and verify upgrade certificates offline.",
+    description =
+        "Show and verify upgrade certificates (files that prove that an upgrade was "
+            + "approved) offline.",
     footer = "  adn certificate verify node1/signing/certificates/*.certificate --pins pins.json")
 public final class CertificateCommand extends CommandGroup {
   private CertificateCommand() {}
@@ -52,10 +54,13 @@ public final class CertificateCommand extends CommandGroup {
 
   @Command(
       name = "show",
-      description = "Show the content of an upgrade certificate without verifying it.",
+      description =
+          "Show the content of an upgrade certificate (a file that proves that an upgrade "
+              + "was approved) without verifying it.",
       footer = "  adn certificate show upgrade.certificate")
   static final class ShowCertificate extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Upgrade certificate file.")
+    @Parameters(paramLabel = "FILE", description =
+        "Upgrade certificate: a file that proves that an upgrade was approved.")
     private Path file = Path.of("");
 
     ShowCertificate(Shell shell) {
@@ -98,21 +103,27 @@ public final class CertificateCommand extends CommandGroup {
   @Command(
       name = "verify",
       description =
-          "Verify upgrade certificates, trusting only the governors in a pin file. Exits "
-              + "with 3 if a certificate is invalid, or 10 if two contradict each other.",
+          "Verify upgrade certificates (files that prove that an upgrade was approved). "
+              + "Trusts only the governors (validators that approve upgrades) listed in the "
+              + "--pins file. Exits with 3 if a certificate is invalid, or 10 if two "
+              + "certificates contradict each other.",
       footer = "  adn certificate verify upgrade.certificate --pins genesis0/pins.json")
   static final class VerifyCertificate extends AdnCommand {
     @Parameters(
         arity = "1..*",
         paramLabel = "FILE",
-        description = "Upgrade certificate files, one per generation, in any order.")
+        description =
+            "Upgrade certificates (files that prove that an upgrade was approved), one "
+                + "for each upgrade, in any order.")
     private List<Path> files = List.of();
 
     @Option(
         names = "--pins",
         required = true,
         paramLabel = "FILE",
-        description = "Pin file that lists the governors you trust.")
+        description =
+            "Pin file: the list of governors (validators that vouch for a genesis) that "
+                + "you trust.")
     private Path pins = Path.of("");
 
     VerifyCertificate(Shell shell) {

@@ -46,8 +46,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "create",
     description =
-        "Create the parameter files, genesis pair and pin file for a new network or an "
-            + "upgrade.",
+        "Create the files for a new network or an upgrade: the Alpha and Delta genesis "
+            + "blocks, the parameter files from which they are generated, and a pin file (the "
+            + "list of validators that nodes trust to vouch for the genesis).",
     footer =
         "  adn genesis create --network testnet --generation 0 --out genesis0 --governor "
             + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje")
@@ -59,7 +60,8 @@ final class GenesisCreate extends AdnCommand {
       required = true,
       paramLabel = "N",
       description =
-          "Generation of the chains: 0 for a new network, and one more with each new genesis.")
+          "Generation of the chains: 0 for a new network, increased by 1 each time the "
+              + "network gets a new genesis.")
   private int generation;
 
   @Option(
@@ -75,8 +77,8 @@ final class GenesisCreate extends AdnCommand {
       names = "--public",
       paramLabel = "ADDRESS",
       description =
-          "Address of a public validator (a validator that is not a governor). Can be "
-              + "repeated.")
+          "Address of a public validator (a validator that takes part in consensus but, "
+              + "unlike a governor, does not vouch for a genesis). Can be repeated.")
   private List<Address> publics = new ArrayList<>();
 
   @Option(
@@ -97,9 +99,9 @@ final class GenesisCreate extends AdnCommand {
       names = "--predecessor",
       paramLabel = "HASH",
       description =
-          "Alpha genesis hash of the chain that this genesis succeeds. Without it, no "
-              + "genesis.pair is written for a generation above 0, and 'adn proposal draft' "
-              + "supplies the hash later.")
+          "For an upgrade, the genesis hash of the Alpha chain that is being upgraded. If "
+              + "this option is omitted and --generation is above 0, the genesis.pair file is "
+              + "not written, and 'adn proposal draft' supplies the hash later.")
   private Optional<Hash> predecessor = Optional.empty();
 
   @Option(

@@ -58,14 +58,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description =
-        "Import a genesis pair into the home of a stopped node. If the node is a governor, "
-            + "also sign its attestation.",
+        "Import a genesis pair (the Alpha and Delta genesis blocks) into the home "
+            + "directory of a stopped node. If the node is a governor (a validator that vouches "
+            + "for a genesis), it also signs both genesis hashes.",
     footer = "  adn genesis import genesis0/genesis.pair --home node1")
 final class GenesisImport extends ContextCommand {
 
   private final Disk disk = new FileDisk();
 
-  @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
+  @Parameters(paramLabel = "FILE", description =
+      "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
   private Path file = Path.of("");
 
   @Mixin private final HomeOption home = new HomeOption();

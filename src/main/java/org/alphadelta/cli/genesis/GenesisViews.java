@@ -113,7 +113,8 @@ public final class GenesisViews {
       description = "Print the genesis hashes of the Alpha and Delta chains.",
       footer = "  adn genesis hash genesis0/genesis.pair")
   static final class HashOf extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
+    @Parameters(paramLabel = "FILE", description =
+        "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
     private Path file = Path.of("");
 
     HashOf(Shell shell) {
@@ -133,7 +134,8 @@ public final class GenesisViews {
       description = "Show all fields of the Alpha and Delta genesis blocks.",
       footer = "  adn genesis show genesis0/genesis.pair -o json")
   static final class Show extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
+    @Parameters(paramLabel = "FILE", description =
+        "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
     private Path file = Path.of("");
 
     Show(Shell shell) {
@@ -151,13 +153,17 @@ public final class GenesisViews {
 
   @Command(
       name = "diff",
-      description = "Compare two genesis pairs. Exits with 3 if they differ.",
+      description =
+          "Compare the Alpha and Delta genesis blocks in two files. Exits with 3 if they "
+              + "differ.",
       footer = "  adn genesis diff mine/genesis.pair theirs/genesis.pair")
   static final class Diff extends AdnCommand {
-    @Parameters(index = "0", paramLabel = "A", description = "First genesis pair file.")
+    @Parameters(index = "0", paramLabel = "A", description =
+        "First file to compare. It holds an Alpha and a Delta genesis block.")
     private Path one = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "B", description = "Second genesis pair file.")
+    @Parameters(index = "1", paramLabel = "B", description =
+        "Second file to compare. It holds an Alpha and a Delta genesis block.")
     private Path other = Path.of("");
 
     Diff(Shell shell) {
@@ -183,18 +189,24 @@ public final class GenesisViews {
   @Command(
       name = "verify",
       description =
-          "Verify that a genesis pair is consistent and matches a pin file. Exits with 3 "
-              + "if it does not, or 4 if its account files are missing.",
+          "Verify that the Alpha and Delta genesis blocks in FILE are consistent, and "
+              + "that they match the network, generation and trusted validators listed in the "
+              + "--pins file. Exits with 3 if either check fails. Exits with 4 if the genesis "
+              + "refers to initial balances that are missing from the 'state' directory next to "
+              + "FILE.",
       footer = "  adn genesis verify genesis0/genesis.pair --pins pins.json")
   static final class Verify extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Genesis pair file.")
+    @Parameters(paramLabel = "FILE", description =
+        "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
     private Path file = Path.of("");
 
     @Option(
         names = "--pins",
         required = true,
         paramLabel = "FILE",
-        description = "Pin file that lists the governors you trust.")
+        description =
+            "Pin file: the list of governors (validators that vouch for a genesis) that "
+                + "you trust.")
     private Path pins = Path.of("");
 
     Verify(Shell shell) {
@@ -227,8 +239,9 @@ public final class GenesisViews {
   @Command(
       name = "export",
       description =
-          "Write the genesis pair of a home to a file. Accounts that are stored outside "
-              + "the genesis are written to a 'state' directory next to it.",
+          "Write a node's Alpha and Delta genesis blocks to a file. If the initial "
+              + "balances are stored separately from these blocks, they are written to a "
+              + "'state' directory next to that file.",
       footer = "  adn genesis export genesis.pair --home node1")
   static final class Export extends ContextCommand {
 
@@ -263,8 +276,9 @@ public final class GenesisViews {
   @Command(
       name = "fetch",
       description =
-          "Download the genesis pair from a running node. With --pins, accept it only if "
-              + "enough of the pinned governors have attested it.",
+          "Download the Alpha and Delta genesis blocks from a running node. With --pins, "
+              + "accept the blocks only if enough of the validators listed in that file have "
+              + "signed their hashes.",
       footer = "  adn genesis fetch genesis.pair --node http://127.0.0.1:4180 --pins pins.json")
   static final class Fetch extends AdnCommand {
     @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
@@ -280,7 +294,9 @@ public final class GenesisViews {
     @Option(
         names = "--pins",
         paramLabel = "FILE",
-        description = "Pin file that lists the governors whose attestations you trust.")
+        description =
+            "Pin file: the list of governors (validators that vouch for a genesis) that "
+                + "you trust.")
     private Optional<Path> pins = Optional.empty();
 
     Fetch(CliContext context) {

@@ -36,13 +36,16 @@ final class EventFilterOptions {
       names = "--proposal",
       paramLabel = "ID",
       description =
-          "Show only events of this proposal and its upgrade. A prefix of the id is enough.")
+          "Show only events of the upgrade proposal with this id, and of the resulting "
+              + "upgrade. A prefix of the id is enough.")
   private Optional<String> proposal = Optional.empty();
 
   @Option(
       names = "--stream",
       paramLabel = "STREAM",
-      description = "Show only events of this stream. Can be repeated.")
+      description =
+          "Show only events of this stream (the journal has one stream of events per "
+              + "subject). Can be repeated.")
   private List<String> streams = new ArrayList<>();
 
   @Option(

@@ -24,9 +24,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "checkpoint",
     description =
-        "Print a checkpoint of every stream, signed with the node key (format: "
-            + "c2sp.org/tlog-checkpoint). Store it on another machine to prove later that the "
-            + "journal was not rewritten.",
+        "Print a checkpoint: a hash of each event stream in the journal, signed with the "
+            + "node's key (format: c2sp.org/tlog-checkpoint). Store the checkpoint on another "
+            + "machine to prove later that the journal was not rewritten.",
     footer = {
       "  adn journal checkpoint --home node1",
       "  adn journal verify --home node1 --checkpoint node1.checkpoint"

@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 /** {@code adn journal}: shows and verifies a node's journal, and replaces a damaged one. */
 @Command(
     name = "journal",
-    description = "Inspect, verify and repair a node's event journal.",
+    description =
+        "Inspect, verify and repair a node's journal (the hash-linked log of its "
+            + "decisions and observations).",
     footer = {
       "  adn journal show --home node1 --since 2026-01-31T03:00Z",
       "  adn journal verify --home node1"

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
     name = "diff",
     description =
         "Compare the decisions recorded in two journals, ignoring event times and order. "
-            + "Exits with 3 if the journals contradict each other or one is damaged, or 4 if "
-            + "they have nothing in common.",
+            + "Exits with 3 if the journals contradict each other or if either is damaged, or 4 "
+            + "if they have nothing in common.",
     footer = {
       "  adn journal diff node1 node2",
       "  adn journal diff node1.jsonl http://10.0.0.2:4180"

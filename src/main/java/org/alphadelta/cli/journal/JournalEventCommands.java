@@ -62,7 +62,9 @@ final class JournalEventCommands {
 
   @Command(
       name = "show",
-      description = "List the events of one stream or of all streams, oldest first.",
+      description =
+          "List the journal's events, oldest first. The journal has one stream of events "
+              + "per subject; name a stream to list only its events.",
       footer = {
         "  adn journal show governor --home node1",
         "  adn journal show --home node1 --since 2026-01-31T03:00Z --until 2026-01-31T03:30Z",

@@ -29,8 +29,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description =
-        "Explain an upgrade, a proposal, how the node joined, a height, or why the node "
-            + "stopped. Each sentence cites the journal events behind it.",
+        "Explain from the journal what happened in an upgrade, to an upgrade proposal, at "
+            + "a block height, when the node joined the network, or when it stopped. Each "
+            + "sentence of the output cites the events that it is based on.",
     footer = {
       "  adn journal explain upgrade --home node1",
       "  adn journal explain join --home node1",
@@ -64,9 +65,10 @@ final class JournalExplain extends JournalVerb {
       arity = "0..2",
       paramLabel = "ID",
       description =
-          "For upgrade and proposal, the proposal id or a prefix of it. For join, Alpha's "
-              + "genesis hash or a prefix of it. For stop, an event id such as 'node 7'. These "
-              + "default to the newest. For height, the height (required).")
+          "The item to explain (default: the newest). For 'upgrade' and 'proposal', give "
+              + "a proposal id or its prefix. For 'join', give Alpha's genesis hash or its "
+              + "prefix. For 'stop', give an event id such as 'node 7'. For 'height', a block "
+              + "height is required.")
   private List<String> words = new ArrayList<>();
 
   JournalExplain(CliContext context) {

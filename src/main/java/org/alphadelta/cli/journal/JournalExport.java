@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "export",
     description =
-        "Print all records as lines of canonical JSON, for archiving or for other "
+        "Print all journal records as lines of canonical JSON, for archiving or for other "
             + "programs. The other journal commands read such a file with --file.",
     footer = {"  adn journal export --home node1", "  adn journal verify --file node1.jsonl"})
 final class JournalExport extends JournalVerb {

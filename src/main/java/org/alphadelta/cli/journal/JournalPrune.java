@@ -33,9 +33,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "prune",
     description =
-        "Delete the votes, readiness reports and tallies of proposals that ended without "
-            + "approval. Only records covered by a checkpoint are deleted, and the node never "
-            + "deletes records by itself. Export the journal first if you want to keep a copy.",
+        "Delete the journal's records of votes, readiness reports and tallies for upgrade "
+            + "proposals that ended without approval. Only records covered by the --checkpoint "
+            + "file (from 'adn journal checkpoint') are deleted. The node never deletes records "
+            + "by itself. Export the journal first if you want to keep a copy.",
     footer = {
       "  adn journal checkpoint --home node1",
       "  adn journal prune --home node1 --checkpoint node1.checkpoint --yes"

@@ -44,8 +44,9 @@ final class JournalRepairCommands {
   @Command(
       name = "anchor",
       description =
-          "Show or reset the journal's anchor. The anchor, in signing/, holds the newest "
-              + "hash link of each stream, so that the node can detect lost records.",
+          "Show or reset the journal's anchor. The anchor is a file in signing/ with the "
+              + "hash of the newest record of each event stream. The node uses it to detect "
+              + "lost records.",
       footer = {"  adn journal anchor --home node1", "  adn journal anchor --accept --home node1"})
   static final class Anchor extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();

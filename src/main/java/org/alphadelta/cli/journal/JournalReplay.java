@@ -34,8 +34,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "replay",
     description =
-        "Rebuild the state of the node's actors at a given event or time. To compare, a "
-            + "running node serves the hashes of its current state at /v1/journal/state.",
+        "Replay the journal to rebuild the state that the node's event-sourced actors had "
+            + "at a given event or time. You can compare the result with the state hashes that "
+            + "a running node serves at /v1/journal/state.",
     footer = {
       "  adn journal replay --home node1 --stream governor",
       "  adn journal replay --home node1 --to 2026-01-31T03:12:00Z -o json"
@@ -52,7 +53,9 @@ final class JournalReplay extends JournalVerb {
   @Option(
       names = "--stream",
       paramLabel = "STREAM",
-      description = "Show only the state of this stream.")
+      description =
+          "Show only the state that is rebuilt from this event stream, as listed by 'adn "
+              + "journal streams'.")
   private Optional<String> stream = Optional.empty();
 
   private static final JsonMapper JSON = new JsonMapper();

@@ -14,7 +14,9 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "stats",
-    description = "Show each stream's size, time range and number of events per type.",
+    description =
+        "Show the size, time range and number of events per type for each event stream in "
+            + "the journal.",
     footer = "  adn journal stats --home node1")
 final class JournalStats extends JournalSummaryVerb {
   JournalStats(CliContext context) {

@@ -10,7 +10,9 @@ import picocli.CommandLine.Command;
 /** {@code adn journal streams}: lists the streams with their length and newest record hash. */
 @Command(
     name = "streams",
-    description = "List the streams of the journal.",
+    description =
+        "List the journal's streams. A stream is the sequence of events about one "
+            + "subject.",
     footer = {
       "  adn journal streams --home node1",
       "  adn journal streams --node http://127.0.0.1:4180"

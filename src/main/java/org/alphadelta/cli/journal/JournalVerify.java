@@ -50,8 +50,8 @@ final class JournalVerify extends ContextCommand {
       names = "--checkpoint",
       paramLabel = "FILE",
       description =
-          "Also verify that the journal still contains the records covered by this "
-              + "checkpoint.")
+          "Also verify that the journal still contains the records covered by this file, "
+              + "the saved output of 'adn journal checkpoint'.")
   private Optional<Path> checkpoint = Optional.empty();
 
   @Option(

@@ -67,8 +67,9 @@ public final class ConfigCommand extends CommandGroup {
   @Command(
       name = "validate",
       description =
-          "Check the configuration and the pin file. Lists every error and exits with 2 if "
-              + "there is any.",
+          "Check the configuration and the pin file (the list of validators that the node "
+              + "trusts to vouch for a genesis). Lists every error and exits with 2 if there is "
+              + "any.",
       footer = "  adn config validate --home node1")
   static final class Validate extends ContextCommand {
 

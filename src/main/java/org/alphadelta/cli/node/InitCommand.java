@@ -66,7 +66,9 @@ public final class InitCommand extends ContextCommand {
   @Option(
       names = "--pins",
       paramLabel = "FILE",
-      description = "Pin file that lists the governors this node trusts.")
+      description =
+          "Pin file: the list of governors (validators that vouch for a genesis) that "
+              + "this node trusts.")
   private Optional<Path> pins = Optional.empty();
 
   @Option(
@@ -127,7 +129,9 @@ public final class InitCommand extends ContextCommand {
   @Option(
       names = "--cluster-port",
       paramLabel = "PORT",
-      description = "Port for the other machines of a clustered validator (adn.cluster.port).")
+      description =
+          "For a validator that runs on several machines, the port on which the other "
+              + "machines reach this node (adn.cluster.port).")
   private Optional<String> clusterPort = Optional.empty();
 
   @Option(

@@ -62,10 +62,11 @@ public final class ProofCommand extends CommandGroup {
   @Command(
       name = "verify",
       description =
-          "Verify the value or absence of a state key at a certified block. FILE contains "
-              + "two JSON responses from any node: the key, requested with ?proof=true, and the "
-              + "block at the proof's height. If an upgrade has changed the committee, add the "
-              + "last block of the genesis committee and the current committee.",
+          "Verify a Merkle proof that a state key has a given value, or is absent, at a "
+              + "finalized block. FILE contains two JSON responses from any node: the key, "
+              + "requested with ?proof=true, and the block at the proof's height. If an upgrade "
+              + "has changed the validator set, add two more responses: the last block that the "
+              + "genesis validator set signed, and the current validator set.",
       footer = "  adn proof verify answers.json --genesis genesis.pair")
   static final class Verify extends AdnCommand {
     @Parameters(
@@ -77,7 +78,8 @@ public final class ProofCommand extends CommandGroup {
         names = "--genesis",
         required = true,
         paramLabel = "FILE",
-        description = "Genesis file that you trust. It names the chain's first committee.")
+        description =
+            "Genesis file that you trust. It names the chain's first validator set.")
     private Path genesis = Path.of("");
 
     Verify(Shell shell) {

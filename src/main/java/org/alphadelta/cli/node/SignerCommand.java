@@ -44,7 +44,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "signer",
     description =
-        "Show what a validator has signed, or raise its watermark to prevent double signing.",
+        "Show what a validator has signed, or prevent double signing by raising its "
+            + "watermark (the height, round and step up to which it refuses to sign).",
     footer = "  adn signer status --home node1")
 public final class SignerCommand extends CommandGroup {
   private SignerCommand() {}
@@ -70,8 +71,9 @@ public final class SignerCommand extends CommandGroup {
   @Command(
       name = "status",
       description =
-          "Show the last signature, the final signing height (mark) and the attestations "
-              + "for every key and chain. Safe to use while the node is running.",
+          "For every key and chain, show the last signature, the mark (the height above "
+              + "which the key may never sign) and the attestations (signatures over genesis "
+              + "hashes). Safe to use while the node is running.",
       footer = {"  adn signer status --home node1", "  adn signer status --home node1 -o json"})
   static final class Status extends ContextCommand {
 
@@ -101,7 +103,9 @@ public final class SignerCommand extends CommandGroup {
 
   @Command(
       name = "show",
-      description = "Show the watermark of every key and chain, or of one chain.",
+      description =
+          "Show the watermark (the height, round and step up to which the validator "
+              + "refuses to sign) for every key and chain, or for one chain.",
       footer = {
         "  adn signer watermark show --home node1",
         "  adn signer watermark show --home node1 --chain delta -o json"
@@ -160,7 +164,8 @@ public final class SignerCommand extends CommandGroup {
   @Command(
       name = "raise",
       description =
-          "Raise the watermark of a chain. This cannot be undone. The node must be stopped.",
+          "Raise a chain's watermark (the height, round and step up to which the "
+              + "validator refuses to sign). This cannot be undone. The node must be stopped.",
       footer = {
         "  adn signer watermark raise --home node1 --chain alpha --height 120000 --yes",
         "  adn signer watermark raise --home node1 --chain delta --height 9000 --round 2 "
@@ -173,7 +178,8 @@ public final class SignerCommand extends CommandGroup {
         names = "--chain",
         required = true,
         paramLabel = "alpha|delta",
-        description = "Chain whose watermark to raise.")
+        description =
+            "Chain on which the validator must refuse to sign up to --height.")
     private ChainKind chain = ChainKind.ALPHA;
 
     @Option(
@@ -192,15 +198,17 @@ public final class SignerCommand extends CommandGroup {
     @Option(
         names = "--round",
         paramLabel = "ROUND",
-        description = "At that height, refuse only up to this round (default: all rounds).")
+        description =
+            "At the height given by --height, refuse to sign only up to this round "
+                + "(default: all rounds).")
     private Optional<Integer> round = Optional.empty();
 
     @Option(
         names = "--step",
         paramLabel = "STEP",
         description =
-            "In that round, refuse only up to this step: proposal, prevote or precommit "
-                + "(default: precommit).")
+            "In the round given by --round, refuse to sign only up to this step: "
+                + "proposal, prevote or precommit (default: precommit).")
     private Optional<String> step = Optional.empty();
 
     @Option(names = "--yes", description = "Do not ask for confirmation.")

@@ -19,7 +19,9 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "version",
-    description = "Show the version and kind of this build.",
+    description =
+        "Show the version of this build and its kind, which determines the networks that "
+            + "it can run.",
     footer = {"  adn version", "  adn version --verbose -o json"})
 public final class VersionCommand extends AdnCommand {
   private final BuildInfo build;

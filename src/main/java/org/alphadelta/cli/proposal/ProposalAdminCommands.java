@@ -71,19 +71,22 @@ final class ProposalAdminCommands {
   @Command(
       name = "submit",
       description =
-          "Submit a proposal. Uploads its parameter files to the node, and sends its terms "
-              + "to the chain.",
+          "Submit an upgrade proposal. Uploads the parameter files (from which the new "
+              + "genesis blocks are generated) to the node, and then sends the proposal to the "
+              + "chain.",
       footer = "  adn proposal submit upgrade.terms --home node1 --params next")
   static final class Submit extends AdminRequest {
-    @Parameters(paramLabel = "FILE", description = "Terms file written by 'adn proposal draft'.")
+    @Parameters(paramLabel = "FILE", description =
+        "Proposal file written by 'adn proposal draft'.")
     private Path file = Path.of("");
 
     @Option(
         names = "--params",
         paramLabel = "DIR",
         description =
-            "Directory with both parameter files and, if they have one, their 'state' "
-                + "directory of accounts (default: the directory of FILE).")
+            "Directory with alpha.params and delta.params, from which the new genesis "
+                + "blocks are generated. If the initial balances are stored separately, it must "
+                + "also contain their 'state' directory (default: the directory of FILE).")
     private Optional<Path> params = Optional.empty();
 
     Submit(CliContext context) {
@@ -136,7 +139,8 @@ final class ProposalAdminCommands {
 
   @Command(
       name = "vote",
-      description = "Vote on a proposal. A Yes vote cannot be changed.",
+      description =
+          "Vote on an upgrade proposal. A Yes vote cannot be changed.",
       footer =
           "  adn proposal vote "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 yes --home "
@@ -171,7 +175,8 @@ final class ProposalAdminCommands {
 
   @Command(
       name = "withdraw",
-      description = "Withdraw this validator's own proposal before voting ends.",
+      description =
+          "Withdraw this validator's own upgrade proposal before voting ends.",
       footer =
           "  adn proposal withdraw "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1 "

@@ -75,7 +75,10 @@ final class ProposalFileCommands {
 
   @Command(
       name = "draft",
-      description = "Create a proposal's terms from the parameter files of the target chains.",
+      description =
+          "Write an upgrade proposal to a file, for 'adn proposal submit'. The proposal "
+              + "is built from alpha.params and delta.params, which define the genesis of the "
+              + "new chains.",
       footer = {
         "  adn proposal draft upgrade.terms --params next --home node1 --activation-height 500",
         "  adn proposal draft upgrade.terms --params next --source genesis0/genesis.pair "
@@ -92,36 +95,43 @@ final class ProposalFileCommands {
         names = "--params",
         required = true,
         paramLabel = "DIR",
-        description = "Directory with alpha.params and delta.params.")
+        description =
+            "Directory with alpha.params and delta.params, as written by 'adn genesis "
+                + "create'.")
     private Path params = Path.of("");
 
     @Option(
         names = "--activation-height",
         required = true,
         paramLabel = "H",
-        description = "Alpha height at which the upgrade activates.")
+        description =
+            "Height of the Alpha chain at which the upgrade activates.")
     private long activationHeight;
 
     @Option(
         names = "--min-governors",
         paramLabel = "N",
         description =
-            "Minimum number of governors that must commit to the target chains (default: 1).")
+            "Minimum number of governors (validators that approve upgrades) that must "
+                + "vote Yes and be validators of the new chains (default: 1). With "
+                + "--readiness-required, they must also report that they are ready.")
     private int minGovernors = 1;
 
     @Option(
         names = "--min-public",
         paramLabel = "N",
         description =
-            "Minimum number of public validators that must commit to the target chains "
-                + "(default: 0).")
+            "Minimum number of public validators (validators without the governor role) "
+                + "that must vote Yes and be validators of the new chains (default: 0). With "
+                + "--readiness-required, they must also report that they are ready.")
     private int minPublic;
 
     @Option(
         names = "--readiness-required",
         description =
-            "Count a Yes voter as committed only if it has reported on chain that it "
-                + "computed the expected genesis hashes.")
+            "Require each Yes voter to report on chain that it computed the expected "
+                + "genesis hashes of the new chains. A voter without this report does not count "
+                + "toward --min-governors or --min-public.")
     private boolean readinessRequired;
 
     @Mixin private final SourceChain source = new SourceChain();
@@ -188,12 +198,13 @@ final class ProposalFileCommands {
   @Command(
       name = "check",
       description =
-          "Check a proposal's terms against the rules of the source chain. Exits with 3 if "
-              + "they break a rule.",
+          "Check a proposal file against the rules of the chain that is to be upgraded. "
+              + "Exits with 3 if the proposal breaks a rule.",
       footer = "  adn proposal check upgrade.terms --home node1")
   static final class Check extends ContextCommand {
 
-    @Parameters(paramLabel = "FILE", description = "Terms file written by 'adn proposal draft'.")
+    @Parameters(paramLabel = "FILE", description =
+        "Proposal file written by 'adn proposal draft'.")
     private Path file = Path.of("");
 
     @Mixin private final SourceChain source = new SourceChain();

@@ -48,7 +48,8 @@ final class ProposalQueryCommands {
 
   @Command(
       name = "list",
-      description = "List the proposals of a chain.",
+      description =
+          "List the upgrade proposals of a chain.",
       footer = {
         "  adn proposal list --home node1",
         "  adn proposal list --node http://127.0.0.1:4180 -o json"
@@ -72,7 +73,8 @@ final class ProposalQueryCommands {
 
   @Command(
       name = "show",
-      description = "Show one proposal.",
+      description =
+          "Show one upgrade proposal.",
       footer =
           "  adn proposal show "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
@@ -91,7 +93,9 @@ final class ProposalQueryCommands {
 
   @Command(
       name = "votes",
-      description = "Show each validator's vote and whether it is ready for the upgrade.",
+      description =
+          "Show each validator's vote on a proposal, and whether the validator has "
+              + "reported that it is ready for the upgrade.",
       footer =
           "  adn proposal votes "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
@@ -131,7 +135,9 @@ final class ProposalQueryCommands {
 
   @Command(
       name = "watch",
-      description = "Print the tally whenever it changes, until the proposal is decided.",
+      description =
+          "Print an upgrade proposal's vote count whenever it changes, until the proposal "
+              + "is decided.",
       footer =
           "  adn proposal watch "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")

@@ -45,8 +45,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description =
-        "Rebuild both genesis blocks locally and compare them with the proposal. Exits "
-            + "with 3 if they differ, or 4 if a parameter file is missing.",
+        "Rebuild the Alpha and Delta genesis blocks of a proposed upgrade from its "
+            + "parameter files (alpha.params and delta.params). Exits with 3 if the rebuilt "
+            + "blocks differ from the proposed blocks, or 4 if a parameter file is missing.",
     footer = {
       "  adn proposal verify "
           + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1",
@@ -65,16 +66,17 @@ final class ProposalVerify extends ContextCommand {
       names = "--params",
       paramLabel = "DIR",
       description =
-          "Directory with the parameter files (default with --home: the home's params "
-              + "directory).")
+          "Directory with the parameter files from which the proposed genesis blocks are "
+              + "generated (default with --home: the home's params directory).")
   private Optional<Path> params = Optional.empty();
 
   @Option(
       names = "--pins",
       paramLabel = "FILE",
       description =
-          "Pin file whose governors must have attested the genesis of --node. With --home, "
-              + "the home's own genesis is used.")
+          "Pin file: the list of governors (validators that vouch for a genesis) that you "
+              + "trust. With --node, these governors must have signed that node's genesis. With "
+              + "--home, the genesis stored in the home directory is used.")
   private Optional<Path> pins = Optional.empty();
 
   ProposalVerify(CliContext context) {

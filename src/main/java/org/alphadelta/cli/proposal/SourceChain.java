@@ -27,19 +27,23 @@ final class SourceChain {
   @Option(
       names = "--source",
       paramLabel = "FILE",
-      description = "Genesis pair file of the source chain.")
+      description =
+          "File with the Alpha and Delta genesis blocks of the network that is to be "
+              + "upgraded.")
   private Optional<Path> file = Optional.empty();
 
   @Option(
       names = "--node",
       paramLabel = "URL",
-      description = "URL of the public port of a node on the source chain.")
+      description =
+          "URL of the public port of a node on the chain that is to be upgraded.")
   private Optional<URI> node = Optional.empty();
 
   @Option(
       names = "--home",
       paramLabel = "DIR",
-      description = "Home directory of a running node on the source chain.")
+      description =
+          "Home directory of a running node on the chain that is to be upgraded.")
   private Optional<Path> home = Optional.empty();
 
   /**

@@ -44,9 +44,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "init",
     description =
-        "Configure a home as one machine of a clustered validator. Run it once on each "
-            + "machine, with the node stopped. On the first machine, it also moves the signing "
-            + "state and journal into the database.",
+        "Configure this node as one machine of a validator that runs on several machines. "
+            + "Run this command once on each machine, with the node stopped. On the first "
+            + "machine, it also moves the signing state (the record that prevents double "
+            + "signing) and the event journal into the shared database.",
     footer = {
       "  adn cluster init --home node1 --machine m1 --database db.example:5432 --authority ca.pem",
       "  adn cluster init --home node1 --machine m1 --database 127.0.0.1:5432 --no-tls"
@@ -67,7 +68,8 @@ final class ClusterInitCommand extends ContextCommand {
       required = true,
       paramLabel = "HOST:PORT",
       description =
-          "PostgreSQL server. Can be repeated, and the server that accepts writes is used.")
+          "Address of a PostgreSQL server. Can be repeated; the node then uses the server "
+              + "that accepts writes.")
   private List<String> servers = new ArrayList<>();
 
   @Option(

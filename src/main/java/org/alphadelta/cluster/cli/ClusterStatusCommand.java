@@ -25,8 +25,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "status",
     description =
-        "Show which machine signs and which machines are running. Exits with 3 if a "
-            + "machine is down or far behind, or 5 if the database is unreachable.",
+        "For a validator that runs on several machines, show which machine signs and "
+            + "which machines are running. Exits with 3 if a machine is down or far behind, or "
+            + "5 if the database is unreachable.",
     footer = "  adn cluster status --home node1")
 final class ClusterStatusCommand extends DatabaseCommand {
   ClusterStatusCommand(CliContext context) {

@@ -26,8 +26,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "migrate",
     description =
-        "Move a validator's signing state and journal from its home into the database, or "
-            + "back. Run it once, with the node stopped.",
+        "Move a validator's signing state (the record that prevents double signing) and "
+            + "event journal from its home directory into the cluster's database, or back. Run "
+            + "this command once, with the node stopped.",
     footer = {"  adn cluster migrate --home node1", "  adn cluster migrate --back --home node1"})
 final class MigrateCommand extends ContextCommand {
 
@@ -36,8 +37,8 @@ final class MigrateCommand extends ContextCommand {
   @Option(
       names = "--back",
       description =
-          "Move the data back into this home, which becomes the validator's only machine. "
-              + "The other machines can no longer sign.")
+          "Move the data from the database back into this home directory. This machine "
+              + "becomes the validator's only machine. The other machines can no longer sign.")
   private boolean back;
 
   MigrateCommand(CliContext context) {

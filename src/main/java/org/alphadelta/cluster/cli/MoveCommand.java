@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "move",
     description =
-        "Move the seat (the right to sign) to another machine. The current signer hands it "
-            + "over between two blocks and becomes a follower.",
+        "Move the seat (the right to sign for the validator) to another machine of the "
+            + "cluster. The machine that now signs hands the seat over between two blocks and "
+            + "becomes a standby.",
     footer = "  adn cluster seat move m2 --home node1")
 final class MoveCommand extends DatabaseCommand {
   /**

@@ -25,8 +25,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "recover",
     description =
-        "After a database restore or rollback, show the signatures that each machine has "
-            + "and the database lacks. Exits with 3 while signing is paused.",
+        "Show the signatures that each machine of the cluster has recorded but the shared "
+            + "database has lost through a restore or rollback. After such a loss, signing is "
+            + "paused. Exits with 3 while the pause lasts.",
     footer = {
       "  adn cluster recover --home node1",
       "  adn cluster recover --complete --home node1"
@@ -35,8 +36,9 @@ final class RecoverCommand extends DatabaseCommand {
   @Option(
       names = "--complete",
       description =
-          "Resume signing using only the records of the machines that have reported. "
-              + "DANGEROUS: if another machine signed later, the validator may double-sign.")
+          "Resume signing after a database rollback without waiting for every machine to "
+              + "report its last signatures. DANGEROUS: if a machine that has not reported "
+              + "signed more recently than the others, the validator may double-sign.")
   private boolean complete;
 
   RecoverCommand(CliContext context) {

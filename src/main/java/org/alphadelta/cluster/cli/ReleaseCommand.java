@@ -16,8 +16,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "release",
     description =
-        "Revoke the seat (the right to sign) from the current signer. The first machine to "
-            + "claim it signs next.",
+        "Revoke the seat (the right to sign) from the machine that now signs for the "
+            + "validator. The first machine of the cluster to claim the seat signs next.",
     footer = "  adn cluster seat release --home node1")
 final class ReleaseCommand extends DatabaseCommand {
   private static final String ANY = "";

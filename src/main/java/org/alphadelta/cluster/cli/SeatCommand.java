@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "seat",
-    description = "Show, move or release the seat (the exclusive right to sign for the validator).",
+    description =
+        "Show, move or release the seat (the exclusive right to sign for a validator that "
+            + "runs on several machines).",
     footer = "  adn cluster seat move m2 --home node1")
 final class SeatCommand extends CommandGroup {
   private SeatCommand() {}

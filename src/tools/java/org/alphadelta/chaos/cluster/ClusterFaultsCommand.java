@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description =
-        "Inject faults into a validator on three machines, and check that it recovers "
-            + "without signing twice or losing a block.",
+        "Inject faults into a validator that runs on three machines, and check that it "
+            + "recovers without signing twice or losing a block.",
     mixinStandardHelpOptions = true)
 public final class ClusterFaultsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

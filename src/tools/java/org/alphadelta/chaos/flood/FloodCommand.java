@@ -25,8 +25,8 @@ import picocli.CommandLine.TypeConversionException;
     name = "flood",
     description =
         "Floods three of four local validators, as untrusted peers and as a Byzantine "
-            + "committee member. Checks that they stay up, stay within their memory budget, "
-            + "serve clients and keep deciding blocks.",
+            + "committee member. Checks that the flooded validators stay up, stay within their "
+            + "memory budget, serve clients and keep deciding blocks.",
     mixinStandardHelpOptions = true)
 public final class FloodCommand implements Callable<Integer> {
   /** The flood kinds selected with {@code --kind}. */
@@ -85,16 +85,19 @@ public final class FloodCommand implements Callable<Integer> {
   @Option(
       names = "--pace",
       description =
-          "'require' fails a flood that halves the block rate, or after which the rate does not recover. 'report' only prints the rates, for machines that are too noisy to judge speed. All other checks always apply (default ${DEFAULT-VALUE}).",
+          "With 'require', the test fails if a flood halves the block rate, or if the "
+              + "rate does not recover afterwards. 'report' only prints the rates, for machines "
+              + "that are too noisy to judge speed. All other checks always apply (default "
+              + "${DEFAULT-VALUE}).",
       defaultValue = "require")
   private PaceMode pace = PaceMode.require;
 
   @Option(
       names = "--measurements",
       description =
-          "1 or 2. With 2, a flood that missed only the required block rate is measured "
-              + "again on a new network, and both results are reported. Other failures are "
-              + "never measured again (default ${DEFAULT-VALUE}).")
+          "Maximum number of attempts per flood: 1 or 2. With 2, if a low block rate was "
+              + "the only failure, the flood is repeated on a new network and both results are "
+              + "reported. Other failures are never retried (default ${DEFAULT-VALUE}).")
   private int measurements = 1;
 
   @Option(

@@ -46,8 +46,8 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = "--split",
       description =
-          "Simulate an upgrade: Alpha and Delta pass the activation height, and the "
-              + "departing validators start the target chains.")
+          "Simulate an upgrade: the Alpha and Delta chains reach its activation height, "
+              + "and the validators that voted Yes leave to start the new chains.")
   private boolean split;
 
   @Option(

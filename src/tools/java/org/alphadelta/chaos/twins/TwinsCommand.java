@@ -29,7 +29,9 @@ public final class TwinsCommand implements Callable<Integer> {
 
   @Option(
       names = "--schedule",
-      description = "Run only the schedule with this number, for example to reproduce a failure.")
+      description =
+          "Run only the schedule (one combination of proposers and network partitions) "
+              + "with this number, for example to reproduce a failure.")
   private Optional<Integer> schedule = Optional.empty();
 
   @Mixin private final OutputOption output = new OutputOption();

@@ -15,8 +15,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "retry",
     description =
-        "Retry a blocked upgrade now. The node also retries automatically, with a backoff "
-            + "of up to one minute.",
+        "Retry an upgrade that is blocked because one of its steps failed on this node. "
+            + "The node also retries automatically, with a backoff of up to one minute.",
     footer = "  adn upgrade retry --home node1")
 final class RetryCommand extends AdnCommand {
   @Mixin private final HomeOption home = new HomeOption();
