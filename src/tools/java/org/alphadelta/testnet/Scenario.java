@@ -54,8 +54,7 @@ final class Scenario {
   @Option(
       names = "--one-short",
       description =
-          "Cast one Yes vote fewer than approval requires, and check that no upgrade "
-              + "happens.")
+          "Cast one Yes vote fewer than approval requires, and check that no upgrade " + "happens.")
   private boolean oneShort;
 
   @Option(

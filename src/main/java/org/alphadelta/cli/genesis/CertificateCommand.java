@@ -59,8 +59,9 @@ public final class CertificateCommand extends CommandGroup {
               + "was approved) without verifying it.",
       footer = "  adn certificate show upgrade.certificate")
   static final class ShowCertificate extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description =
-        "Upgrade certificate: a file that proves that an upgrade was approved.")
+    @Parameters(
+        paramLabel = "FILE",
+        description = "Upgrade certificate: a file that proves that an upgrade was approved.")
     private Path file = Path.of("");
 
     ShowCertificate(Shell shell) {

@@ -16,8 +16,7 @@ final class ChainParameterOptions {
   @Option(
       names = "--voting-period",
       paramLabel = "BLOCKS",
-      description =
-          "Length of an upgrade proposal's voting period (default: ${DEFAULT-VALUE}).")
+      description = "Length of an upgrade proposal's voting period (default: ${DEFAULT-VALUE}).")
   private long votingPeriod = 43_200;
 
   @Option(

@@ -66,8 +66,9 @@ final class GenesisImport extends ContextCommand {
 
   private final Disk disk = new FileDisk();
 
-  @Parameters(paramLabel = "FILE", description =
-      "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
   private Path file = Path.of("");
 
   @Mixin private final HomeOption home = new HomeOption();

@@ -113,8 +113,9 @@ public final class GenesisViews {
       description = "Print the genesis hashes of the Alpha and Delta chains.",
       footer = "  adn genesis hash genesis0/genesis.pair")
   static final class HashOf extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description =
-        "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
+    @Parameters(
+        paramLabel = "FILE",
+        description = "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
     private Path file = Path.of("");
 
     HashOf(Shell shell) {
@@ -134,8 +135,9 @@ public final class GenesisViews {
       description = "Show all fields of the Alpha and Delta genesis blocks.",
       footer = "  adn genesis show genesis0/genesis.pair -o json")
   static final class Show extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description =
-        "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
+    @Parameters(
+        paramLabel = "FILE",
+        description = "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
     private Path file = Path.of("");
 
     Show(Shell shell) {
@@ -158,12 +160,16 @@ public final class GenesisViews {
               + "differ.",
       footer = "  adn genesis diff mine/genesis.pair theirs/genesis.pair")
   static final class Diff extends AdnCommand {
-    @Parameters(index = "0", paramLabel = "A", description =
-        "First file to compare. It holds an Alpha and a Delta genesis block.")
+    @Parameters(
+        index = "0",
+        paramLabel = "A",
+        description = "First file to compare. It holds an Alpha and a Delta genesis block.")
     private Path one = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "B", description =
-        "Second file to compare. It holds an Alpha and a Delta genesis block.")
+    @Parameters(
+        index = "1",
+        paramLabel = "B",
+        description = "Second file to compare. It holds an Alpha and a Delta genesis block.")
     private Path other = Path.of("");
 
     Diff(Shell shell) {
@@ -196,8 +202,9 @@ public final class GenesisViews {
               + "FILE.",
       footer = "  adn genesis verify genesis0/genesis.pair --pins pins.json")
   static final class Verify extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description =
-        "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
+    @Parameters(
+        paramLabel = "FILE",
+        description = "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
     private Path file = Path.of("");
 
     @Option(

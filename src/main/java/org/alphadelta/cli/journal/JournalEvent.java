@@ -41,8 +41,7 @@ final class JournalEvent extends JournalVerb {
   @Parameters(
       arity = "0..2",
       paramLabel = "STREAM SEQUENCE",
-      description =
-          "Id of the event: its stream name and sequence number, such as 'governor 7'.")
+      description = "Id of the event: its stream name and sequence number, such as 'governor 7'.")
   private List<String> id = new ArrayList<>();
 
   @Option(

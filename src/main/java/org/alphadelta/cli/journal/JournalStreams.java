@@ -11,8 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "streams",
     description =
-        "List the journal's streams. A stream is the sequence of events about one "
-            + "subject.",
+        "List the journal's streams. A stream is the sequence of events about one " + "subject.",
     footer = {
       "  adn journal streams --home node1",
       "  adn journal streams --node http://127.0.0.1:4180"

@@ -78,8 +78,7 @@ public final class ProofCommand extends CommandGroup {
         names = "--genesis",
         required = true,
         paramLabel = "FILE",
-        description =
-            "Genesis file that you trust. It names the chain's first validator set.")
+        description = "Genesis file that you trust. It names the chain's first validator set.")
     private Path genesis = Path.of("");
 
     Verify(Shell shell) {

@@ -178,8 +178,7 @@ public final class SignerCommand extends CommandGroup {
         names = "--chain",
         required = true,
         paramLabel = "alpha|delta",
-        description =
-            "Chain on which the validator must refuse to sign up to --height.")
+        description = "Chain on which the validator must refuse to sign up to --height.")
     private ChainKind chain = ChainKind.ALPHA;
 
     @Option(

@@ -76,8 +76,7 @@ final class ProposalAdminCommands {
               + "chain.",
       footer = "  adn proposal submit upgrade.terms --home node1 --params next")
   static final class Submit extends AdminRequest {
-    @Parameters(paramLabel = "FILE", description =
-        "Proposal file written by 'adn proposal draft'.")
+    @Parameters(paramLabel = "FILE", description = "Proposal file written by 'adn proposal draft'.")
     private Path file = Path.of("");
 
     @Option(
@@ -139,8 +138,7 @@ final class ProposalAdminCommands {
 
   @Command(
       name = "vote",
-      description =
-          "Vote on an upgrade proposal. A Yes vote cannot be changed.",
+      description = "Vote on an upgrade proposal. A Yes vote cannot be changed.",
       footer =
           "  adn proposal vote "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 yes --home "
@@ -175,8 +173,7 @@ final class ProposalAdminCommands {
 
   @Command(
       name = "withdraw",
-      description =
-          "Withdraw this validator's own upgrade proposal before voting ends.",
+      description = "Withdraw this validator's own upgrade proposal before voting ends.",
       footer =
           "  adn proposal withdraw "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1 "

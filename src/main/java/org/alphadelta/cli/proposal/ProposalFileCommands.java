@@ -104,8 +104,7 @@ final class ProposalFileCommands {
         names = "--activation-height",
         required = true,
         paramLabel = "H",
-        description =
-            "Height of the Alpha chain at which the upgrade activates.")
+        description = "Height of the Alpha chain at which the upgrade activates.")
     private long activationHeight;
 
     @Option(
@@ -203,8 +202,7 @@ final class ProposalFileCommands {
       footer = "  adn proposal check upgrade.terms --home node1")
   static final class Check extends ContextCommand {
 
-    @Parameters(paramLabel = "FILE", description =
-        "Proposal file written by 'adn proposal draft'.")
+    @Parameters(paramLabel = "FILE", description = "Proposal file written by 'adn proposal draft'.")
     private Path file = Path.of("");
 
     @Mixin private final SourceChain source = new SourceChain();

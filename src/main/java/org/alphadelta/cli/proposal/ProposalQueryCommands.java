@@ -48,8 +48,7 @@ final class ProposalQueryCommands {
 
   @Command(
       name = "list",
-      description =
-          "List the upgrade proposals of a chain.",
+      description = "List the upgrade proposals of a chain.",
       footer = {
         "  adn proposal list --home node1",
         "  adn proposal list --node http://127.0.0.1:4180 -o json"
@@ -73,8 +72,7 @@ final class ProposalQueryCommands {
 
   @Command(
       name = "show",
-      description =
-          "Show one upgrade proposal.",
+      description = "Show one upgrade proposal.",
       footer =
           "  adn proposal show "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")

@@ -35,15 +35,13 @@ final class SourceChain {
   @Option(
       names = "--node",
       paramLabel = "URL",
-      description =
-          "URL of the public port of a node on the chain that is to be upgraded.")
+      description = "URL of the public port of a node on the chain that is to be upgraded.")
   private Optional<URI> node = Optional.empty();
 
   @Option(
       names = "--home",
       paramLabel = "DIR",
-      description =
-          "Home directory of a running node on the chain that is to be upgraded.")
+      description = "Home directory of a running node on the chain that is to be upgraded.")
   private Optional<Path> home = Optional.empty();
 
   /**
