@@ -40,8 +40,7 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   }
 
   /**
-   * If this node's journal has replaced an older journal, returns the last record hash of each of
-   * the older journal's streams. The list is empty once the new journal has recorded these hashes.
+   * Returns the last record hash of each stream of the node's previous journal, if a new journal has replaced it. The new journal records these hashes to link itself to the previous one. After that, the list is empty.
    */
   public synchronized List<LinkChain> before() {
     return anchor.before();

@@ -67,7 +67,7 @@ public final class FairQueue<T> {
   }
 
   /**
-   * Puts unfinished work back at the front of its peer's queue. The other peers are served first.
+   * Puts unfinished work back at the front of its peer's queue. The work continues on that peer's next turn, after the other peers have had theirs.
    */
   public void again(Turn<T> turn) {
     queue(turn.from())

@@ -66,9 +66,7 @@ public record Journaled<E extends Canonical, B>(
   }
 
   /**
-   * Returns the state after applying an event. The exception is the {@link StreamPruned} event,
-   * which marks the removal of old records and leaves the domain state unchanged. Pruning writes
-   * the events that are still needed again after that marker.
+   * Returns the state after applying an event. <p>A {@link StreamPruned} event only marks that old records were removed from the journal, so it leaves the domain state unchanged. Removed events that are still needed are written again after that marker.
    */
   public Journaled<E, B> after(Linked<E> linked) {
     Canonical event = linked.event();

@@ -168,7 +168,9 @@ final class ClusteredNode {
     }
   }
 
-  /** Sets how to stop the current node, and stops it at once if a signal has already arrived. */
+  /**
+   * Registers {@code end} as the action that stops the current node when the process gets a shutdown signal. If the signal has already arrived, runs the action at once.
+   */
   private void onStop(Runnable end) {
     stop = end;
     if (stopping) {
@@ -229,9 +231,7 @@ final class ClusteredNode {
   }
 
   /**
-   * Returns the reason for the process to exit, or empty if it should start its next node. The
-   * result is {@code end}, except that an empty {@code end} becomes a clean exit once a stop signal
-   * has arrived.
+   * Decides whether the process exits after one of its nodes has stopped. Returns the reason to exit, or empty to start a new node. If {@code end} holds a reason, that reason is returned. Otherwise the process exits, with success, only if it has received a shutdown signal.
    */
   private Optional<Node.Stop> unlessStopping(Optional<Node.Stop> end) {
     return end.isEmpty() && stopping
@@ -321,8 +321,7 @@ final class ClusteredNode {
   }
 
   /**
-   * Throws {@link SeatLost} if the node failed because it lost the seat (the right to sign), so
-   * that the process continues as a follower.
+   * Called after the signing node has stopped. Throws {@link SeatLost} if the node failed because this machine lost the seat (the right to sign). The process then starts a non-signing node instead of exiting.
    */
   private static void requireHeld(HeldSeat seat, Node.Stop why) {
     if (why.exitCode() != ExitCode.DONE) {

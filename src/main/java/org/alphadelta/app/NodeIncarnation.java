@@ -24,14 +24,15 @@ final class NodeIncarnation {
   }
 
   /**
-   * A task that runs alongside the node. An exception from it ends the process with an operator
-   * error.
+   * A background task that runs while the node runs, for example to wait until this machine gains the right to sign. If it throws, the process exits with an error for the operator.
    */
   interface Watch {
     void run() throws InterruptedException;
   }
 
-  /** Stops this node but lets the process continue. */
+  /**
+   * Stops the running node without ending the process, so that the caller can start a new node. Called, for example, when this machine gains or loses the right to sign.
+   */
   void over(String reason) {
     Node.Stop why = new Node.Stop(ExitCode.DONE, reason);
     over.compareAndSet(null, why);

@@ -93,7 +93,9 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         bootstrap(values, libraries), AdnSerialization.ofEvents(context.codecs()));
   }
 
-  /** Returns the Akka configuration of a node, overridden by {@code values}. */
+  /**
+   * Returns the setup for a node's actor system. The settings in {@code values} override those in {@code adn-akka.conf}.
+   */
   static BootstrapSetup bootstrap(Map<String, Object> values, ClassLoader libraries) {
     Config akka =
         ConfigFactory.parseMap(values)

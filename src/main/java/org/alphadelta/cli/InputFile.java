@@ -15,7 +15,9 @@ import org.alphadelta.core.codec.Codec;
 public final class InputFile {
   private InputFile() {}
 
-  /** Decodes a file of canonical bytes. Fails with exit code 3 if its content is malformed. */
+  /**
+   * Reads a file that holds one value in adn's canonical binary encoding, and decodes it. Fails with exit code 3 if the content is malformed.
+   */
   public static <T extends Canonical> T read(Path file, Codec<T> codec) throws IOException {
     return codec
         .decode(bytes(file, codec.cap()))

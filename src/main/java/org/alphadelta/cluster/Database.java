@@ -173,11 +173,9 @@ public final class Database {
   }
 
   /**
-   * Takes the seat (the right to sign for the validator) away from the machine that has it, and
-   * reserves it for {@code machine} for a few seconds. If {@code machine} is empty, any machine may
-   * take the seat.
-   *
-   * @throws SQLException if the seat has changed hands since {@code epoch}
+   * Takes the seat (the right to sign for the validator) away from the machine that has it, and reserves it for {@code machine} for a few seconds. If {@code machine} is empty, any machine may take the seat.
+   * @param epoch the seat's change counter, as the caller last read it
+   * @throws SQLException if the seat has changed hands since that read
    */
   public void offer(long epoch, String machine) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty());
@@ -252,7 +250,7 @@ public final class Database {
   }
 
   /**
-   * Starts a transaction with a longer idle timeout, because reading the home's files takes time.
+   * Starts the transaction that copies a validator's local files into the database. It sets the idle timeout to 60 seconds, because the session is idle while those files are read.
    */
   private static boolean begin(Connection session) throws SQLException {
     try (Statement command = session.createStatement()) {

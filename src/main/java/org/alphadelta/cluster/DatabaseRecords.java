@@ -52,7 +52,9 @@ public final class DatabaseRecords {
     }
   }
 
-  /** Copies the validator's {@code signing/} files from the database into {@code to}. */
+  /**
+   * Copies the validator's {@code signing/} files from the database into the directory layout {@code to}, so that a command can read them as ordinary files.
+   */
   public static void copySigning(NodeConfig config, HomeLayout to) {
     try (HeldSeat reader = reader(config)) {
       SharedStore files = new PostgresStore(reader);

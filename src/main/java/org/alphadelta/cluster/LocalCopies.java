@@ -76,7 +76,9 @@ record LocalCopies(Disk disk, HomeLayout home) {
         .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));
   }
 
-  /** Returns whether a consensus log belongs to a chain pair that is older than {@code pair}. */
+  /**
+   * Returns whether the consensus log named {@code log} belongs to older chains than {@code pair}. A pair is an Alpha and a Delta chain, and each upgrade creates a newer pair.
+   */
   boolean isBefore(String log, GenesisPairId pair) {
     return signStates().stream()
         .map(copy -> record(copy).chain())

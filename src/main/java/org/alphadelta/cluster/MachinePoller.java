@@ -110,9 +110,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /**
-   * Creates and returns an empty tracker of the heights that the committee members have reached.
-   * Call this for each node that starts in this process. The poller reads the new tracker from then
-   * on.
+   * Creates and returns an empty tracker of the heights that the committee members have reached. The poller writes the tracker's heights into this machine's heartbeat. Call this each time the process starts its node, whether as a standby or to sign. The new tracker replaces the previous one.
    */
   public MemberHeights nextHeights() {
     heights = new MemberHeights(clock);

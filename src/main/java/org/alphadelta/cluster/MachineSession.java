@@ -101,7 +101,9 @@ public record MachineSession(Connection open, String name, String process) imple
     }
   }
 
-  /** Releases this machine's name, so that its next process can use it immediately. */
+  /**
+   * Removes this process's claim on the machine's name in the database. A restarted process can then register under that name without waiting for the old heartbeat to expire.
+   */
   void leave() throws SQLException {
     try (PreparedStatement update =
         open.prepareStatement("UPDATE machine SET process = '', port = 0 WHERE process = ?")) {
@@ -162,8 +164,8 @@ public record MachineSession(Connection open, String name, String process) imple
   }
 
   /**
-   * Asks the machine that currently signs to stop cleanly and pass the seat (the right to sign) to
-   * this session's machine. The request lapses if the seat has changed hands since {@code epoch}.
+   * Asks the machine that currently signs to stop cleanly and pass the seat (the right to sign) to this session's machine.
+   * @param epoch the current value of the counter that increases whenever the seat is taken or released; the request lapses when the counter changes
    */
   public void askForSeat(long epoch) throws SQLException {
     try (PreparedStatement ask =

@@ -52,14 +52,16 @@ public final class Migration {
   }
 
   /**
-   * Fails if the home has no signing states or is damaged. The caller must hold the home's lock.
+   * Checks the home directory before its data is moved into the database. Fails if the directory is damaged or has no signing states (the files that prevent double signing). The caller must hold the directory's lock.
    */
   public void requireWhole() {
     requireSignStates();
     StartCheck.run(disk, home);
   }
 
-  /** Marks the home so that it can only start as a machine of a clustered validator. */
+  /**
+   * Marks the home directory as one machine of a clustered validator, by creating the directory that the machine uses while on standby. The node then refuses to start as a single-machine validator.
+   */
   public void mark() {
     disk.mkdirs(home.follower().records());
   }

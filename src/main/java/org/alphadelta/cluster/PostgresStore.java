@@ -74,7 +74,9 @@ public final class PostgresStore implements SharedStore {
         });
   }
 
-  /** Writes durably in one statement, which usually updates a single row. */
+  /**
+   * Writes a change to a file durably, in one SQL statement. Usually only the end of the file changes, and the statement updates a single row.
+   */
   @Override
   public synchronized void write(String name, Change change) {
     long seen = versions.getOrDefault(name, 0L);
@@ -181,7 +183,7 @@ public final class PostgresStore implements SharedStore {
   }
 
   /**
-   * Fails on a warning, which is how PostgreSQL reports a commit that a standby never confirmed.
+   * Fails if the write statement produced a warning. PostgreSQL only warns, instead of failing, when it has committed a write that its synchronous replica never confirmed. Such a write could be lost in a failover.
    */
   private static void requireConfirmed(Statement write) throws SQLException {
     if (write.getWarnings() != null) {

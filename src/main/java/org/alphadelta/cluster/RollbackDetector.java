@@ -18,14 +18,11 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * What one machine of a clustered validator last saw in the shared database. If the database later
- * has less data or a different history, it has been rolled back: it was restored from a backup, or
- * failed over to a server that lacked the last writes.
- *
+ * What one machine of a clustered validator last saw in the shared database. If the database later has less data or a different history, it has been rolled back: it was restored from a backup, or failed over to a server that lacked the last writes.
  * @param system PostgreSQL's system identifier
  * @param timeline the timeline of PostgreSQL's write-ahead log
- * @param log the end position of the write-ahead log, in bytes
- * @param signed the last signature of each signing state, as "name position"
+ * @param log the end position of PostgreSQL's write-ahead log, in bytes
+ * @param signed one line per signing state file, with the file's name and the height, round and step of its last signature
  * @param machines the names of the validator's machines
  */
 public record RollbackDetector(
@@ -82,8 +79,7 @@ public record RollbackDetector(
   }
 
   /**
-   * Returns the last signature positions that this machine saw in the database, including those of
-   * signatures made by other machines.
+   * Returns how far the validator had signed when this machine last saw the database, whichever machine made the signatures. Each line gives a signing state file and the position (height, round and step) of its last signature.
    */
   public static List<String> seen(Disk disk, HomeLayout home) {
     return read(file(disk, home)).map(RollbackDetector::signed).orElse(List.of());

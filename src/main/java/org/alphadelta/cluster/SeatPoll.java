@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of one poll of the seat (the right to sign).
- *
- * @param server identifies the running database server, and differs even for a copy of it
- * @param running the number of running machines
+ * The result of reading the seat (the right to sign for the validator) from the database once.
+ * @param now the database's current state, which is compared with earlier polls to detect a rollback
+ * @param server identifies the running database server; a server started from a copy of the data has a different value
+ * @param running the number of the validator's machines that are running
  * @param free why this machine may take the seat, or empty if it may not
  */
 public record SeatPoll(

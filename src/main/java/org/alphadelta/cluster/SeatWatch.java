@@ -80,8 +80,7 @@ public final class SeatWatch {
   private long rememberedAt;
 
   /**
-   * The identity of the last database server that was found to have every signature in this
-   * machine's local files.
+   * Identifies the database server that last passed the rollback check, meaning that it had every signature in this machine's local files. The local files are compared again only when the server changes.
    */
   private String compared = "";
 

@@ -91,8 +91,7 @@ final class SharedFile implements DiskFile {
   }
 
   /**
-   * Returns the fixed-size file blocks that the pending writes change. If the file has grown, its
-   * former last block is included.
+   * The database stores a file in fixed-size pieces. Returns, by index, the pieces that the buffered writes change. If the file has grown by a new piece, the piece that used to be last is also included.
    */
   private SortedMap<Integer, Bytes> changed() {
     SortedMap<Integer, Bytes> blocks = new TreeMap<>();

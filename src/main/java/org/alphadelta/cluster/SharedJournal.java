@@ -129,7 +129,7 @@ public final class SharedJournal implements RecordSource {
   }
 
   /**
-   * Copies the journal of a single machine's home into the database, with one statement per page.
+   * Copies a node's local journal into the database, when a single-machine validator becomes a clustered validator. Records are inserted in batches of {@link #PAGE}.
    */
   void copyFrom(RecordSource source) {
     for (String stream : source.streams()) {

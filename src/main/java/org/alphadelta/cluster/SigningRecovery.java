@@ -68,9 +68,7 @@ public record SigningRecovery(
   }
 
   /**
-   * Returns whether {@code machine} can advance the recovery from a database rollback now. All
-   * reports must be in. Then either the machine has signatures that the database lacks, or nothing
-   * is missing and the machine can declare the recovery finished.
+   * Returns whether {@code machine} has work to do now in the recovery from a database rollback. No machine has until {@link #isComplete} is true, which normally means that all machines have reported their last signatures. After that, a machine has work if it can upload signatures that the database lacks. If the database lacks none, any machine can declare the recovery finished.
    */
   boolean needs(String machine) {
     return isComplete() && (isWhole() || !missing().getOrDefault(machine, Map.of()).isEmpty());

@@ -16,7 +16,9 @@ import org.alphadelta.core.chain.NetworkId;
 public record BuildInfo(Kind kind, String version, List<Module> modules) {
   private static final String RESOURCE = "/adn-build.properties";
 
-  /** The three builds that are compiled from this source tree. */
+  /**
+   * The three variants of the jar that are compiled from this source tree. The variant decides which networks a node can run.
+   */
   public enum Kind implements Labeled {
     MAINNET,
     NETWORK_UPGRADES,

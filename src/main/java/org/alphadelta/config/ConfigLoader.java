@@ -244,7 +244,9 @@ public final class ConfigLoader {
     return value.valueType() == ConfigValueType.NULL ? new NoValue() : value.unwrapped();
   }
 
-  /** The value of a key that is set to null. No format accepts it. */
+  /**
+   * A placeholder for a key that the configuration sets to {@code null}. No {@link ValueFormat} accepts the placeholder, so the key is reported as an error.
+   */
   private record NoValue() {}
 
   private void unknown(String key, String origin) {

@@ -17,8 +17,7 @@ public record Launcher(Path script) {
   }
 
   /**
-   * Returns the path at which the mainnet jar is expected, if the launcher script cannot run the
-   * mainnet build. That is so when the jar is missing and there are no sources to build it from.
+   * Checks whether the launcher script can run the mainnet build. Returns empty if it can, because the mainnet jar exists or can be built from sources. Otherwise returns the path of the missing jar.
    */
   public Optional<Path> lacksMainnet() {
     return Optional.of(script.resolveSibling("mainnet").resolve("adn.jar"))

@@ -21,13 +21,15 @@ public final class ReferenceConf {
 
   private ReferenceConf() {}
 
-  /** Returns the reference file, in which every key is commented out and shows its default. */
+  /**
+   * Returns the text of a configuration file that lists and describes every key. Each key is commented out and shows its default.
+   */
   public static String text() {
     return text(ConfigKeys.ALL, Map.of());
   }
 
   /**
-   * Returns the reference file with the {@code chosen} keys set. Their values are in HOCON syntax.
+   * Returns the text of a configuration file that lists and describes all {@code settings}. The keys in {@code chosen} are set to the given values, which are in HOCON syntax. All other keys are commented out.
    */
   public static String text(List<Setting<?>> settings, Map<String, String> chosen) {
     StringBuilder text = new StringBuilder(HEAD);

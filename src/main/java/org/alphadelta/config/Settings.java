@@ -36,7 +36,9 @@ public final class Settings {
     return entry;
   }
 
-  /** Returns all entries in the order of the reference file. */
+  /**
+   * Returns all entries, in the order in which the generated configuration file ({@link ReferenceConf}) lists their keys.
+   */
   public List<Entry> entries() {
     return List.copyOf(entries.values());
   }

@@ -79,7 +79,9 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
     return new ValueFormat<>("a list of " + PeerAddress.EXPECTED, ValueFormat::peers);
   }
 
-  /** Accepts a name of {@code least} to 63 characters that never need quoting. */
+  /**
+   * Accepts a name that is {@code least} to 63 characters long. Only letters, digits, '.', '_' and '-' are allowed, so the name never needs quoting.
+   */
   public static ValueFormat<String> name(int least) {
     return new ValueFormat<>(
         "a name of " + least + " to 63 letters, digits, '.', '_' and '-'",

@@ -20,7 +20,9 @@ public final class Quorum {
     return Math.multiplyExact(3, weight) > total;
   }
 
-  /** Returns whether at least 67 % voted Yes. A total of zero never passes. */
+  /**
+   * Returns whether at least 67 % of {@code total} voted Yes, the threshold for approving an upgrade. Returns false if {@code total} is zero.
+   */
   public static boolean governance(long yes, long total) {
     return total >= 1 && Math.multiplyExact(100, yes) >= Math.multiplyExact(67, total);
   }

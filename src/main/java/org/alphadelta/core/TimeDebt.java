@@ -13,8 +13,7 @@ public final class TimeDebt {
   private long paidOffAtNanos;
 
   /**
-   * Creates a rate limiter with full credit, so that work costing up to {@code burstNanos} can run
-   * without waiting.
+   * Creates a rate limiter that at first allows work costing up to {@code burstNanos} to run without waiting.
    */
   public TimeDebt(long burstNanos, long nowNanos) {
     this.burstNanos = burstNanos;

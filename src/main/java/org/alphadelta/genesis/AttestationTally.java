@@ -215,8 +215,7 @@ public final class AttestationTally {
   }
 
   /**
-   * Passes the attestations that could count to the verifier in advance, so that it can verify
-   * their signatures as a batch.
+   * Lets the verifier check the signatures of these genesis attestations as one batch. Call it before adding them one by one, to make that faster. Attestations that cannot change the tally are left out.
    */
   void expect(List<SignedAttestation> attestations, SignatureVerifier verifier) {
     verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);

@@ -40,8 +40,7 @@ public final class ChunkRequests<P, K> {
   public static final int PATIENCE_TICKS = 10;
 
   /**
-   * Peers that have not delivered a chunk yet are tried alongside the fast peers only while fewer
-   * than this many chunk requests are pending.
+   * Limits requests to peers that have not delivered a chunk yet. Once a fast peer is known, such peers are asked only while fewer than this many chunk requests are pending in total.
    */
   private static final int MAX_FETCHING = 16;
 
@@ -106,10 +105,7 @@ public final class ChunkRequests<P, K> {
   }
 
   /**
-   * Searches for a working peer while none is known to be fast. It asks idle peers for one chunk
-   * each, possibly the same chunk. Peers with the fewest timeouts come first. Peers that timed out
-   * are retried too, so that an attacker cannot crowd out an honest peer by opening ever new
-   * connections.
+   * Returns the chunk requests to send while no peer is known to be fast. Each chosen idle peer is asked for one chunk, and several may be asked for the same chunk. Peers with the fewest timeouts are chosen first. Peers that timed out are retried too, so that an attacker cannot crowd out an honest peer by constantly opening new connections.
    */
   private List<Request<P, K>> race(List<P> peers) {
     List<Request<P, K>> requests = new ArrayList<>();

@@ -33,7 +33,9 @@ public record DoubleAttestations(List<DoubleAttestation> all) {
                         known.first().attestation().pair(), attestation.pair()));
   }
 
-  /** Returns whether the evidence is new and the list has capacity for it. */
+  /**
+   * Returns whether this evidence of two conflicting attestations should be added. It should if the list is not full and has no evidence yet against the same governor for the same network and generation.
+   */
   boolean wants(DoubleAttestation found) {
     return all.size() < MAX && !accuse(found.first().attestation());
   }

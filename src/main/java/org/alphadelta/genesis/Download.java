@@ -77,8 +77,7 @@ public final class Download<P> {
   }
 
   /**
-   * Verifies a received chunk. It is accepted from any peer that was asked for it, even after a
-   * timeout.
+   * Verifies a received chunk of a genesis file against the hash that the governors signed. Any peer that was asked for the chunk may deliver it, even after the request has timed out.
    */
   public Taken take(P from, Chunk chunk) {
     Piece piece = chunk.piece();

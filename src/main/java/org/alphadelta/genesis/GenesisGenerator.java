@@ -65,9 +65,7 @@ public final class GenesisGenerator {
   }
 
   /**
-   * Returns the root nodes of the state trees at height 0. If the parameters do not list the
-   * accounts but refer to them by hash, the accounts tree's root is a placeholder that holds only
-   * that hash.
+   * Returns the root nodes of a chain's state trees at height 0. A large genesis stores its accounts separately, and its parameters hold only their root hash. The root node of the accounts tree is then a placeholder with just that hash.
    */
   public static List<StateNode> roots(GenesisParameters parameters) {
     List<StateNode> roots =

@@ -106,8 +106,7 @@ public final class GenesisState {
   }
 
   /**
-   * Returns the event that records that the stored genesis for the network and generation of {@code
-   * pins} is damaged. The list is empty if this node never accepted such a genesis.
+   * Returns the journal event to write when this node's stored copy of a genesis is found damaged. {@code pins} gives the network and generation of that genesis. The list is empty if this node never accepted a genesis for them.
    */
   public List<GenesisEvent> quarantine(Pins pins, String reason) {
     return accepted(pins.network(), pins.generation()).stream()

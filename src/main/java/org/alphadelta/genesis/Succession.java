@@ -27,8 +27,7 @@ public sealed interface Succession {
   int MAX_UPGRADES = 64;
 
   /**
-   * A verified series of upgrades. The governors that the operator trusts ({@code pinned}) vouch
-   * for the first certificate, and each certificate names the governors that vouch for the next.
+   * A verified sequence of consecutive network upgrades, with one certificate each. The first certificate is verified against the governors that the operator trusts ({@code pinned}). Each later certificate is verified against the new governors that the previous one names.
    */
   record Line(Pins pinned, List<UpgradeCertificate> certificates) implements Succession {
     public Line {
@@ -89,10 +88,8 @@ public sealed interface Succession {
   }
 
   /**
-   * Builds the longest verified series of upgrades from unordered certificates, up to {@link
-   * #MAX_UPGRADES}. Certificates that do not continue the series are skipped.
-   *
-   * @param source the id of the chains that the series starts from, if it is known
+   * Picks from unordered certificates the longest sequence of consecutive, valid upgrades, at most {@link #MAX_UPGRADES}. The first must be approved by the governors in {@code pins}. Certificates that do not fit the sequence are skipped.
+   * @param source the id of the chains that the first upgrade starts from, if it is known
    */
   static Succession longest(
       Pins pins,
@@ -125,10 +122,7 @@ public sealed interface Succession {
   }
 
   /**
-   * Orders upgrade certificates for sending to a peer that runs the chains {@code pair}. The most
-   * useful comes first, because a message may have space for only one. First is the upgrade away
-   * from the peer's chains. Second is the upgrade that created the peer's generation, which may
-   * contradict the certificate that the peer holds. Later upgrades follow.
+   * Orders upgrade certificates for sending to a peer that runs the chains {@code pair}. A message may have space for only one, so the most useful comes first: the certificate of the upgrade that replaces the peer's chains. Second is the certificate of the upgrade that created the peer's generation, because the peer may hold a conflicting one. The certificates of later upgrades follow.
    */
   static List<UpgradeCertificate> from(
       GenesisPairId pair, Collection<UpgradeCertificate> certificates) {

@@ -12,9 +12,7 @@ import org.alphadelta.governance.GovernorEvent.StatusRecorded;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 
 /**
- * Converts a {@link GovernorState} back into events that rebuild it: one for each proposal, vote,
- * readiness report, closure and parameter file. The state does not store a voter's role or the
- * chain of a parameter file, so the events carry placeholders in those two fields.
+ * Converts a {@link GovernorState} back into events that rebuild it: one for each proposal, vote, readiness report, closing of a proposal, and stored parameter file. Two event fields get placeholder values because the state does not keep them: a voter's role, and the chain that a parameter file was stored for.
  */
 final class CompactedEvents {
   private static final Hash NO_CHAIN = Hash.of(new byte[Hash.LENGTH]);

@@ -146,7 +146,9 @@ public final class GovernanceState {
     return new GovernanceState(proposals, votes, readiness.plus(key, attested), closures);
   }
 
-  /** Returns this state without the votes and readiness attestations of a proposal. */
+  /**
+   * Returns this state without the votes and readiness reports of an upgrade proposal.
+   */
   GovernanceState withoutVotes(Hash proposal) {
     return new GovernanceState(
         proposals,

@@ -19,11 +19,8 @@ public sealed interface GovernorCommand {
 
   /**
    * Asks this validator to vote on an upgrade proposal, on behalf of the operator.
-   *
-   * @param context the earliest block that can include the vote
-   * @param rebuilt the hashes of the proposed genesis blocks, just computed from the local
-   *     parameter files. Only a Yes needs them. An earlier computation is not enough, because the
-   *     files may have been lost since.
+   * @param context describes the earliest block that can include the vote
+   * @param rebuilt the hashes of the proposed genesis blocks, which only a Yes vote needs. The caller must compute them from the local parameter files for each vote, to prove that the node still has those files.
    */
   record CastVote(
       GovernanceContext context,

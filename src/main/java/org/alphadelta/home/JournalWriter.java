@@ -27,7 +27,9 @@ final class JournalWriter implements AutoCloseable {
     this.batch = journal.createWriteBatch();
   }
 
-  /** Adds a record to the stream that Akka knows by this number. */
+  /**
+   * Adds a record to a journal stream. {@code stream} is the number that Akka's LevelDB plugin uses in its keys instead of the stream's name.
+   */
   void put(int stream, JournalRecord record) {
     put(AkkaKey.record(stream, record.sequence()), AkkaEnvelope.of(record));
   }

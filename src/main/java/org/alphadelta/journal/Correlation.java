@@ -25,7 +25,9 @@ public record Correlation(Subject subject, Hash id) implements Canonical {
     UPGRADE,
     JOIN;
 
-    /** The field type for codecs. */
+    /**
+     * Lets a codec encode this enum as a numeric field.
+     */
     public static final FieldType<Subject> TYPE = Numbered.type("subject", Subject.class);
 
     @Override

@@ -10,7 +10,9 @@ import org.alphadelta.genesis.GenesisEvent.GenesisAccepted;
 import org.alphadelta.genesis.GenesisEvent.GenesisAttested;
 import org.alphadelta.genesis.GenesisEvent.GenesisImported;
 
-/** Codecs of stream {@code genesis}. */
+/**
+ * The codecs for the journal stream {@code genesis}, which records when this node imported, accepted or signed a genesis.
+ */
 final class GenesisCodecs {
   static final List<EventCodec<?>> ALL =
       EventCodec.family(

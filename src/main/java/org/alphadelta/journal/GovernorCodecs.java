@@ -16,7 +16,9 @@ import org.alphadelta.governance.GovernorEvent.TallyRecorded;
 import org.alphadelta.governance.GovernorEvent.VoteCast;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 
-/** Codecs of stream {@code governor}. */
+/**
+ * The codecs for the journal stream {@code governor}, which records upgrade proposals, the votes on them and their status.
+ */
 final class GovernorCodecs {
   static final List<EventCodec<?>> ALL =
       EventCodec.family(

@@ -93,8 +93,7 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
   }
 
   /**
-   * Returns a copy with {@code position} as the newest record of its stream. Returns this anchor if
-   * it already has that record or a later one.
+   * Returns a copy that records {@code position} (a sequence number and hash) as the end of its journal stream. Returns this object unchanged if it already has the same or a higher sequence number for that stream.
    */
   public JournalAnchor with(LinkChain position) {
     if (of(position.stream())

@@ -60,10 +60,8 @@ public record LinkChain(String stream, long sequence, Hash link) implements Cano
   }
 
   /**
-   * Returns the position after one more record.
-   *
-   * @throws IllegalStateException if the record does not follow this position; the journal must
-   *     then not be continued
+   * Returns the stream's position (last sequence number and hash) after {@code linked} is appended.
+   * @throws IllegalStateException if the record is not the stream's next one or has a wrong hash; the caller must then write nothing more to the journal
    */
   public LinkChain after(Linked<?> linked) {
     JournalRecord record = linked.record();

@@ -12,7 +12,9 @@ import org.alphadelta.journal.NodeEvent.SignStateCreated;
 import org.alphadelta.journal.NodeEvent.SignStateEnded;
 import org.alphadelta.journal.NodeEvent.SignStateRaised;
 
-/** Codecs of stream {@code node}. */
+/**
+ * The codecs for the journal stream {@code node}, which records the node's starts and stops and changes to where its key may sign.
+ */
 final class NodeCodecs {
   static final List<EventCodec<?>> ALL =
       List.of(

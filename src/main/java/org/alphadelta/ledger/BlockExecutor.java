@@ -27,10 +27,7 @@ public final class BlockExecutor {
 
   /**
    * A proposed block, still encoded.
-   *
-   * @param fresh whether no quorum has voted for it yet. Only then is its timestamp checked against
-   *     the local clock. Otherwise one slow clock could stall validators that are locked on the
-   *     block.
+   * @param fresh true if no quorum has voted for the block yet. Only a fresh block's timestamp is checked against the local clock. Checking other blocks too would let one slow clock stall the validators that are locked on such a block.
    */
   public record Candidate(long height, Hash id, Bytes body, boolean fresh) {}
 

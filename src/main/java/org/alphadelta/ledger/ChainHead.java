@@ -92,8 +92,7 @@ public record ChainHead(
   }
 
   /**
-   * Returns a copy of this chain head that uses {@code stored}, the same state as loaded from the
-   * block store.
+   * Returns a copy of this chain head with its state replaced by {@code stored}, which has the same content but reads it from the block store on demand. Used after the block has been stored.
    */
   ChainHead in(ChainState stored) {
     return new ChainHead(origin, height, hash, timeMillis, stored, committee, anchor, split);

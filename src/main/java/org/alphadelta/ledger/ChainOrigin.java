@@ -24,8 +24,7 @@ public record ChainOrigin(
   }
 
   /**
-   * Returns a copy of this genesis data that uses {@code stored}, the same state as loaded from the
-   * block store.
+   * Returns a copy with the genesis state replaced by {@code stored}, which has the same content but reads it from the block store on demand.
    */
   public ChainOrigin in(ChainState stored) {
     return new ChainOrigin(genesis, parameters, founders, stored);

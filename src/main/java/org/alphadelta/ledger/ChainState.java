@@ -93,8 +93,7 @@ public final class ChainState {
   }
 
   /**
-   * Returns a state with the same content that reads its entries from the given trees in the block
-   * store.
+   * Returns an equal state that reads its entries from the block store on demand. {@code stored} are this state's trees, as the store returned them after writing them.
    */
   public ChainState in(List<StateTree> stored) {
     ChainState same = new ChainState(network, kind, stored, governance);

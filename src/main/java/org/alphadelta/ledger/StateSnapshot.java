@@ -53,9 +53,7 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
   }
 
   /**
-   * Verifies the snapshot, and returns empty if a node may start from it. No earlier blocks are
-   * needed, because a chain's committee changes at most once. The genesis committee ({@code
-   * founders}) and the snapshot's proof of that change suffice.
+   * Verifies the snapshot, and returns empty if a node may start from it. No earlier blocks are needed, because a chain's committee changes at most once, in an upgrade. The block was thus signed either by the genesis committee ({@code founders}) or by the later committee that the snapshot's {@link SplitProof} proves.
    */
   public Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
     Header header = header();

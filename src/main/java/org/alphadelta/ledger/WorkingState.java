@@ -48,8 +48,7 @@ final class WorkingState {
   }
 
   /**
-   * The values that are fixed before a block's first transaction runs: the initial governance
-   * state, the upgrade approved at this height, and the next committee.
+   * The result of deciding the upgrade proposals that are due at a block's height, which happens before its first transaction runs. It holds the resulting governance state, the id of the approved proposal if any, and the committee of the next height.
    */
   private record Start(
       GovernanceState governance, Optional<Hash> upgrade, Committee nextCommittee) {}

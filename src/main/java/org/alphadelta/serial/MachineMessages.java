@@ -17,7 +17,9 @@ import org.alphadelta.serial.proto.MachineRoster;
 import org.alphadelta.serial.proto.MachineSubmit;
 import org.alphadelta.serial.proto.MachineVote;
 
-/** Codecs for the messages between the machines of a clustered validator and their coordinator. */
+/**
+ * Codecs for the messages within a clustered validator, which is one validator that runs on several machines. The messages travel between the machines and the actor that coordinates which of them signs.
+ */
 final class MachineMessages {
 
   static final List<MessageCodec<?, ?>> ALL =
@@ -104,7 +106,9 @@ final class MachineMessages {
         refs.read(fields.getReplyTo()));
   }
 
-  /** Returns a codec that encodes a payload with its type tag, as in a transaction. */
+  /**
+   * Returns a codec for a transaction's operation, such as a transfer or a vote. It writes the same type tag and fields as an encoded transaction does.
+   */
   private static Codec<Payload> payload() {
     return Codec.of(
         "payload",

@@ -62,8 +62,7 @@ public record Cost(int checks, int reads, int writes) {
   }
 
   /**
-   * Returns the work for a message that needs {@code checks} signature checks and one synced write
-   * to the consensus log.
+   * Returns the cost of a message that needs {@code checks} signature checks and one write, with fsync, to the consensus write-ahead log.
    */
   static Cost logged(int checks) {
     return new Cost(checks, 0, 1);

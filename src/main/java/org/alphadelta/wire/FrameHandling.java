@@ -138,7 +138,9 @@ enum FrameHandling {
       this.phases = EnumSet.of(first, more);
     }
 
-    /** Returns whether frames of this family are accepted in a phase. */
+    /**
+     * Returns whether a connection in this phase accepts the kinds of frame in this group.
+     */
     boolean isTakenIn(Phase phase) {
       return phases.contains(phase);
     }

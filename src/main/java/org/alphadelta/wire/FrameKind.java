@@ -216,7 +216,9 @@ public enum FrameKind {
     return handling.cost().nanos(items);
   }
 
-  /** Returns whether this destination receives messages of this kind. */
+  /**
+   * Returns whether incoming messages of this kind are delivered to {@code destination}, a component of this node.
+   */
   public boolean isFor(Destination destination) {
     return handling.isFor(destination);
   }

@@ -31,8 +31,7 @@ public final class FrameReader {
   private int end;
 
   /**
-   * The total length of the frame that is being received and has passed the checks of kind and
-   * length, or 0 if there is none.
+   * The total length in bytes of the frame that is being received. It is 0 until that frame's kind and length have been accepted.
    */
   private int target;
 

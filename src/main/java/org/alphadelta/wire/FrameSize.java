@@ -44,9 +44,10 @@ record FrameSize(
   }
 
   /**
-   * Returns the size limits for a frame that any peer may send unsolicited, with up to {@link
-   * Limits#UNASKED_BYTES}. In response to a {@code question} request, the peer may send {@code
-   * answers} such frames with up to {@code most} bytes each.
+   * Returns the size limits for a kind of frame that may arrive with or without a request. Without one, any peer may send up to {@link Limits#UNASKED_BYTES}.
+   * @param question the kind of request that this frame responds to
+   * @param answers the maximum number of response frames per request
+   * @param most the maximum size of each response frame, in bytes
    */
   static FrameSize smallOrAnswers(FrameHandling question, int answers, int most) {
     int small = Math.min(most, Limits.UNASKED_BYTES);

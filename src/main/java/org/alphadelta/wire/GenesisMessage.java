@@ -72,7 +72,9 @@ public sealed interface GenesisMessage extends PeerMessage
       attestations = Bounds.limited(attestations, Limits.MAX_ATTESTATIONS);
     }
 
-    /** Distributes all attestations over as many frames as needed. */
+    /**
+     * Splits a list of attestations (signatures over the genesis hashes) into messages that each fit in one frame.
+     */
     public static List<Attestations> batches(List<SignedAttestation> attestations) {
       return Batches.split(
               attestations, Limits.MAX_ATTESTATIONS, Limits.ATTESTATIONS_BYTES - Limits.SMALL_BYTES)

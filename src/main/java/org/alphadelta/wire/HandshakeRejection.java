@@ -12,7 +12,9 @@ public sealed interface HandshakeRejection extends Rejection {
   record Fault(RefusalCode refusal, String code, String found, String expected)
       implements HandshakeRejection {}
 
-  /** This node's {@link Admission} refused the dialer. */
+  /**
+   * This node refused an incoming connection, because its {@link Admission} policy did not accept the dialer.
+   */
   record NotAdmitted(HandshakeMessage.Refusal refusal) implements HandshakeRejection {
     @Override
     public String code() {
@@ -87,7 +89,7 @@ public sealed interface HandshakeRejection extends Rejection {
   }
 
   /**
-   * Rejects a granted scope (the set of allowed messages) that does not match the dialer's request.
+   * The dialer's rejection of a welcome message. The listener has granted a scope (the set of allowed messages) that does not fit what the dialer asked for.
    */
   static Fault wrongScope(Scope scope, Wanted wanted) {
     return new Fault(

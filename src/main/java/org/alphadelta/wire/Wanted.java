@@ -49,7 +49,9 @@ public sealed interface Wanted extends Canonical {
 
   int generation();
 
-  /** Returns the chain id that the handshake signatures of this connection are bound to. */
+  /**
+   * Returns the chain id that both sides include in their handshake signatures, so that the signatures are valid for no other chain. For a {@link Pair}, it is the id of the Alpha chain.
+   */
   ChainId chain();
 
   default Optional<GenesisPairId> pairId() {

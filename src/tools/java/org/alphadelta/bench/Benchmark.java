@@ -50,7 +50,9 @@ abstract class Benchmark implements Callable<Integer> {
     return ExitCode.DONE;
   }
 
-  /** Prints one figure per line, prefixed with the names of the objects that contain it. */
+  /**
+   * Prints a JSON report as text, one value per line. A nested value is prefixed with the names of the JSON objects that contain it.
+   */
   private static void print(PrintWriter out, String prefix, JsonNode figures) {
     for (Map.Entry<String, JsonNode> figure : figures.properties()) {
       String name = prefix + figure.getKey().replace('_', ' ') + ": ";

@@ -32,7 +32,9 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
   /** A request to persist events. The reply is sent once all are durable. */
   record Record(List<GovernorEvent> events, ActorRef<Done> replyTo) {}
 
-  /** Holds the future that completes when recovery has finished. */
+  /**
+   * Holds the future that completes when the actor has recovered its state from the journal.
+   */
   record Recovery(CompletableFuture<Recovered> end) {}
 
   /**

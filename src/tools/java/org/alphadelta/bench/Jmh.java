@@ -51,7 +51,9 @@ final class Jmh {
     }
   }
 
-  /** Generates the harness and returns the paths of its source files. */
+  /**
+   * Generates the Java code with which JMH runs {@link TimedPart}, and returns the paths of the generated source files.
+   */
   private static List<String> generate(Path folder) throws IOException {
     RFGeneratorSource source = new RFGeneratorSource();
     source.processClasses(TimedPart.class);

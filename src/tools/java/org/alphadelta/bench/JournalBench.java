@@ -41,7 +41,9 @@ final class JournalBench extends Benchmark {
   /** The number of proposals that are written and recovered first, to warm up the JIT compiler. */
   private static final int WARM_UP = 200;
 
-  /** The default number of events between a node's snapshots. */
+  /**
+   * The number of journal events after which a real node, by default, saves a snapshot of an actor's state.
+   */
   private static final int SNAPSHOT_EVENTS = 10_000;
 
   @Option(

@@ -117,8 +117,7 @@ final class Senders {
   }
 
   /**
-   * Takes back a transfer that was refused or not sent. {@link #next} returns it again the next
-   * time that it picks the same node.
+   * Keeps a transfer that was refused or not sent, so that it can be sent later. {@link #next} returns this transfer again when it is the same node's turn.
    */
   synchronized void takeBack(Transfer transfer) {
     refused.put(transfer.account(), transfer.signed());

@@ -5,8 +5,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Identifies a generation of a network, such as {@code testnet g1}. Each upgrade starts a new
- * generation.
+ * A network and its generation number, such as {@code testnet g1}. The number counts how often an upgrade has replaced the network's genesis, starting from 0.
  */
 public record Generation(NetworkId network, int number) {
 

@@ -71,7 +71,9 @@ public final class HomeAudit {
     lost.addAll(reported.conflicts());
   }
 
-  /** Describes the blocks that were reported as final but are missing or differ. */
+  /**
+   * Describes the blocks that a node reported as decided during the test, but that are now missing or different on some node's disk.
+   */
   public List<String> lost() {
     return List.copyOf(lost);
   }
@@ -161,8 +163,7 @@ public final class HomeAudit {
   }
 
   /**
-   * Checks that no block was lost after a node reported it as final. The block must be stored by
-   * every node that reported it, and by every other node that has reached its height.
+   * Checks that no block was lost after a node reported it as decided. The block must be stored by every node that reported it, and by every other node that has reached its height.
    */
   private void kept(ChainKind kind, Map<String, List<Hash>> byName, ReportedBlocks reported) {
     reported

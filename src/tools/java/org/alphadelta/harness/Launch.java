@@ -38,7 +38,9 @@ public record Launch(
     options = List.copyOf(options);
   }
 
-  /** Reads the settings from system properties, some of which the launcher script sets. */
+  /**
+   * Creates the settings for launching nodes from this JVM's system properties: the Java installation, the class path and the JVM options. The {@code adn} launcher script sets some of these properties.
+   */
   public static Launch of(Properties properties, int javaFeature) {
     String classPath = withoutTools(properties.getProperty("java.class.path", ""));
     List<String> options = new ArrayList<>();
@@ -137,10 +139,8 @@ public record Launch(
   }
 
   /**
-   * Returns the command line of a node.
-   *
-   * @param archivist whether this node writes the class-data archive on exit, if there is no valid
-   *     archive
+   * Returns the command line that starts a node.
+   * @param archivist whether this node writes the JVM's class-data archive when it exits, unless a valid archive exists. The archive speeds up later node starts.
    */
   public List<String> node(Path home, boolean archivist) {
     return adn(List.of("start", "--home", home.toString()), archivist);

@@ -207,7 +207,9 @@ public final class LiveNetwork implements AutoCloseable {
     return members;
   }
 
-  /** Returns the committee of the genesis, in which every member is a governor. */
+  /**
+   * Returns the committee of the genesis. Every member is a governor, which means that its vote counts towards approving an upgrade.
+   */
   public Committee committee() {
     return Committee.of(members.stream().map(m -> new Member(m.key(), Role.GOVERNOR)).toList());
   }
@@ -236,7 +238,9 @@ public final class LiveNetwork implements AutoCloseable {
     start(member, launch.node(member.home(), member.equals(members.getFirst())), more);
   }
 
-  /** Starts a node through another main class. */
+  /**
+   * Starts a node with {@code main} in place of its normal main class, and with {@code options} as additional JVM options.
+   */
   public synchronized void start(LiveMember member, Class<?> main, List<String> options) {
     start(member, launch.node(member.home(), main, options), Map.of());
   }

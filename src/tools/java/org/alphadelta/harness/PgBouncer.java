@@ -14,14 +14,16 @@ public record PgBouncer(Process process, int port) implements AutoCloseable {
   public static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
 
   /**
-   * Starts a pooler in front of the given server port. It ignores the startup parameters that a
-   * node sends, so that the node can connect.
+   * Starts PgBouncer in front of the PostgreSQL server on port {@code server}. PgBouncer is told to ignore the session parameters that a node sends when it connects, because it would otherwise reject the connection.
    */
   public static PgBouncer before(int server) throws IOException {
     return before(server, "options,extra_float_digits,search_path");
   }
 
-  /** Starts a pooler that ignores these startup parameters and rejects other unknown parameters. */
+  /**
+   * Starts PgBouncer in front of the PostgreSQL server on port {@code server}.
+   * @param ignored the comma-separated session parameters that PgBouncer ignores when a client connects. It rejects a client that sends any other parameter that it does not know.
+   */
   public static PgBouncer before(int server, String ignored) throws IOException {
     int port = Ports.free(1, server).getFirst();
     Path users = Files.writeString(readable("users"), "\"adn\" \"\"\n");

@@ -237,7 +237,9 @@ public final class Postgres implements AutoCloseable {
     return port;
   }
 
-  /** Starts the server again. */
+  /**
+   * Starts the stopped server on its existing data directory, and waits until it accepts connections.
+   */
   public void begin() {
     asOwner("pg_ctl", "-D", data(), "-w", "-l", folder.resolve("log").toString(), "start");
   }

@@ -78,7 +78,9 @@ public record ProposedUpgrade(
         proposals(proposer).getFirst().proposalId().hex(), target, activation, pacemaker);
   }
 
-  /** Returns the network and generation to which tests upgrade the given chains. */
+  /**
+   * Returns the network and generation number of the chains that replace {@code source} in a test upgrade. A testnet becomes mainnet generation 0. Any other network keeps its name and raises its generation number by one.
+   */
   public static Generation successor(GenesisPairId source) {
     return source.network() == NetworkId.TESTNET
         ? new Generation(NetworkId.MAINNET, 0)

@@ -11,7 +11,9 @@ import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 
-/** The blocks that nodes reported as final, with the reporting nodes. Thread-safe. */
+/**
+ * The blocks that nodes reported as decided during a test, and which nodes reported each. {@link HomeAudit} later checks that these blocks are still on disk. Thread-safe.
+ */
 public final class ReportedBlocks {
   /** The first hash that was reported for a height, and the nodes that reported it. */
   record Report(Hash hash, Set<String> reporters) {}

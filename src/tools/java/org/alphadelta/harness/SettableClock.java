@@ -18,7 +18,10 @@ public record SettableClock(Path library, Path setting) {
   private static final Path LIBRARIES = Path.of("/usr/lib");
   private static final int DEPTH = 4;
 
-  /** Returns a clock without an offset, or empty if the library is not installed. */
+  /**
+   * Returns a clock that initially shows the true time, or empty if libfaketime is not installed.
+   * @param setting the file in which the clock's offset is kept
+   */
   public static Optional<SettableClock> at(Path setting) {
     Optional<SettableClock> clock = installed().map(found -> new SettableClock(found, setting));
     clock.ifPresent(c -> c.set(Duration.ZERO));

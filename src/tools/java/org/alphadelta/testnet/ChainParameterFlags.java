@@ -10,7 +10,9 @@ import picocli.CommandLine.Option;
  * after the upgrade. Periods are counted in Alpha blocks.
  */
 final class ChainParameterFlags {
-  /** The number of blocks allowed between drafting a proposal and its inclusion in a block. */
+  /**
+   * The number of blocks that is added when the test computes an upgrade's activation height. It allows for the blocks that pass until the upgrade proposal is included in a block.
+   */
   static final long MARGIN = 16;
 
   private static final long LEAST_INTERVAL_MS = 50;

@@ -83,8 +83,7 @@ final class LateStep {
   }
 
   /**
-   * Configures a joining node to stay on the old chains. By default, the node would follow the
-   * upgrade certificate to the new chains.
+   * Configures a new node to stay on the old chains. By default, the node would move to the new chains once it has proof that the upgrade was approved.
    */
   private void stayOnPinnedChain(Participant joiner) {
     run.command(

@@ -27,8 +27,7 @@ final class SplitStep {
   private static final long ALONE = 2;
 
   /**
-   * In an upgrade, the Delta chain passes to a smaller committee. The test also checks this many
-   * Delta blocks before the last block of the original committee.
+   * How many of the Delta blocks that refer to an Alpha block below the activation height are checked. The test reads Delta backwards from its newest block until it has found this many.
    */
   private static final int BEFORE = 3;
 

@@ -9,13 +9,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 
 /**
- * The validators of a test scenario: the initial committee, and one validator that joins the new
- * chains after the upgrade.
- *
- * <p>The committee consists of governors, whose votes decide the upgrade, and public validators.
- * One public validator votes Yes and becomes a governor of the new chains. The number of governors
- * is chosen so that their Yes votes only just reach the required 67 %. With one Yes vote fewer, the
- * proposal fails.
+ * The validators of a test scenario: the initial committee, and one validator that joins the new chains after the upgrade. <p>The committee members whose votes decide the upgrade are called governors. The other members are called public validators. One public validator votes Yes and becomes a governor of the new chains. An upgrade needs Yes votes from 67 % of the governors. The number of governors is chosen so that the upgrade would fail with one Yes vote fewer.
  */
 record Validators(List<Validator> all, boolean approved) {
   /**
@@ -47,8 +41,7 @@ record Validators(List<Validator> all, boolean approved) {
   }
 
   /**
-   * Returns a copy in which the node that joins later is not a validator. It only observes the old
-   * chains.
+   * Returns a copy in which the node that joins after the upgrade is not a validator. That node follows the old chains and never signs.
    */
   Validators withObserver() {
     List<Validator> changed = new ArrayList<>(founders());
@@ -58,8 +51,7 @@ record Validators(List<Validator> all, boolean approved) {
   }
 
   /**
-   * Returns the largest number of governors among whom {@code yes} votes still make up 67 %. At
-   * least one of the {@code members} validators is left as a non-governor.
+   * Returns how many validators to make governors, whose votes decide an upgrade. The result is the largest number of which {@code yes} votes are still the required 67 %. At least one of the {@code members} validators remains a non-governor.
    */
   private static int governors(int members, int yes) {
     int governors = yes;
@@ -134,7 +126,9 @@ record Validators(List<Validator> all, boolean approved) {
     return all.stream().filter(v -> v.role(pair).equals(Optional.of(role))).toList();
   }
 
-  /** Returns the number of governors that must vote Yes to reach 67 %. */
+  /**
+   * Returns the number of Yes votes that the upgrade needs: 67 % of the initial committee's governors (the validators whose votes decide an upgrade).
+   */
   int needed() {
     return needed(with(0, Role.GOVERNOR).size());
   }

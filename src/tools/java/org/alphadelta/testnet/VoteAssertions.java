@@ -37,7 +37,9 @@ final class VoteAssertions {
         form.formatted(brief(id), pair.generation(), activation) + " with the drafted hashes");
   }
 
-  /** Checks that no vote is counted yet and that the proposal can pass. */
+  /**
+   * Checks the tally of an upgrade proposal before voting starts. All {@code needed} Yes votes must still be missing, and approval must still be possible.
+   */
   static Check openTally(TallyJson tally, int needed) {
     boolean ok = tally.needed() == needed && tally.missing() == needed && tally.canStillPass();
     return Check.of(

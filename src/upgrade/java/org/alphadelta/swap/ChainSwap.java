@@ -51,7 +51,9 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   private final TimerScheduler<Command> timers;
   private final RetryBackoff backoff = new RetryBackoff();
 
-  /** Returns the state before the first event. */
+  /**
+   * Returns the actor's initial, empty state, onto which its journal events are replayed.
+   */
   public static Journaled<ChainSwapEvent, ChainSwapState> start() {
     return Journaled.start(STREAM, ChainSwapState.EMPTY, ChainSwapState::after);
   }
@@ -131,8 +133,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   }
 
   /**
-   * Resends the responses to a command that produced no new events, because the sender may have
-   * missed them.
+   * Handles a command that produced no new events. The notifications that belong to the command are sent to the node again, because it may have missed them.
    */
   private void repeat(ChainSwapState state, Command command) {
     switch (command) {

@@ -131,7 +131,9 @@ public final class ChainSwapState {
     return line().stream().filter(u -> u.step().isStarted()).reduce((earlier, later) -> later);
   }
 
-  /** Returns the upgrade with which this validator left the chain pair {@code source}, if any. */
+  /**
+   * Returns the approved upgrade that moves this validator from the Alpha and Delta chains {@code source} to new chains, if there is one. The upgrade may still be in progress.
+   */
   public Optional<Upgrade> leaving(GenesisPairId source) {
     return line().stream().filter(u -> u.source().equals(source)).findFirst();
   }
@@ -152,8 +154,7 @@ public final class ChainSwapState {
   }
 
   /**
-   * Returns whether an upgrade to mainnet has finished here, so that the mainnet build must take
-   * over the home.
+   * Returns whether this node has finished its part of an upgrade to mainnet. If so, the mainnet build of adn must run this node's home directory from now on.
    */
   public boolean isHandedOver() {
     return line().stream().anyMatch(u -> u.step() == UpgradeStep.HANDED_OVER);

@@ -52,7 +52,9 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     HEAP_TOO_SMALL(9, "heap-too-small"),
     CLOCK_WRONG(10, "clock-wrong");
 
-    /** The field type for codecs. */
+    /**
+     * Encodes this enum as a field of a {@code Codec}.
+     */
     public static final FieldType<Kind> TYPE = Numbered.type("obstacle", Kind.class);
 
     private final int number;
@@ -206,9 +208,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   /**
-   * Returns an obstacle if no installed build of adn can run the network that an upgrade leads to.
-   * For mainnet, the launcher (if there is one) must have the mainnet jar. Any other network must
-   * be supported by this build.
+   * Returns a reason to block an upgrade if no installed build of adn can run the network that it leads to. For mainnet, the launcher that started this node (if any) must have the mainnet jar. Any other network must be supported by this build.
    */
   static Optional<Obstacle> ofBuilds(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, GenesisPairId target) {

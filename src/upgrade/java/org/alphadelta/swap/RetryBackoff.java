@@ -36,7 +36,7 @@ final class RetryBackoff {
   }
 
   /**
-   * Returns the minimum delay before the next retry, given that the last attempt took {@code took}.
+   * Returns the minimum delay before an upgrade is retried. It is {@link #SHARE} times {@code took}, the duration of the last attempt.
    */
   static Duration least(Duration took) {
     return took.multipliedBy(SHARE);

@@ -19,7 +19,9 @@ import org.alphadelta.swap.ChainSwapEvent.Preflighted;
 import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
-/** Codecs of stream {@code succession}. */
+/**
+ * The codecs of the events that record the steps of an upgrade. These events form the journal stream {@code succession}.
+ */
 public final class SwapCodecs {
   public static final List<EventCodec<?>> ALL =
       EventCodec.family(

@@ -40,8 +40,7 @@ public final class SwapFiles {
   private static final int INFO_LIMIT = 64 * 1024;
 
   /**
-   * The disk space in bytes that an upgrade needs in addition to the new genesis. It covers the
-   * signing states, the attestation, the upgrade certificate and the journal events.
+   * The disk space in bytes that an upgrade needs in addition to the new genesis. It covers the files that prevent double signing, this validator's signature over the new genesis, the upgrade certificate and the journal events.
    */
   private static final long SPARE_BYTES = 256 * 1024;
 
@@ -150,14 +149,15 @@ public final class SwapFiles {
     return directory(pair).genesis().map(found -> found.canonical().length()).orElse(0);
   }
 
-  /** Deletes the temporary files of a preflight whose process was killed. */
+  /**
+   * Deletes the test files that the node writes to check its directories before an upgrade. They are left behind if the process is killed during that check.
+   */
   void clearProbes() {
     probe.clear();
   }
 
   /**
-   * Verifies an upgrade certificate against the governors of {@code source}, the chains that the
-   * upgrade starts from. The governors are read from this node's stored genesis of those chains.
+   * Verifies an upgrade certificate against the governors (the validators whose votes approve upgrades) of {@code source}, the chains that the upgrade starts from. The governors are read from this node's stored genesis of those chains, or else from the operator's list of trusted governors.
    */
   public UpgradeVerdict verify(GenesisPairId source, UpgradeCertificate certificate) {
     Pins trusted =
@@ -172,13 +172,17 @@ public final class SwapFiles {
         certificate, trusted, Optional.of(source), environment.verifier());
   }
 
-  /** Stores a certificate durably. */
+  /**
+   * Durably stores an upgrade certificate, the proof that an upgrade was approved.
+   */
   public void keep(UpgradeCertificate certificate) {
     certificates.keep(certificate);
     environment.disk().syncDirectory(environment.home().certificates());
   }
 
-  /** Stores the certificate of an activated upgrade, then rebuilds both genesis blocks. */
+  /**
+   * Stores the certificate that proves an upgrade's approval. Then rebuilds the new Alpha and Delta genesis blocks and compares them with the approved proposal.
+   */
   public RebuiltPair check(Upgrade upgrade) {
     try {
       keep(upgrade.proof());
@@ -189,8 +193,7 @@ public final class SwapFiles {
   }
 
   /**
-   * Writes the files that the target chain pair needs before it can run. Returns the obstacle, if
-   * any.
+   * Writes the files that the upgrade's new Alpha and Delta chains need before they can start. Returns the reason why the upgrade is blocked, or empty on success.
    */
   public Optional<Obstacle> place(Upgrade upgrade) {
     try {
@@ -297,8 +300,7 @@ public final class SwapFiles {
   }
 
   /**
-   * Prepares the home for the mainnet build by durably writing {@code upgrade-info.json} and {@code
-   * chains/current}. Returns the obstacle, if any.
+   * Writes the last files of an upgrade to mainnet, so that the mainnet build of adn can take over the home directory. They include {@code upgrade-info.json} and {@code chains/current}, which names the chains to run. Returns the reason for a failure, or empty on success.
    */
   public Optional<Obstacle> handOver(Upgrade upgrade) {
     try {

@@ -193,7 +193,9 @@ record SwapRules(ChainSwapState state) {
         : SwapDecision.nothing();
   }
 
-  /** Blocks an upgrade, unless the same obstacle is already recorded. */
+  /**
+   * Returns the event that marks an upgrade as blocked by {@code obstacle}. Returns no event if the upgrade is already blocked by the same obstacle.
+   */
   private static SwapDecision block(Upgrade u, Obstacle obstacle) {
     return u.obstacle().filter(obstacle::equals).isPresent()
         ? SwapDecision.nothing()

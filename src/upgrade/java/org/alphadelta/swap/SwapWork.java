@@ -52,8 +52,7 @@ import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
 /**
- * The side effects of {@link ChainSwap}: the file work before a decision, and the notifications
- * after it. It is not thread-safe.
+ * Does the I/O for the upgrade actor, {@link ChainSwap}. Before the actor decides which events to persist, this class does the file work. After the events are persisted, it builds the notifications for the node. It is not thread-safe.
  */
 final class SwapWork {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
@@ -61,7 +60,9 @@ final class SwapWork {
   private final NodeEnvironment environment;
   private final SwapFiles files;
 
-  /** Selects the networks that this build can run. */
+  /**
+   * Tests whether this build of adn can run a given network, such as testnet or mainnet.
+   */
   private final Predicate<NetworkId> runs;
 
   /**
@@ -148,8 +149,7 @@ final class SwapWork {
   }
 
   /**
-   * Returns the reply to a repeated request to begin an upgrade. If the upgrade has already begun,
-   * the reply tells the node again to retire the old chains.
+   * Returns the reply to a repeated request to begin an upgrade. If the upgrade has already begun, the reply tells the node again that this validator is leaving the old chains. Otherwise there is no reply.
    */
   static Optional<Notification> answer(ChainSwapState state, Activate repeated) {
     return state.leaving(repeated.source()).map(SwapWork::retire);
@@ -187,9 +187,7 @@ final class SwapWork {
   }
 
   /**
-   * Returns how long the latest advance check of an upgrade (the preflight) took, for computing the
-   * retry delay. Returns zero if no proposal is waiting for approval, because the next retry then
-   * skips that check.
+   * Returns how long it last took to check whether this machine could carry out a proposed upgrade. A slow check lengthens the delay before the next retry. Returns zero if no proposal is waiting for approval, because the next retry then skips that check.
    */
   Duration lastPreflight(ChainSwapState state) {
     return pending(state).isEmpty() ? Duration.ZERO : lastPreflight;
@@ -283,9 +281,7 @@ final class SwapWork {
   }
 
   /**
-   * Checks whether this machine could carry out a proposed upgrade, at most once per retry. The
-   * check is repeated on every retry, because files can be lost and the disk can fill up before the
-   * upgrade is approved.
+   * Checks whether this machine could carry out a proposed upgrade. The upgrade actor retries on a timer, and the check runs at most once per retry. It is repeated because files can be lost and the disk can fill up before the upgrade is approved.
    */
   private Optional<SwapCommand> prepare(ChainSwapState state, Prepare c) {
     Hash proposal = c.proposal().id();

@@ -9,7 +9,9 @@ import org.alphadelta.actor.UpgradeProtocol.Occasion;
 public final class UpgradeStatusText {
   private UpgradeStatusText() {}
 
-  /** Returns the end of the sentence "The upgrade resumed ...". */
+  /**
+   * Describes what triggered the retry that unblocked an upgrade, such as "after an automatic retry". The text completes the sentence "The upgrade resumed ...".
+   */
   static String of(Occasion occasion) {
     return switch (occasion) {
       case TIME -> "after an automatic retry";

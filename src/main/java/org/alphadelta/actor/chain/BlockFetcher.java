@@ -34,7 +34,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   record Event(PeerConnection.Event event) implements Command {}
 
-  /** The ledger has stored a new block, from consensus or from sync. */
+  /**
+   * The ledger has stored a new block, which consensus decided or this actor fetched from a peer.
+   */
   record Advanced(ChainHead head) implements Command {}
 
   /**

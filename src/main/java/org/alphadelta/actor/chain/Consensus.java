@@ -56,15 +56,18 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   /** This validator leaves the chain and must never sign above this height. */
   record StopAfter(long height) implements Command {}
 
-  /** The block at this height has been executed, whether it came from consensus or from sync. */
+  /**
+   * The block at this height has been executed, whether it was decided by consensus or fetched from peers by block sync.
+   */
   record Settled(long height) implements Command {}
 
-  /** A commit certificate contains this verified vote, signed with this validator's own key. */
+  /**
+   * Reports a verified vote in a commit certificate that was signed with this validator's own key. Before consensus signs again, it checks that its record of signed messages is not behind this vote.
+   */
   record OwnSeen(SignedVote vote) implements Command {}
 
   /**
-   * An upgrade has split the committee at this height. The validators in {@code departed} have left
-   * this chain for the new chains.
+   * An upgrade was activated at this height. The validators in {@code departed} voted for it and have left for the new chains. The rest of the committee continues this chain.
    */
   record CommitteeSplit(long height, SortedSet<PublicKey> departed) implements Command {}
 

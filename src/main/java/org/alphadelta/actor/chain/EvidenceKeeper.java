@@ -80,7 +80,9 @@ public final class EvidenceKeeper
   private final ActorRef<Notification> node;
   private final SignatureVerifier verifier;
 
-  /** Returns the state before the first event. */
+  /**
+   * Returns this actor's initial state, with no evidence, to which the events of its journal stream are applied.
+   */
   public static Journaled<Offence, State> start(ChainKind kind) {
     return Journaled.start(Streams.evidence(kind), State.EMPTY, State::after);
   }

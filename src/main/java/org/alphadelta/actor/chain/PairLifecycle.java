@@ -71,10 +71,7 @@ record PairLifecycle(
   }
 
   /**
-   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The
-   * wait is zero in two cases where an upgrade is waiting for the block: before Delta's first
-   * block, and between an upgrade's activation on Alpha and the last Delta block of the pre-upgrade
-   * committee.
+   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The wait is zero whenever an upgrade may be waiting for the block. That applies to Delta's first block. It also applies after validators have left Alpha through an upgrade, until Delta has produced the last block that they must vote on.
    */
   Optional<Duration> deltaEmptyBlockInterval() {
     boolean split = alpha.filter(a -> a.split().isPresent()).isPresent();

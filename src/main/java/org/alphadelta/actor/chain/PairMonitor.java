@@ -38,7 +38,9 @@ final class PairMonitor {
     return liveness.getOrDefault(kind, Liveness.IDLE);
   }
 
-  /** Resets the round, because a new height has started. */
+  /**
+   * Resets the consensus round that is shown for a chain to 0. Called when the chain moves to a new height.
+   */
   void advanced(ChainKind kind) {
     rounds.put(kind, 0);
   }

@@ -46,9 +46,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private static final int SPARE_MIB = 512;
 
   /**
-   * A snapshot of an Alpha height can be written only once a Delta block refers to that height or a
-   * later height. This is the number of Alpha blocks for which a pending snapshot waits for Delta.
-   * After that, a newer Alpha height may replace it.
+   * How many Alpha blocks a pending snapshot waits for Delta before a newer snapshot may replace it. The wait is needed because a snapshot of an Alpha height can be written only once a Delta block refers to that height or a later one.
    */
   private static final int ANCHOR_LAG = 10;
 

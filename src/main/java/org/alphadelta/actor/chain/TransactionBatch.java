@@ -38,7 +38,9 @@ sealed interface TransactionBatch {
   /** Reports that a transaction has an invalid signature. */
   void forged(Rejection reason);
 
-  /** Reports that the batch has been handled completely. */
+  /**
+   * Called by the {@link TransactionRelay} when it has finished with this batch.
+   */
   void done();
 
   /** Transactions that a peer gossiped. */

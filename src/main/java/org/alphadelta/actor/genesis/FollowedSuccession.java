@@ -69,8 +69,7 @@ final class FollowedSuccession {
   }
 
   /**
-   * Returns the sequence of upgrade certificates that leads from the generation in the pin file to
-   * the generation that this node joins.
+   * Returns the certificates of the successive upgrades that lead from the genesis that the operator trusts to the genesis that this node joins.
    */
   Succession.Line joined() {
     return joined;
@@ -81,9 +80,7 @@ final class FollowedSuccession {
   }
 
   /**
-   * Verifies a genesis from the local cache. It may belong to the generation in the pin file, or to
-   * a later generation that upgrade certificates prove. Returns the reason if the genesis cannot be
-   * trusted.
+   * Verifies a genesis from the local cache. It must be the genesis that the operator trusts, or a successor of it that upgrade certificates prove. Returns the reason if the genesis cannot be trusted.
    */
   Optional<Rejection> check(CachedGenesis cached) {
     GenesisPair pair = cached.pair();
@@ -92,8 +89,7 @@ final class FollowedSuccession {
   }
 
   /**
-   * Returns a checker that verifies a cached genesis against the governors of the generation that
-   * this node joins.
+   * Returns a checker for the genesis that this node joins. It verifies a cached genesis against the governors (the validators that must vouch for it).
    */
   CachedGenesisCheck check() {
     return new CachedGenesisCheck(joined, environment.verifier());

@@ -38,10 +38,8 @@ final class GenesisAttester {
   }
 
   /**
-   * Creates this validator's signing states for a genesis pair and, on a governor, its attestation.
-   *
-   * @param acceptedBefore whether the journal shows that this node has already accepted this
-   *     genesis
+   * Creates the files that keep this validator from double signing on the chains of a genesis pair. If the validator is a governor (one that vouches for the genesis), also signs the genesis hashes.
+   * @param acceptedBefore whether the journal shows that this node has already accepted this genesis
    */
   Outcome prepare(GenesisPair pair, boolean acceptedBefore) {
     Optional<Signer> validator = environment.validator();

@@ -43,7 +43,9 @@ final class GenesisBootstrap {
   record Step(List<GenesisEvent> events, Consumer<GenesisState> then) {
     static final Step NONE = run(() -> {});
 
-    /** Returns a step that journals nothing. */
+    /**
+     * Returns a {@link Step} that runs {@code action} without journaling any event.
+     */
     static Step run(Runnable action) {
       return new Step(List.of(), after -> action.run());
     }
@@ -64,7 +66,9 @@ final class GenesisBootstrap {
   private boolean begun;
   private boolean verified;
 
-  /** Whether the node has already started from a genesis, possibly of an earlier generation. */
+  /**
+   * Whether the node has already started chains from a genesis, even one that an upgrade has since replaced.
+   */
   private boolean running;
 
   /**
@@ -74,8 +78,7 @@ final class GenesisBootstrap {
   private boolean forUpgraded;
 
   /**
-   * Whether the genesis store is verifying a peer's certificates, which may prove a later
-   * generation.
+   * Whether the genesis store is verifying upgrade certificates from a peer. The search for a genesis pauses meanwhile, because the certificates may show that an upgrade has replaced that genesis.
    */
   private boolean verifyingCertificates;
 

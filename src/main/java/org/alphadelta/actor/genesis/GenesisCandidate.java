@@ -23,8 +23,7 @@ record GenesisCandidate(
     GenesisCommand command) {
 
   /**
-   * Builds a candidate from the genesis in the local cache. A cached genesis without attestations
-   * is one that the operator imported.
+   * Wraps the genesis in the local cache so that the node can accept it. If it has no attestations (governors' signatures over its hashes), the operator must have imported it by hand.
    */
   static GenesisCandidate ofCache(
       CachedGenesis cached, CachedGenesisCheck check, GenesisState state) {
@@ -57,8 +56,7 @@ record GenesisCandidate(
   }
 
   /**
-   * Returns the events to journal: {@code decided}, plus this validator's attestation if it is not
-   * journaled yet.
+   * Returns the events to journal when the node accepts this genesis. These are the events in {@code decided}, plus one for this validator's own signature over the genesis hashes ({@code own}) if that is not journaled yet.
    */
   List<GenesisEvent> events(
       List<GenesisEvent> decided, Optional<SignedAttestation> own, GenesisState state) {

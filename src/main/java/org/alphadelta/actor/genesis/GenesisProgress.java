@@ -6,8 +6,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.AttestationTally;
 
 /**
- * Formats, for the node's status, how many governors have attested a genesis and how many are
- * needed.
+ * Formats, for the node's status, how many trusted validators (governors) have signed a genesis and how many must sign before the node accepts it.
  */
 final class GenesisProgress {
   private GenesisProgress() {}

@@ -95,8 +95,7 @@ final class GenesisSearch {
   private record LastRequest(long at, long pause) {}
 
   /**
-   * The upgrade certificates that lead from the generation in the pin file to the generation whose
-   * genesis is being searched for.
+   * The certificates of the successive upgrades that lead from the genesis that the operator trusts to the genesis that is being searched for.
    */
   private Succession.Line line;
 
@@ -114,10 +113,8 @@ final class GenesisSearch {
 
   /**
    * Restarts the search for a genesis.
-   *
-   * @param to a sequence of upgrade certificates; the search is for the generation at its end
-   * @param known proofs that governors attested two different genesis pairs; these governors are
-   *     not counted
+   * @param to the certificates of successive upgrades; the search is for the genesis that the last upgrade created, or for the one that the operator trusts if there are no upgrades
+   * @param known proofs that governors signed two conflicting genesis pairs; the signatures of these governors are not counted
    */
   void begin(Succession.Line to, List<DoubleAttestation> known) {
     line = to;

@@ -19,9 +19,7 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
- * Verifies and stores upgrade certificates. A certificate is verified against the governors of the
- * chain that it upgrades. This node knows those governors either from a genesis that it serves, or
- * by following earlier certificates from the governors in the operator's pin file.
+ * Verifies and stores upgrade certificates, each of which proves that an upgrade was approved. A certificate is verified against the governors (the validators whose votes approve upgrades) of the old chain. This node reads those governors from a genesis that it serves. Otherwise it starts from the governors that the operator trusts, and follows the certificates of earlier upgrades.
  */
 final class HeldCertificates {
   private final NodeEnvironment environment;
@@ -52,8 +50,7 @@ final class HeldCertificates {
   }
 
   /**
-   * Verifies a certificate and queues it for {@link #write}. Returns false if it is already known
-   * or cannot be proven.
+   * Verifies an upgrade certificate and queues it for {@link #write}. Returns false if it is already known, or if it cannot be verified against any governors that this node knows.
    */
   boolean keep(UpgradeCertificate certificate, AttestationPool pairs) {
     // Skip the signature checks for a known certificate.
@@ -64,9 +61,7 @@ final class HeldCertificates {
   }
 
   /**
-   * Returns whether the node must stop if {@link #write} fails to save the queued upgrade
-   * certificates. There are two such cases. A node that has not started any chain yet could start
-   * from an outdated genesis. A conflict between two certificates would go unreported.
+   * Returns whether the node must stop if {@link #write} fails to save the queued upgrade certificates. It must stop if it has never started a chain, because without the certificates it could start from an outdated genesis. It must also stop if two certificates conflict, because the conflict would otherwise go unreported.
    */
   boolean mustWrite() {
     return !unwritten.isEmpty()
@@ -105,9 +100,7 @@ final class HeldCertificates {
   }
 
   /**
-   * Returns whether a certificate belongs to the sequence of upgrades that starts at the genesis in
-   * the operator's pin file. Also returns true if it is valid but conflicts with a certificate in
-   * that sequence, so that it is kept as evidence.
+   * Returns whether a certificate belongs to the sequence of upgrades that starts at the genesis that the operator trusts. Also returns true for a valid certificate that conflicts with one in that sequence, so that the caller keeps it as evidence.
    */
   private boolean isOnLine(UpgradeCertificate certificate, AttestationPool pairs) {
     List<UpgradeCertificate> all = new ArrayList<>(proven());

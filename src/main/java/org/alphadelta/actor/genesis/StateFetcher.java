@@ -58,7 +58,9 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private record TickDue() implements Command {}
 
-  /** Verifies the next chunk of this tree. */
+  /**
+   * A message to this actor itself, to verify the next downloaded chunk of the state tree with root hash {@code tree}.
+   */
   private record CheckDue(Hash tree) implements Command {}
 
   /**
@@ -71,13 +73,15 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Fetched(Hash root, Optional<Rejection> unusable) implements LocalMessage {}
 
   /**
-   * The maximum number of trees fetched at once. Further requests are dropped and must be repeated.
+   * The maximum number of Merkle trees of accounts that are downloaded at once. Further requests are dropped and must be repeated.
    */
   private static final int MAX_FETCHED = 8;
 
   private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
 
-  /** A genesis's reference to its accounts. */
+  /**
+   * Identifies the initial accounts of a genesis by their network and Merkle root.
+   */
   private record Named(NetworkId network, AccountsRoot accounts) {
     static Named in(Fetch wanted) {
       return new Named(wanted.network(), wanted.accounts());

@@ -23,10 +23,7 @@ import org.alphadelta.store.genesis.GenesisRebuild;
 import org.slf4j.Logger;
 
 /**
- * Derives the journal events that the {@link Governor} produces without an operator's command. Once
- * both parameter files of an open upgrade proposal are stored, it builds the proposed genesis and
- * records the hashes. When due, it also records this validator's statement that it is ready for the
- * upgrade. The caller persists the events.
+ * Derives the journal events that the {@link Governor} produces without an operator's command. The caller persists them. <p>Once the two parameter files (the inputs of the new genesis) of an open upgrade proposal are stored, this class builds the proposed genesis and records its hashes. It also records this validator's readiness statement, in which a Yes voter confirms on chain that it computed the expected hashes.
  */
 final class FollowUpEvents {
   private final Optional<PublicKey> self;
@@ -54,11 +51,9 @@ final class FollowUpEvents {
   }
 
   /**
-   * Returns the additional events to journal after {@code events}: one for each proposed genesis
-   * that can now be built, and one for each readiness statement that is now due.
-   *
-   * @param before the governor's state before {@code events}
-   * @param chains the newest governance snapshot of each local Alpha chain
+   * Returns the additional events to journal after {@code events}. There is one for each proposed genesis that can now be built. There is also one for each readiness statement (a Yes voter's confirmation of the genesis hashes) that this validator must now send.
+   * @param before the {@link Governor} actor's state before {@code events}
+   * @param chains the newest governance state of each Alpha chain that this node runs
    */
   List<GovernorEvent> of(
       GovernorState before, List<GovernorEvent> events, Collection<GovernanceSnapshot> chains) {

@@ -26,7 +26,9 @@ public final class Ratifier
 
   public sealed interface Command extends LocalMessage {}
 
-  /** The new state of a local Alpha chain. */
+  /**
+   * Reports the newest governance state of an Alpha chain that this node runs, so that the outcomes of its upgrade proposals can be journaled.
+   */
   public record Observe(GovernanceSnapshot snapshot) implements Command {}
 
   /** Notifications from this actor to the node. */

@@ -38,7 +38,9 @@ final class MembershipHealth {
   private int apart;
   private int unanswered;
 
-  /** Records the machines that the coordinator listed in its reply. */
+  /**
+   * Records that the {@link SeatCoordinator} has just replied, which shows that this machine is still in the cluster. {@code machines} are the cluster members that the reply lists.
+   */
   synchronized void heard(Set<ListenAddress> machines) {
     roster = Set.copyOf(machines);
     age = 0;

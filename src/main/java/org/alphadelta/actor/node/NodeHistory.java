@@ -20,16 +20,17 @@ record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates
   static final NodeHistory EMPTY = new NodeHistory(Optional.empty(), new TreeMap<>());
 
   /**
-   * The journaled facts about a signing state.
-   *
+   * What the journal has recorded about one signing state (the file that prevents double signing on a chain).
    * @param raised the height up to which an operator has forbidden signing
-   * @param lastHeight the last height at which the key may sign, if it has left the chain
+   * @param lastHeight the last height at which the validator may sign, if it has left the chain
    */
   record Known(long raised, Optional<Long> lastHeight) {
     static final Known NEW = new Known(0, Optional.empty());
   }
 
-  /** Describes how the previous process ended. */
+  /**
+   * Describes how the node's previous run ended: with an exit code and a reason, or without a journaled stop.
+   */
   String lastEnd() {
     if (last.isEmpty()) {
       return "nothing is recorded";

@@ -23,8 +23,7 @@ import org.alphadelta.ledger.SignedTransaction;
  */
 public interface NodePort extends ValidatorPort {
   /**
-   * Returns the network of the running chains. Before any chain runs, returns the network named in
-   * the operator's pin file.
+   * Returns the network of the running chains. Before any chain runs, returns the network that the operator chose to join in the pin file (the operator's trust settings).
    */
   NetworkId network();
 
@@ -81,7 +80,9 @@ public interface NodePort extends ValidatorPort {
       }
     }
 
-    /** A governor attested two different genesis pairs for the same network and generation. */
+    /**
+     * A governor (a validator that vouches for the genesis) signed two different genesis pairs for the same network and generation (number of upgrades so far).
+     */
     record OnGenesis(DoubleAttestation evidence) implements Offence {
       @Override
       public PublicKey offender() {

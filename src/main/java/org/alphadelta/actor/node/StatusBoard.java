@@ -196,7 +196,9 @@ final class StatusBoard {
         upgrade.filter(u -> u.isStale(connection)).isPresent());
   }
 
-  /** Returns, for each open proposal, the voters that computed an unexpected genesis hash. */
+  /**
+   * Returns, for each open upgrade proposal, the Yes voters that computed other genesis hashes than the proposal expects.
+   */
   private Map<Proposal, Set<PublicKey>> divergences(Optional<GenesisPairId> current) {
     Map<Proposal, Set<PublicKey>> found = new LinkedHashMap<>();
     for (ChainPair.Advanced chain : chains.values()) {

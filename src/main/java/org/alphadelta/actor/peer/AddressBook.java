@@ -48,8 +48,7 @@ final class AddressBook {
   static final int ARCHIVE_PORT = 4131;
 
   /**
-   * The key under which the address book stores a validator's endpoint. An endpoint is gossiped
-   * only to peers of its own network, but this node may dial it for chains of any network.
+   * The map key under which the address book stores a validator's endpoint (its signed address and node key). The endpoint is gossiped only to peers of {@code network}, such as testnet. This node may still dial the address for the chains of another network.
    */
   record Entry(NetworkId network, PublicKey validator) implements Comparable<Entry> {
     private static final Comparator<Entry> ORDER =
@@ -204,8 +203,7 @@ final class AddressBook {
   }
 
   /**
-   * Returns the addresses to dial for the chains of this committee: configured peers, the
-   * committee's members, and hosts that may still serve these chains after an upgrade.
+   * Returns the addresses to dial for the chains that this committee validates. These are the configured peers, the committee's members, and the {@link #ARCHIVE_PORT} of hosts that have been upgraded to another network but may still serve their old chains.
    */
   List<ListenAddress> ofMembers(Committee committee, long nowMillis) {
     return Stream.concat(dialable(committee::contains, nowMillis).stream(), archives.stream())
@@ -298,7 +296,9 @@ final class AddressBook {
     return isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.STRANGER;
   }
 
-  /** Returns whether the operator has configured this node, by its key or by its address. */
+  /**
+   * Returns whether the node with this key is one of the peers in this node's configuration. It is if the operator listed the key, or listed only an address and this key answered there.
+   */
   private boolean isConfigured(PublicKey node) {
     return settings.peers().entrySet().stream()
         .anyMatch(

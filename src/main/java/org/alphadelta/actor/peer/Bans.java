@@ -12,8 +12,7 @@ final class Bans {
   static final long MILLIS = Duration.ofMinutes(1).toMillis();
 
   /**
-   * The maximum number of banned hosts. Fewer handshakes than this are possible while a ban lasts,
-   * so an attacker cannot push a ban out of the map early.
+   * The maximum number of banned hosts that are remembered. Each ban takes a handshake, and the node allows fewer handshakes than this during one ban. An attacker therefore cannot end a ban early by filling the map with new bans.
    */
   private static final int MAX = 4_096;
 

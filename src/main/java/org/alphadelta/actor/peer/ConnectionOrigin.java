@@ -12,8 +12,7 @@ sealed interface ConnectionOrigin {
   String address();
 
   /**
-   * Returns the account to which this connection's CPU and memory use is charged if the peer is
-   * untrusted. The account is based on the peer's address.
+   * Returns the key under which this connection's CPU and memory use is counted if the peer is untrusted. The key is derived from the peer's address.
    */
   CostAccount account();
 
@@ -40,8 +39,7 @@ sealed interface ConnectionOrigin {
     }
 
     /**
-     * Returns a placeholder. On an inbound connection the remote peer's hello message says which
-     * chain pair or genesis it wants.
+     * Returns a placeholder, because this node asks for nothing on an inbound connection. There it is the dialing peer that says, in its first handshake message, which chains or genesis it wants.
      */
     @Override
     public Wanted wanted(Pins pins) {

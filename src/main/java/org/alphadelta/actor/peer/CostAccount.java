@@ -18,9 +18,7 @@ public record CostAccount(Object group, Object holder) {
   }
 
   /**
-   * Returns an account for resource use that is alone in its group, so it does not split the
-   * group's budget with other accounts. {@code holder} identifies the account, for example by a
-   * node key.
+   * Returns an account that forms a group of its own. CPU and memory budgets are divided equally among groups, so this account gets a whole group's part. {@code holder} identifies the account, for example by a node key.
    */
   static CostAccount single(Object holder) {
     return new CostAccount(holder, holder);

@@ -41,8 +41,7 @@ final class Dialing {
   }
 
   /**
-   * Returns how often this dial attempt has been started. The count restarts at 0 if it was evicted
-   * from the bounded map.
+   * Returns how many times this node has dialed the attempt's address for the same chains or genesis. Only a limited number of counts is remembered, and a forgotten count restarts at 0.
    */
   int tries(Attempt attempt) {
     return tries.get(attempt).orElse(0);

@@ -13,7 +13,9 @@ public final class PeerClassification {
   private volatile PeerClass current;
   private volatile Optional<Long> activation = Optional.empty();
 
-  /** Creates the classification. {@code range} is the IP range of an inbound connection. */
+  /**
+   * Creates the classification of a newly connected peer. {@code first} is the peer's initial trust level. {@code range} is the IP range from which an inbound peer connected.
+   */
   public PeerClassification(PeerClass first, Optional<AddressRange> range) {
     this.range = range;
     this.current = first;

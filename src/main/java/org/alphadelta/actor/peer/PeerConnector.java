@@ -85,8 +85,7 @@ final class PeerConnector {
   }
 
   /**
-   * Starts the next queued inbound handshake. Before that, it closes slow connections that occupy a
-   * handshake slot or memory for which other peers are waiting.
+   * Starts the handshake of the next queued inbound connection, if the limits allow it. First it closes slow connections that keep others waiting: those that take too long over their handshake, and the one that holds the most memory in a slow transfer.
    */
   void beginHandshakes() {
     handshakes

@@ -116,9 +116,7 @@ final class PeerMemory {
   }
 
   /**
-   * Counts a response that is already built against the memory pool, until the response is written
-   * to the socket. This call never waits, because the same memory was reserved when the request
-   * arrived.
+   * Reserves memory for a finished response until it has been written to the socket. This call never waits, because it takes the place of the reservation that was made for building the response.
    */
   synchronized Lease ofAnswer(CostOwner holder, long bytes) {
     Lease lease = new Lease(holder, bytes, () -> {});

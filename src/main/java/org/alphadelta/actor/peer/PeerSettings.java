@@ -15,12 +15,11 @@ import org.alphadelta.wire.SignedEndpoint;
 
 /**
  * The settings for connections to other nodes.
- *
  * @param peers the configured peers, each with its expected node key if the operator gave one
  * @param endpoints the addresses learned through gossip
  * @param silence the idle time after which a connection is closed
- * @param clock timestamps the advertised address
- * @param ticks measures all intervals
+ * @param clock the wall clock, used to timestamp the address that this validator gossips
+ * @param ticks the monotonic clock, used to measure all durations
  */
 public record PeerSettings(
     Signer nodeKeys,

@@ -63,7 +63,7 @@ final class PeerSocket {
   private Optional<Open> open = Optional.empty();
 
   /**
-   * Bytes that were decrypted in advance, so that a disconnect is noticed while reading is paused.
+   * Decrypted bytes that have not been delivered to the actor yet. The socket reads a little ahead of the actor, so that it notices a disconnect even while the actor asks for no more bytes.
    */
   private ByteString ahead = ByteString.emptyByteString();
 
@@ -74,8 +74,7 @@ final class PeerSocket {
   private boolean closed;
 
   /**
-   * Creates the socket. {@code due} is called on any thread and must cause the actor to call {@link
-   * #advance}.
+   * Creates the socket. Whenever the socket has work to do, it calls {@code due}, on any thread. That callback must cause the owning actor to call {@link #advance}.
    */
   PeerSocket(Connection connection, NodeTls tls, TlsRecords records, Runnable due) {
     this.channel = connection.channel();

@@ -70,8 +70,7 @@ final class ReadGate {
   }
 
   /**
-   * Records that the response to a request of this kind has been built. Releases the memory that
-   * was reserved for building it.
+   * Records that this node has built the response to one of the peer's requests, and releases the memory that was reserved for building it. {@code question} is the frame kind of that request.
    */
   void answered(FrameKind question) {
     unhandled.values().stream()
@@ -108,8 +107,7 @@ final class ReadGate {
   }
 
   /**
-   * Stops waiting for actors to handle the delivered messages, and releases the memory of those
-   * messages.
+   * Treats all delivered messages as handled, and releases their memory. Called when the connection's actor stops, because it can then no longer learn that other actors have finished with them.
    */
   void giveUp() {
     List.copyOf(unhandled.keySet()).forEach(this::handled);

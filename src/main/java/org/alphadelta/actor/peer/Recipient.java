@@ -23,8 +23,7 @@ public record Recipient<T>(
     Function<PeerConnection.Event, T> as) {
 
   /**
-   * Returns a recipient that receives the messages for this destination, whether they concern Alpha
-   * or Delta.
+   * Returns a recipient through which {@code actor} receives one category of peer messages ({@code destination}), for both the Alpha and the Delta chain.
    */
   public static <T> Recipient<T> of(
       Destination destination, ActorRef<T> actor, Function<PeerConnection.Event, T> as) {

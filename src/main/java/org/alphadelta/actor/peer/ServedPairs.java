@@ -30,8 +30,7 @@ final class ServedPairs {
   private final NetworkId pinned;
 
   /**
-   * Creates the registry. {@code pinned} is the network that the operator configured. Peers may
-   * always ask this node for that network's genesis.
+   * Creates a tracker with no chains yet. {@code pinned} is the network that the operator configured, such as testnet. Peers may always ask this node for that network's genesis.
    */
   ServedPairs(NetworkId pinned) {
     this.pinned = pinned;
@@ -68,7 +67,9 @@ final class ServedPairs {
     certificates = found;
   }
 
-  /** Records the activation height of a chain pair's upgrade. Returns whether the height is new. */
+  /**
+   * Records the height at which an upgrade of these Alpha and Delta chains takes effect. Returns false if the same height was already recorded for them.
+   */
   boolean schedule(GenesisPairId pair, long activation) {
     return !Long.valueOf(activation).equals(activations.put(pair, activation));
   }
@@ -105,9 +106,7 @@ final class ServedPairs {
   }
 
   /**
-   * Calls {@code action} for each chain pair whose peers this node dials. After this validator has
-   * left its old chains in an upgrade, they are still included until the new chains run. Until
-   * then, the upgrade may have to fetch a missing genesis parameter file from a peer.
+   * Calls {@code action} for each pair of Alpha and Delta chains whose peers this node dials. <p>When this validator leaves its old chains in an upgrade, it keeps dialing their peers until the new chains run. It may still need one of those peers to send a parameter file, from which the new genesis is generated.
    */
   void forEachDialed(BiConsumer<GenesisPairId, Peers.Serve> action) {
     served.forEach(

@@ -43,7 +43,9 @@ public final class SocketLoop extends AbstractExecutorService {
     }
   }
 
-  /** The maximum number of mailbox runs between two polls of the sockets. */
+  /**
+   * The maximum number of tasks that the loop runs before it polls the sockets again. Each task processes the mailbox of one actor.
+   */
   private static final int MAX_TASKS = 32;
 
   private static final ThreadLocal<SocketLoop> OF_THREAD = new ThreadLocal<>();
@@ -51,7 +53,9 @@ public final class SocketLoop extends AbstractExecutorService {
   private final Selector selector;
   private final Thread thread;
 
-  /** The mailboxes that are ready to run. Each is queued at most once, which bounds the queue. */
+  /**
+   * Akka's pending tasks, each of which processes the mailbox of one actor. Akka submits at most one task per actor at a time, so this queue needs no size limit.
+   */
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
   private final AtomicBoolean sleeping = new AtomicBoolean();

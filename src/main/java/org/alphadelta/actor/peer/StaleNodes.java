@@ -9,9 +9,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Produces a warning when this node or a peer does not know of a scheduled upgrade. Each node is
- * reported once, after a grace period in which it can execute the block that schedules the upgrade.
- * Untrusted peers are not reported.
+ * Warns the operator when this node or a peer does not know of a scheduled upgrade. The warning comes after a short grace period, because the node may be just about to execute the block that schedules the upgrade. Each node is reported only once, and untrusted peers are never reported.
  */
 final class StaleNodes {
   static final long GRACE_MILLIS = 2_000;

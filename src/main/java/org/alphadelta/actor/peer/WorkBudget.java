@@ -85,9 +85,7 @@ final class WorkBudget {
     }
 
     /**
-     * Returns the divisor that turns a shared CPU budget into this account's part of it. The budget
-     * is split equally among the active groups (such as subnets), and a group's part is split
-     * equally among its active accounts. The divisor is the product of the two counts.
+     * Returns the number by which the shared CPU budget is divided to get the part of the account {@code holder}. The budget is split equally among the active groups (such as subnets), and then among the active accounts (such as IP ranges) of each group. So with 3 active groups and 2 active accounts in this account's group, the result is 6.
      */
     private long sharers(CostAccount holder, long now) {
       Set<Object> groups = new HashSet<>(Set.of(holder.group()));

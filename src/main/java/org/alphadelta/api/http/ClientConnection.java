@@ -43,7 +43,9 @@ final class ClientConnection extends SocketChannelEndPoint {
    */
   static final int BYTES_PER_CHARGE = 1024;
 
-  /** How long a connection that is about to end stays open so that the client gets the response. */
+  /**
+   * How long the socket stays open after the connection's last response was sent. Closing it at once could make the client miss that response.
+   */
   private static final Duration LINGER = Duration.ofSeconds(1);
 
   private static final MonotonicClock CLOCK = MonotonicClock.system();

@@ -32,8 +32,7 @@ final class ClientTimeShare {
   static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
-   * Caps two waits, in nanoseconds: the wait for another client's request to finish, and the rate
-   * limit's pause after that request. Without the cap, one slow request could block all clients.
+   * The longest time, in nanoseconds, that a request in progress keeps the next request waiting. It is also the longest pause that the rate limit adds after a request. Without this cap, one slow request could block all clients.
    */
   static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 

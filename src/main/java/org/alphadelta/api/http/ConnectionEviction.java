@@ -51,7 +51,9 @@ public record ConnectionEviction(int total, int perAddress) {
   /** One port may use at most an eighth of the process's file descriptors. */
   private static final int PART = 8;
 
-  /** Returns these limits, reduced to fit a process with the given file descriptor limit. */
+  /**
+   * Returns a copy of these connection limits, lowered if necessary so that one port uses only a fraction of the process's file descriptors. {@code descriptors} is the number that the process may open.
+   */
   ConnectionEviction among(long descriptors) {
     int most = (int) Math.max(PART, Math.min(total, descriptors / PART));
     return new ConnectionEviction(most, Math.min(perAddress, most));

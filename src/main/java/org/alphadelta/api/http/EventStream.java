@@ -36,8 +36,7 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
   public record Sequel(String lastEventId, BooleanSupplier hasNews) {}
 
   /**
-   * Keeps sending batches of server-sent events, starting from the position at which the first
-   * batch ended. Throws an IOException when the client disconnects.
+   * Keeps sending server-sent events until the client disconnects, and then throws an IOException. The caller has already sent the first batch of events, and {@code first} is the position at which that batch ended.
    */
   void follow(Sequel first) throws IOException {
     exchange.write(RECONNECT_AFTER_A_SECOND, false);

@@ -73,8 +73,7 @@ public interface ChainApi {
       ChainIdJson chain, long height, @JsonUnwrapped CommitteeJson committee, Bytes canonical) {}
 
   /**
-   * A block header. Only Delta blocks have an {@code anchor}, the final Alpha block that they
-   * reference.
+   * A block header. Each block of the Delta chain refers to a committed block of the Alpha chain, called its {@code anchor}. Alpha blocks have no anchor.
    */
   record HeaderJson(
       ChainIdJson chain,

@@ -115,7 +115,9 @@ public interface GenesisApi {
 
   record BalanceJson(Address address, long balance) {}
 
-  /** A chain's parameters. Periods are in blocks, and the fee is in credits. */
+  /**
+   * A chain's parameters. Most of them are periods in the life of an upgrade proposal, measured in Alpha blocks. The transfer fee is in credits, the chain's currency.
+   */
   record ParametersJson(
       @Numeric long blockIntervalMillis,
       @Numeric long votingPeriod,
@@ -157,7 +159,9 @@ public interface GenesisApi {
   record GenesisCertificateJson(
       PairJson pair, List<AttestationJson> attestations, List<UpgradeCertificateJson> upgrades) {}
 
-  /** A governor's signature over the genesis hashes of the Alpha and Delta chains. */
+  /**
+   * A signature with which a governor (a validator that decides on upgrades) vouches for the genesis hashes of the Alpha and Delta chains.
+   */
   record AttestationJson(
       Address governor, Hash alpha, Hash delta, Bytes signature, Bytes canonical) {
     public static AttestationJson of(SignedAttestation signed) {

@@ -190,7 +190,9 @@ public record ChainRoutes(NodeClient client) {
     return decoded(SignedTransaction.CODEC.decode(bytes));
   }
 
-  /** Returns the decoded value, or throws the problem that describes the malformed bytes. */
+  /**
+   * Returns the value that was decoded from a request's bytes. If decoding failed, throws an exception that becomes an HTTP error response and says what is malformed.
+   */
   static <T> T decoded(Decoded<T> result) {
     return result.orThrow(why -> Refusals.malformed(why).exception());
   }

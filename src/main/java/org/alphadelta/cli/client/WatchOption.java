@@ -10,7 +10,9 @@ import picocli.CommandLine.Option;
 
 /** A picocli mixin for {@code --interval} in commands that poll a node. */
 public final class WatchOption {
-  /** One request to the node. */
+  /**
+   * The request that a command sends to the node on each poll.
+   */
   @FunctionalInterface
   public interface Request<T> {
     T send() throws IOException;

@@ -78,16 +78,17 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
     return through(ProgressRecords.of(source, line));
   }
 
-  /** Returns a copy that reads its records from {@code view}. */
+  /**
+   * Returns a copy of this journal that reads its records from {@code view}, such as a wrapper that checks each record or shows progress.
+   */
   Journal through(RecordSource view) {
     return new Journal(view, findings, home, running);
   }
 
   /**
-   * Passes messages about the journal's condition to {@code say}: the pruned streams ({@code
-   * deletions}), the faults that {@code read} has found so far, and the problems found when the
-   * journal was opened.
-   *
+   * Reports the journal's condition by passing messages to {@code say}.
+   * @param read the record source that the command used; the missing records and broken hash links that it has found are reported, followed by the problems found when the journal was opened
+   * @param deletions messages about records that an operator has pruned, which are reported first
    * @return whether the journal is damaged
    */
   boolean report(CheckedRecords read, List<String> deletions, Consumer<String> say) {

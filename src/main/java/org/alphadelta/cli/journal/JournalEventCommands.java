@@ -189,8 +189,7 @@ final class JournalEventCommands {
     private final SortedMap<String, Long> next = new TreeMap<>();
 
     /**
-     * Set once the journal of a stopped node has been read to its end, and holds that node's
-     * directory. Polls do not read the journal again until the node restarts.
+     * The home directory of a stopped node whose journal has been read to its end, or empty otherwise. A stopped node writes no new events, so polls skip reading its journal until it restarts.
      */
     private Optional<Home> settled = Optional.empty();
 

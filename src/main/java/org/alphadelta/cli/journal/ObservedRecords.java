@@ -15,7 +15,7 @@ abstract class ObservedRecords implements RecordSource {
   }
 
   /**
-   * Returns a consumer that sees, in order, every entry that one call of {@link #read} delivers.
+   * Called at the start of each {@link #read}. Returns the consumer to which that read passes each of its entries, in order.
    */
   protected abstract Consumer<StoredEntry> observer(String stream, long from);
 

@@ -38,9 +38,7 @@ final class ShownProof {
   }
 
   /**
-   * Returns the JSON fields that a node's response must show for a proven state value. For an
-   * account, these are the balance and the next sequence number. For any other value there are no
-   * fields, so only the value's presence is checked.
+   * Decodes a state value from a Merkle proof into the readable JSON fields that the node's response should show for it. For an account, these are the balance and the next sequence number. Any other kind of value yields an empty object, so its content is not compared.
    */
   private static Object value(StateKey at, Bytes value) {
     return Account.CODEC

@@ -79,8 +79,7 @@ final class DepartedKeys {
   }
 
   /**
-   * Wraps every signed vote and proposal in a message as possible evidence that its signer has left
-   * the chain. The caller then filters by signer and height.
+   * Returns a candidate piece of evidence for every signed vote and proposal in a message. Each candidate claims that its signer left the chain after height {@code last} and still signed. The caller keeps only the candidates for which that is true.
    */
   private Stream<Evidence> signatures(ConsensusMessage message, long last) {
     return switch (message) {
@@ -104,8 +103,7 @@ final class DepartedKeys {
   }
 
   /**
-   * Wraps a proposal, and each vote in its polka certificate, as possible evidence that the signer
-   * has left the chain.
+   * Returns a candidate piece of evidence for a proposal and for each vote in its polka certificate. Each candidate claims that its signer left the chain after height {@code last} and still signed. The claims are checked later.
    */
   private Stream<Evidence> proposal(SignedProposal signed, long last) {
     SignedProposal alone =

@@ -31,7 +31,11 @@ import org.alphadelta.core.chain.ChainId;
  * Effect.SafetyStop} and then ignores all input. {@link HeightState} lists the phases of a height.
  */
 public final class Engine {
-  /** The engine's progress, for status reports. {@code round} is empty before the first round. */
+  /**
+   * The engine's progress, for status reports.
+   * @param round empty before the first round
+   * @param exchanging whether the node has just started and is waiting for other validators' votes before it signs anything
+   */
   public record View(
       long height, Optional<Integer> round, Step step, boolean exchanging, boolean decided) {}
 

@@ -43,7 +43,9 @@ import org.alphadelta.core.chain.Committee;
  */
 final class HeightState {
   enum Phase {
-    /** Replays the write-ahead log without sending anything. */
+    /**
+     * After a start, the node replays its write-ahead log. It sends nothing in this phase.
+     */
     REPLAYING,
     /**
      * After a start, the node asks its peers for the votes that they hold, to detect any vote of
@@ -192,8 +194,7 @@ final class HeightState {
   }
 
   /**
-   * Returns the effect that requests validation of a block, and remembers the round of this
-   * request. The block's body must have been received.
+   * Returns the effect that asks for a block to be validated. Remembers the current round, so that {@link #needsValidation} can tell when to ask again. The block's body must have been received.
    */
   Effect.ValidateBlock validation(Hash value) {
     Bytes body = bodies.get(value);
@@ -236,7 +237,7 @@ final class HeightState {
   }
 
   /**
-   * Records a double vote if the validator already has a counted vote of this type in this round.
+   * Called for a verified vote before it is counted. If its validator already has a counted vote of this type in this round, remembers the double vote, so that {@link #alreadyAccused} can ignore further ones.
    */
   void accuse(Vote vote) {
     if (driver.votes.vote(vote.type(), vote.round(), vote.validator()).isPresent()) {

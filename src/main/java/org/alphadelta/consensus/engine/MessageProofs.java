@@ -57,9 +57,7 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the proposal with a verified polka certificate. If this node already knows the polka
-   * for the proposal's valid round, it skipped verifying the attached certificate. That certificate
-   * is therefore replaced by the known one.
+   * Returns the proposal with a polka certificate that is known to be valid. If this node already has a polka for the proposal's block and valid round, it does not verify the certificate attached to the proposal. This method replaces that unverified certificate with the one that the node has.
    */
   SignedProposal proven(HeightState height, SignedProposal signed) {
     return new SignedProposal(

@@ -38,8 +38,7 @@ final class MessageValidator {
   static final int MAX_ANSWER_PROPOSALS = 400;
 
   /**
-   * A peer that is one height ahead may ask for this node's votes of that height, which are still
-   * buffered unverified. This is the maximum number of them that are verified for one response.
+   * The maximum number of buffered votes that this node verifies to answer one query. Votes for the next height are buffered unverified, and a peer that is already at that height may ask for them.
    */
   static final int MAX_WAITING_VOTES = 256;
 

@@ -38,8 +38,8 @@ public final class Certificates {
   }
 
   /**
-   * Verifies a polka certificate, and returns empty if it is valid. Votes that match {@code held}
-   * were verified earlier and are skipped.
+   * Verifies a polka certificate, and returns empty if it is valid.
+   * @param held tells whether this node has already verified a vote; the signature of such a vote is not verified again
    */
   public static Optional<Rejection> verify(
       PolkaCertificate certificate,

@@ -156,7 +156,9 @@ public final class Driver {
     return validity.containsKey(value);
   }
 
-  /** Returns whether no quorum has voted for this value in any round. */
+  /**
+   * Returns whether no quorum has voted for this block in any round. Only such a block has its timestamp checked against the local clock.
+   */
   public boolean isFresh(Hash value) {
     return !backed(value);
   }
@@ -186,7 +188,9 @@ public final class Driver {
         || backed(value);
   }
 
-  /** Returns whether the round is at most the current round + 1. */
+  /**
+   * Returns whether round {@code of} is at most one round ahead of the current round. Blocks proposed in such a round are worth storing.
+   */
   private boolean isDue(int of) {
     return of == 0 || !round.isLater(of - 1);
   }

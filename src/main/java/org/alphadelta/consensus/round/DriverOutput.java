@@ -13,8 +13,7 @@ import org.alphadelta.core.Rejection;
 /** An output of the {@link Driver} of one height. Outputs must be performed in order. */
 public sealed interface DriverOutput {
   /**
-   * Asks the engine to sign and broadcast a block proposal. A re-proposal carries the polka
-   * certificate of its valid round, which is addition (a) to the Tendermint paper.
+   * Asks the engine to sign and broadcast a block proposal. Unlike in the Tendermint paper, a re-proposal carries the polka certificate of its valid round (addition (a) in {@code docs/consensus-rules.md}).
    */
   record Propose(
       int round, Hash value, Optional<Integer> validRound, Optional<PolkaCertificate> polka)
@@ -31,8 +30,7 @@ public sealed interface DriverOutput {
   record Decide(CommitCertificate certificate) implements DriverOutput {}
 
   /**
-   * Asks the engine to broadcast a polka certificate, so that peers that missed some prevotes can
-   * update their valid value. This is addition (b) to the Tendermint paper.
+   * Asks the engine to broadcast a polka certificate, so that peers that missed some prevotes can update their valid value. The Tendermint paper has no such message (addition (b) in {@code docs/consensus-rules.md}).
    */
   record ShowPolka(PolkaCertificate certificate) implements DriverOutput {}
 

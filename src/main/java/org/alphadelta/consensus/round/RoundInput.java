@@ -58,8 +58,7 @@ public sealed interface RoundInput {
   record Elapsed(Timeout timeout) implements RoundInput {}
 
   /**
-   * The polka of an earlier round became known only after that round ended. Its block becomes the
-   * valid value, so it can be proposed again. This is addition (b) to the Tendermint paper.
+   * The polka of an earlier round became known only after that round ended. Its block becomes the valid value, so it can be proposed again. The Tendermint paper has no such rule (addition (b) in {@code docs/consensus-rules.md}).
    */
   record LatePolka(Hash value, int round) implements RoundInput {}
 }

@@ -41,8 +41,7 @@ public abstract class Field<T, V> {
   }
 
   /**
-   * Creates an optional field. If the value is a present scalar, it must not be zero or empty: the
-   * encoding omits such values, so the field would be decoded as absent.
+   * Creates an optional field. A scalar value must not be zero or empty, because the encoding omits such a value and the field would then be decoded as absent.
    */
   public static <T, V> Field<T, Optional<V>> optional(
       int number, String name, FieldType<V> type, Function<T, Optional<V>> get) {

@@ -76,7 +76,9 @@ public record Story(List<Sentence> sentences) {
       say(text, List.of(event));
     }
 
-    /** Adds the standard sentence that describes a record's event. */
+    /**
+     * Adds a sentence to the explanation: the one-line description that {@link EventCodecs} gives for this journal record.
+     */
     void say(JournalRecord record) {
       say(codecs.sentence(record), record.id());
     }

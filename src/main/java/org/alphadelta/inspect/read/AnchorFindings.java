@@ -83,8 +83,7 @@ public final class AnchorFindings {
   }
 
   /**
-   * Returns the hash of the journal's record at the stream and sequence number of {@code known}, if
-   * that record exists.
+   * Returns the hash that the journal holds for the record that {@code known} names by stream and sequence number. Returns empty if the journal has no such hash.
    */
   private static Optional<Hash> link(RecordSource source, LinkChain known) {
     List<StoredEntry> found = new ArrayList<>();

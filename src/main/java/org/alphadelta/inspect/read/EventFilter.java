@@ -29,7 +29,9 @@ public record EventFilter(
     kinds = List.copyOf(kinds);
   }
 
-  /** Returns the streams of {@code source} that can contain a match. */
+  /**
+   * Returns the names of the journal streams in {@code source} that this filter selects, or all names if the filter lists no streams.
+   */
   public List<String> streams(RecordSource source) {
     return source.streams().stream()
         .filter(stream -> streams.isEmpty() || streams.contains(stream))

@@ -43,7 +43,9 @@ public final class ExportFile implements RecordSource {
   private static final class Index {
     private static final int LINES_APART = 500;
 
-    /** Maps a sequence number to a file offset from which to read the records after that number. */
+    /**
+     * Maps a sequence number n to an offset in the export file. All records of this stream with a number above n are at or after that offset.
+     */
     private final NavigableMap<Long, Long> offsets = new TreeMap<>();
 
     private long lines;
@@ -97,7 +99,9 @@ public final class ExportFile implements RecordSource {
     }
   }
 
-  /** Returns a finding for each line that is not a valid record. */
+  /**
+   * Returns one problem report for each line of the export file that is not a valid journal record.
+   */
   public List<Finding> findings() {
     return List.copyOf(findings);
   }

@@ -35,7 +35,9 @@ public interface RecordSource {
     return OptionalLong.empty();
   }
 
-  /** Returns a sequence number near the end of a stream, at most 1,000 below the last record's. */
+  /**
+   * Estimates the last sequence number of a journal stream without reading the whole stream. The estimate is at most 1,000 too low.
+   */
   default long nearEnd(String stream) {
     OptionalLong remembered = highest(stream);
     if (remembered.isPresent()) {

@@ -47,7 +47,9 @@ public final class RecordedGovernance {
   /** An event and its position in the journal. */
   public record Told<E>(EventId at, E event) {}
 
-  /** A reason why an event cannot be true. */
+  /**
+   * Reports that the journal event {@code event} cannot be true. {@code what} gives the reason.
+   */
   public record Objection(EventId event, String what) {}
 
   private static final class Story {
@@ -66,8 +68,7 @@ public final class RecordedGovernance {
   }
 
   /**
-   * Processes the next event. Only events of the streams {@code governor} and {@code ratifier} are
-   * used.
+   * Collects what one journal event says about upgrade proposals. Call it for each event in order. Events of streams other than {@code governor} and {@code ratifier} are ignored.
    */
   public void see(JournalRecord record, Canonical event) {
     EventId at = record.id();
@@ -103,7 +104,9 @@ public final class RecordedGovernance {
     }
   }
 
-  /** Returns the last vote of every voter, grouped by Alpha genesis hash. */
+  /**
+   * Returns each validator's last vote on each upgrade proposal, grouped by the Alpha genesis hash of the chain on which it was cast.
+   */
   public Map<Hash, List<Told<VoteRecorded>>> votes() {
     return stories.values().stream()
         .flatMap(story -> story.votes.values().stream())

@@ -61,7 +61,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
   }
 
   /**
-   * Returns the journal's directory. A crash during pruning may have left it under another name.
+   * Returns the directory that holds the home's journal. Pruning renames the old journal before it moves the pruned one into place. After a crash between these two steps, this returns the renamed old journal.
    */
   public static Path directory(HomeLayout home) {
     Disk disk = new ReadOnlyDisk();

@@ -31,12 +31,18 @@ public final class Timeline {
   private static final int PAGE = 4_000;
   private static final long PAGE_BYTES = 1024 * 1024;
 
-  /** A record, or a range of missing or unreadable records. */
+  /**
+   * One element of the timeline: either a single journal record, or a range of records that are missing or unreadable.
+   */
   public sealed interface Item {
-    /** Returns the id of the item's first record. */
+    /**
+     * Returns the id of this journal record. For a range of missing or unreadable records, returns the id of the first.
+     */
     EventId at();
 
-    /** Returns the sequence number of the item's last record. */
+    /**
+     * Returns the sequence number of this journal record. For a range of missing or unreadable records, returns the number of the last.
+     */
     long last();
   }
 
@@ -60,7 +66,9 @@ public final class Timeline {
     }
   }
 
-  /** Receives an item. Returns false to stop reading. */
+  /**
+   * Receives the journal's records, and the gaps between them, in time order. Returns false to stop reading.
+   */
   public interface Visitor {
     boolean take(Item item);
   }
@@ -97,7 +105,9 @@ public final class Timeline {
     read(source, from, visitor);
   }
 
-  /** Visits each given stream from the given sequence number. */
+  /**
+   * Visits the records of several journal streams, merged in time order. {@code from} maps the name of each stream to the first sequence number to read.
+   */
   public static void read(RecordSource source, Map<String, Long> from, Visitor visitor) {
     Timeline timeline = new Timeline(source);
     from.forEach((stream, first) -> timeline.add(timeline.new Cursor(stream, first)));
@@ -135,8 +145,7 @@ public final class Timeline {
   }
 
   /**
-   * Returns the cursor of the stream that contains the record {@code cause}, if that record has not
-   * been visited yet. Otherwise returns empty.
+   * Returns the cursor of the stream that contains the record {@code cause}, or empty if that record has already been visited. This is used to visit a record before any record that names it as its cause.
    */
   private Optional<Cursor> waiting(EventId cause) {
     return open.stream()
@@ -145,7 +154,9 @@ public final class Timeline {
         .findFirst();
   }
 
-  /** The read position in one stream, with a page of buffered items. */
+  /**
+   * The read position in one journal stream, with a buffer of the stream's next records.
+   */
   private final class Cursor {
     private final String stream;
     private final Deque<Item> items = new ArrayDeque<>();
@@ -211,7 +222,7 @@ public final class Timeline {
     }
 
     /**
-     * Returns the time of the next item. An unreadable item gets the time of the previous record.
+     * Returns the timestamp by which this stream's next record is sorted. A range of missing or unreadable records has no timestamp, so it gets the time of the previous record.
      */
     private long time() {
       if (items.element() instanceof Told told) {

@@ -40,7 +40,7 @@ final class ChainFacts {
   private EventId last = new EventId(Streams.GOVERNOR, 1);
 
   /**
-   * The highest height that the journal mentions. The journal must be complete up to this height.
+   * The highest block height that the journal's events mention. All governance activity on chain up to this height must be in the journal.
    */
   private long observed;
 

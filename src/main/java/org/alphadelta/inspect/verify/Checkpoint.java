@@ -37,7 +37,9 @@ public record Checkpoint(String origin, long size, Hash root) {
     return all;
   }
 
-  /** Returns the checkpoint over at most {@code most} records, or empty if the stream has none. */
+  /**
+   * Computes the checkpoint (a Merkle root) over the first {@code most} records of a journal stream, or over all if there are fewer. Returns empty if the stream has no records.
+   */
   private static Optional<Checkpoint> of(RecordSource source, String stream, long most) {
     Leaves leaves = leaves(source, stream, most);
     return leaves.first.map(
@@ -46,10 +48,8 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   /**
-   * Returns the {@link StreamPruned} event that replaces a stream's records when they are pruned.
-   * It holds a Merkle tree over the hashes of all records now in the stream.
-   *
-   * @param kept the number of records that will be copied back after the event
+   * Returns the {@link StreamPruned} event with which a journal stream starts after pruning. The event summarizes all records now in the stream as a Merkle tree of their hashes, so that checkpoints can still be computed once the records are deleted.
+   * @param kept the number of old records that pruning keeps, by copying them into the stream after this event
    */
   public static StreamPruned deleted(
       RecordSource source, String stream, long kept, long nowMillis) {
@@ -64,7 +64,9 @@ public record Checkpoint(String origin, long size, Hash root) {
     return leaves;
   }
 
-  /** Adds a stream's records to a Merkle tree, up to the first gap. */
+  /**
+   * Adds the record hashes of a journal stream to a Merkle tree, in order. It stops at the first missing or unreadable record, or when the tree has {@code most} leaves.
+   */
   private static final class Leaves implements RecordSource.Visitor {
     private final long most;
     private MerkleTree.Growing tree = new MerkleTree.Growing();
@@ -121,7 +123,9 @@ public record Checkpoint(String origin, long size, Hash root) {
     return origin.split("/", -1)[1];
   }
 
-  /** Returns a finding if the journal no longer starts with the records of this checkpoint. */
+  /**
+   * Checks that the journal stream still starts with the records that this checkpoint covers. Returns the problem if it does not, or if pruning has made the check impossible.
+   */
   public Optional<Finding> missingIn(RecordSource source) {
     Optional<Checkpoint> now = of(source, stream(), size);
     EventId last = new EventId(stream(), size);

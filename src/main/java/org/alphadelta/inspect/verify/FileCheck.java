@@ -44,14 +44,15 @@ public final class FileCheck {
     this.genesis = GenesisFiles.read(disk, home);
   }
 
-  /** Returns the writes that a crash left incomplete at the ends of logs. */
+  /**
+   * Returns the incomplete writes that this check has found. A crash can leave one at the end of an append-only file, such as a LevelDB log.
+   */
   public List<LevelFiles.Torn> torn() {
     return torn;
   }
 
   /**
-   * Returns the result of checking the genesis files. Damage to them is kept apart from other
-   * damage, because the caller can restore these files.
+   * Returns the result of checking the home's genesis files. Damage to these files is reported here and not with the other damage, because the caller can restore them.
    */
   public GenesisFiles genesis() {
     return genesis;

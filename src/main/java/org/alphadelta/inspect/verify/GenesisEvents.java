@@ -40,9 +40,8 @@ final class GenesisEvents {
 
   /**
    * Reports differences between the journal's genesis events and the home's files.
-   *
-   * @param pairs the genesis pairs stored in the home
-   * @param slots the attestations stored in {@code signing/}
+   * @param pairs the id of each Alpha and Delta genesis stored in the home
+   * @param slots the genesis attestations that this node signed as a governor, as stored in {@code signing/}
    */
   void compare(
       Collection<GenesisPairId> pairs,

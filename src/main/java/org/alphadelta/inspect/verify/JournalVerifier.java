@@ -60,14 +60,15 @@ public final class JournalVerifier {
     this.checks = List.copyOf(all);
   }
 
-  /** Verifies the records without consulting a home. */
+  /**
+   * Verifies the journal's records alone, without comparing them with the other files in the node's home directory.
+   */
   public VerificationReport verify(RecordSource source) {
     return verify(source, List.of());
   }
 
   /**
-   * Like {@link #verify(RecordSource)}, and includes the earlier findings {@code before} in the
-   * report.
+   * Like {@link #verify(RecordSource)}, and also reports {@code before}, the problems that the caller has already found.
    */
   public VerificationReport verify(RecordSource source, List<Finding> before) {
     Verification records = new Verification(before, List.of());
@@ -87,10 +88,7 @@ public final class JournalVerifier {
   }
 
   /**
-   * Returns the chain pairs that the file {@code chains/current} may name, according to the
-   * journal. These are the pairs in {@code upgraded}, which come from the node's own upgrades. A
-   * pair in {@code accepted}, whose genesis the node fetched or imported, is included if it is
-   * newer than all pairs in {@code upgraded}.
+   * Returns the chain pairs that the node may be running according to the journal, for comparison with the file {@code chains/current}. The result has every pair in {@code upgraded}, which the node started in its own upgrades. It also has each pair in {@code accepted} (the node fetched or imported its genesis) that is newer than all of those.
    */
   private static Set<GenesisPairId> running(
       Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {

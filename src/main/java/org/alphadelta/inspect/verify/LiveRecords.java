@@ -20,9 +20,7 @@ import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.journal.Streams;
 
 /**
- * Selects the records of the journal stream {@code governor} that pruning must keep. Only records
- * about proposals that ended without approval can be deleted. For such a proposal, pruning deletes
- * the votes, the readiness reports and every tally except the last.
+ * Selects the records that pruning must keep in the journal stream {@code governor}, which records upgrade proposals and votes. Only records about proposals that ended without approval can be deleted. For such a proposal, pruning deletes the votes, the validators' reports that they are ready to upgrade, and every vote count except the last.
  */
 public final class LiveRecords {
   private final EventCodecs codecs;

@@ -8,9 +8,7 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvent.JournalBegan;
 
 /**
- * Checks the order of the stream {@code node}. JournalBegan comes first and only once. JournalBegan
- * and NodeStopped must be followed by NodeStarted. Two starts in a row are valid, because a process
- * can be killed.
+ * Checks the order of events in the journal stream {@code node}, which records the node's starts and stops. JournalBegan comes first and only once. The next event after JournalBegan or NodeStopped must be NodeStarted. Two starts in a row are valid, because a killed process records no stop.
  */
 final class NodeCheck implements SemanticCheck {
   private Optional<NodeEvent> before = Optional.empty();

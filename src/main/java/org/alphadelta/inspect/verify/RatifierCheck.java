@@ -23,10 +23,7 @@ import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks the journal stream {@code ratifier}, which records whether each proposal was approved or
- * closed. A proposal may be decided only once, and a chain may approve only one proposal. If the
- * stream {@code governor} has recorded a proposal's final status, the decision must match that
- * status and the last vote counts there.
+ * Checks the journal stream {@code ratifier}, which records whether each upgrade proposal was approved or closed without approval. A proposal may be decided only once, and a chain may approve only one proposal. The stream {@code governor} separately records each proposal's vote counts and status. If it has a final status, the decision must match that status and the last vote counts.
  */
 final class RatifierCheck implements SemanticCheck {
   private final Map<Hash, TallyRecorded> tallies = new TreeMap<>();

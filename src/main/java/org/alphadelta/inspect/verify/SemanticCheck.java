@@ -48,7 +48,9 @@ public interface SemanticCheck {
     return List.of();
   }
 
-  /** Receives the events that are wrong or cannot be checked. */
+  /**
+   * Receives the problems that a check finds: journal events that are wrong or cannot be checked, and damaged files.
+   */
   interface Objections {
     void wrong(EventId event, String what);
 

@@ -39,8 +39,7 @@ final class SigningEvents {
   private final List<Attested> attestations = new ArrayList<>();
 
   /**
-   * The journal event for the node's last stop, present only if the node has not started since.
-   * After such a clean shutdown, every signing state file must be mentioned in the journal.
+   * The journal event for the node's last stop, present only if the node has not started since. In that case the journal must mention every signing state file, because only a crash can keep a file's creation from being journaled.
    */
   private Optional<EventId> stopped = Optional.empty();
 

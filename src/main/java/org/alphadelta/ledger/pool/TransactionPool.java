@@ -36,8 +36,7 @@ import org.alphadelta.ledger.TransactionRules;
  */
 public final class TransactionPool {
   /**
-   * The peer or local HTTP port that delivered a transaction. If {@code member} is true, it is
-   * treated as a committee member and may fill more of the mempool.
+   * The peer or local HTTP port that delivered a transaction. If {@code member} is true, the source is not subject to the lower mempool limits for sources outside the committee (see {@link PoolCapacity}).
    */
   public record Source(String name, boolean member) {}
 

@@ -229,7 +229,9 @@ public final class BlockSync<P> {
     return following;
   }
 
-  /** Buffers a block that local consensus decided but that cannot be applied yet. */
+  /**
+   * Buffers a block that this node's own consensus decided but that cannot be applied yet, such as a Delta block whose Alpha block has not been executed. It replaces any buffered blocks from peers.
+   */
   public void keep(CertifiedBlock decided) {
     offers.clear();
     offers.add(new Offer<>(decided, Optional.empty()));

@@ -21,7 +21,9 @@ final class BlockKeys {
   /** The key of the height up to which blocks have been pruned. */
   static final byte[] PRUNED = {'m', 'p'};
 
-  /** The key of the height up to which obsolete state tree nodes have been deleted. */
+  /**
+   * The LevelDB key that stores how far old state has been pruned: the height up to which obsolete state tree nodes have been deleted.
+   */
   static final byte[] DROPPED = {'m', 'd'};
 
   private BlockKeys() {}

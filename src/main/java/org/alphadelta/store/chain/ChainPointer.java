@@ -51,8 +51,7 @@ public final class ChainPointer {
   }
 
   /**
-   * Makes {@code pair} the current chain pair, unless the pair that is current now satisfies {@code
-   * stays}. The check and the write are atomic.
+   * Writes {@code pair} to {@code chains/current}, unless the file already names a chain pair for which {@code stays} returns true. The check and the write are atomic, so a caller can avoid overwriting a newer pair that another thread has just set.
    */
   public void pointAtUnless(Predicate<GenesisPairId> stays, GenesisPairId pair) {
     synchronized (ONE_WRITER) {

@@ -31,8 +31,7 @@ final class LevelState {
   private static final int DROPPED_AT_ONCE = 2;
 
   /**
-   * The record number given to a state tree node that is not in the database, and of which only the
-   * hash is known. A store that starts from a snapshot uses it for the genesis roots.
+   * A placeholder record number for a state tree node that is known only by its hash and is not in the database. A store that starts from a snapshot never holds the genesis state, so it gives this number to the roots of the genesis state trees.
    */
   private static final long NEVER_HERE = Long.MAX_VALUE;
 
@@ -156,14 +155,15 @@ final class LevelState {
   }
 
   /**
-   * Commits one LevelDB write batch. {@code filling} adds state tree nodes to the batch, and its
-   * result is returned.
+   * Writes one LevelDB batch to the database. It calls {@code filling}, which adds state tree nodes to the batch, and returns the node that {@code filling} returned.
    */
   interface To {
     StateNode write(Function<WriteBatch, StateNode> filling);
   }
 
-  /** Writes the new nodes of one tree. */
+  /**
+   * Adds the unsaved nodes of one state tree to LevelDB write batches, and gives the new records consecutive numbers.
+   */
   private static final class Writing {
     private final int mapping;
     private final Optional<NodeCache> cache;

@@ -70,7 +70,9 @@ public final class SnapshotFiles {
     trees.remove(earlier);
   }
 
-  /** Deletes the trees of an abandoned snapshot, except those that another snapshot uses. */
+  /**
+   * Deletes the state trees of a snapshot that could not be completed, given their root hashes. Trees that the served or the downloaded snapshot also uses are kept.
+   */
   public void giveUp(GenesisPairId pair, Collection<Hash> unfinished) {
     Set<Hash> gone = new HashSet<>(unfinished);
     snapshot(pair, OFFERED).ifPresent(old -> old.trees().forEach(gone::remove));

@@ -67,7 +67,9 @@ public final class ReadOnlyDisk implements Disk {
     private final Path path;
     private final DiskFile file;
 
-    /** The whole content of a small file, or empty for a large file. */
+    /**
+     * A copy of the file's content, taken when the file was opened. It is empty if the file is too large to copy; reads then go to the file itself.
+     */
     private final Bytes whole;
 
     private long size;

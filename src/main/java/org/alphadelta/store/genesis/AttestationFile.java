@@ -28,7 +28,9 @@ import org.alphadelta.wire.WireMessage;
  * from peers again.
  */
 public final class AttestationFile {
-  /** The maximum file size in bytes. It allows one frame for each governor's attestation. */
+  /**
+   * The maximum file size in bytes. It is enough even if every attestation (a signature over the genesis hashes) is stored in its own peer protocol frame.
+   */
   private static final int MAX_BYTES = Limits.MAX_ATTESTATIONS * Limits.UNASKED_BYTES;
 
   private final AtomicFile file;
@@ -58,7 +60,7 @@ public final class AttestationFile {
   }
 
   /**
-   * Returns the attestations up to the first damaged frame, or an empty list if the file is absent.
+   * Returns the stored attestations (signatures over the genesis hashes), or an empty list if the file is absent. The file is a sequence of peer protocol frames, and reading stops at the first damaged one.
    */
   public List<SignedAttestation> read() {
     FrameReader reader = new FrameReader();

@@ -90,8 +90,7 @@ public final class ParameterStore {
   }
 
   /**
-   * Returns the files that do not match their content id. Files are hashed in pieces and are not
-   * changed.
+   * Returns one {@link StoreDamage} for each stored parameter file that is unreadable, or whose hash differs from the content id in its file name. It changes no file, and never loads a whole file into memory.
    */
   public static List<StoreDamage> damages(Disk disk, HomeLayout home) {
     List<StoreDamage> damages = new ArrayList<>();

@@ -104,8 +104,7 @@ final class LevelDirectory {
   }
 
   /**
-   * Returns whether a file holds data. A crash during creation of a database leaves at most an
-   * empty log.
+   * Returns whether a file is a LevelDB table or a non-empty write-ahead log. An empty log does not count, because a crash during the creation of a database can leave one behind.
    */
   private boolean isUsed(String name) {
     return isTable(name)

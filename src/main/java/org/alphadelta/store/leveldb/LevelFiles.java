@@ -59,8 +59,7 @@ public final class LevelFiles {
   public record Torn(Path file, long offset) {}
 
   /**
-   * Receives every readable entry, in no particular order. For each key, the highest {@code
-   * sequence} is current.
+   * Receives every readable put and deletion in a LevelDB's files, in no particular order. A key can appear several times. The entry with the highest {@code sequence} is its current version.
    */
   public interface Entries {
     void take(Path file, long offset, long sequence, byte[] key, Optional<byte[]> value);

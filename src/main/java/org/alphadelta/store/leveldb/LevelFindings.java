@@ -31,7 +31,9 @@ final class LevelFindings {
     damaged(damage.file(), 0, damage.what());
   }
 
-  /** Reads a log and records every fault in it. */
+  /**
+   * Reads a LevelDB log and passes each valid record to {@code content}. Adds any corruption or incomplete write to the problems that this object collects.
+   */
   void readLog(Path path, LevelLog.Content whose, int wanted, Content content) {
     try (LevelInputFile file = LevelInputFile.open(path)) {
       LevelLog.read(
@@ -72,7 +74,7 @@ final class LevelFindings {
   }
 
   /**
-   * Drops the findings about deleted files. An open LevelDB deletes files that it no longer needs.
+   * Forgets the damage that was reported for files that no longer exist. An open LevelDB deletes files that it no longer needs, so their disappearance during a check is not damage.
    */
   void forgetDeleted() {
     damages.removeIf(damage -> !Files.exists(damage.file()));

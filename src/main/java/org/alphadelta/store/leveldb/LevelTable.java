@@ -34,7 +34,9 @@ final class LevelTable {
   /** A position at which the table differs from what was written. */
   record Fault(long offset, String what) {}
 
-  /** Receives an entry with LevelDB's internal key and the offset of its block. */
+  /**
+   * Receives one entry of a LevelDB table file, with the file offset of the data block that holds it. {@code key} still ends with the sequence number and type that LevelDB appends to each key.
+   */
   interface Entries {
     void take(long block, byte[] key, byte[] value);
   }
@@ -63,7 +65,9 @@ final class LevelTable {
     return guarded(file, expectedSize, table -> table.whole(entries));
   }
 
-  /** An entry with LevelDB's internal key, from the block at offset {@code block}. */
+  /**
+   * One entry of a LevelDB table file, from the data block at file offset {@code block}. {@code key} still ends with the sequence number and type that LevelDB appends to each key.
+   */
   record Entry(long block, byte[] key, byte[] value) {}
 
   /**
@@ -236,8 +240,7 @@ final class LevelTable {
   }
 
   /**
-   * Verifies one block's checksum. If {@code next} is set, the block must also start where the
-   * previous one ended.
+   * Verifies the checksum of one block of a LevelDB table file. If {@code next} is true, the block must also start exactly where the previous one ended, so that no byte of the file goes unchecked.
    */
   private Optional<Fault> block(Handle handle, boolean next) {
     if (handle.offset() < 0 || handle.size() < 0 || handle.end() > footer || handle.end() < 0) {

@@ -16,10 +16,7 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * Stores a governor's attestation, which is its signature over the Alpha and Delta genesis hashes.
- * A key may attest only one genesis per network and generation. The attestation is therefore synced
- * to disk before it is published, and is never replaced. The caller must check that the genesis is
- * correct.
+ * The file that holds this validator's attestation: its signature over the Alpha and Delta genesis hashes. Only governors, the validators whose votes approve upgrades, sign one. A key may attest only one genesis per network and generation (the number of times that the network's genesis has been replaced). The attestation is therefore synced to disk before it is published, and is never replaced. The caller must check that the genesis is correct.
  */
 public final class AttestationSlot {
   private final Path path;
@@ -29,7 +26,7 @@ public final class AttestationSlot {
   public sealed interface Outcome {}
 
   /**
-   * The attestation is durable and may be published. It is either new or equal to the stored one.
+   * The attestation (signature over the genesis hashes) is safely on disk and may be sent to peers. Either this call stored it, or the same one was already stored.
    */
   public record Recorded(SignedAttestation attestation) implements Outcome {}
 
@@ -47,8 +44,7 @@ public final class AttestationSlot {
   }
 
   /**
-   * Returns the stored attestation, if any.
-   *
+   * Returns this key's stored signature over the genesis hashes, or empty if none is stored.
    * @throws StoreDamage if the file is damaged
    */
   public Optional<SignedAttestation> read() {

@@ -61,8 +61,7 @@ public final class CertificateStore {
   }
 
   /**
-   * Returns all certificates, sorted by source chain and activation block.
-   *
+   * Returns all stored upgrade certificates, sorted by the chain that was upgraded and then by the block that approved the upgrade.
    * @throws StoreDamage if a file is damaged
    */
   public List<UpgradeCertificate> all() {

@@ -95,8 +95,7 @@ public final class FileSignState implements SignState {
   }
 
   /**
-   * Updates the stored record, for example to forbid signing up to or above some height. The node's
-   * signer must not be running.
+   * Applies {@code change} to the stored signing state and stores the result. Callers use this to forbid signing at or below a height, or to forbid it above a height. The node must not be signing with this file at the same time.
    */
   public SignRecord change(UnaryOperator<SignRecord> change) throws IOException {
     SignRecord before =

@@ -99,9 +99,7 @@ public final class SigningCheck {
   }
 
   /**
-   * Reports damage if this validator is a governor of a chain pair but the file with its own
-   * attestation of that genesis is missing. The node writes that file before it runs the chain
-   * pair, so a missing file must have been lost.
+   * Reports damage if this validator's attestation file (its signature over a chain pair's genesis hashes) is missing. Only a governor, a validator whose votes approve upgrades, has this file. It writes the file before it runs the chain pair, so a missing file must have been lost.
    */
   private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =
@@ -286,8 +284,7 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks that the consensus log contains every message that the validator signed at the current
-   * height. Only the last message may be missing, because of a crash.
+   * Checks that the consensus log contains every message that the validator signed at its last signed height. The last message may be missing, because the node can crash between signing a message and logging it.
    */
   private static void requireAll(Path path, SignRecord record, long height, int own) {
     int found = record.watermark().height() == height ? own : 0;

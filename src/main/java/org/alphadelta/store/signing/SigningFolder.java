@@ -24,8 +24,7 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * Reads the signing states and attestations in {@code signing/}. This is safe while the node is
- * running.
+ * Reads the files in {@code signing/}: signing states, which prevent double signing, and attestations, which are this validator's signatures over genesis hashes. Reading is safe while the node is running.
  */
 public final class SigningFolder {
   private static final String STATE = ".state";
@@ -63,7 +62,9 @@ public final class SigningFolder {
       return new StoreDamage(path, offset, what);
     }
 
-    /** Returns the file, the offset and the problem as one line. */
+    /**
+     * Describes the damage in one line: the file's path, the byte offset and what is wrong there.
+     */
     public String reason() {
       return String.valueOf(damage().getMessage());
     }

@@ -29,8 +29,7 @@ record FloodFrames(
   }
 
   /**
-   * Returns an attack that sends requests and reads the responses, waiting {@code pause}
-   * milliseconds after each.
+   * Returns an attack that sends {@code requests} over and over and reads the responses, which are frames of kind {@code answer}. It waits {@code pause} milliseconds after reading each frame.
    */
   static FloodFrames requests(List<? extends PeerMessage> requests, FrameKind answer, long pause) {
     return new FloodFrames(List.of(FloodBatch.of(requests)), answer, pause, new AtomicInteger());

@@ -48,7 +48,9 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     this.observer = observer;
   }
 
-  /** Returns the height that consensus is working on. The value is cached for up to 100 ms. */
+  /**
+   * Returns the height that consensus is currently deciding on this chain: one above the monitored node's latest block. The value is cached for up to 100 ms.
+   */
   @Override
   public synchronized long applyAsLong(ChainKind kind) {
     long now = System.nanoTime();

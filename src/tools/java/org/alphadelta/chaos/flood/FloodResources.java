@@ -96,7 +96,10 @@ final class FloodResources {
     return network.pair();
   }
 
-  /** Returns the attack for a flood kind. Messages are signed in advance where possible. */
+  /**
+   * Creates the attack for a kind of flood. Its messages are signed in advance where possible.
+   * @param working gives the height that consensus is currently deciding on each chain
+   */
   FloodAttack attack(FloodKind kind, ToLongFunction<ChainKind> working) {
     return switch (kind) {
       case UNFINISHED_FRAMES ->

@@ -26,8 +26,7 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * Creates unsolicited signed messages for floods: endpoint announcements, attestations and
- * proposals.
+ * Creates signed messages that attackers send without a request: announcements of node addresses, attestations (signatures over the genesis hashes) and block proposals.
  */
 final class FloodStatements {
   private static final int PER_FRAME = 100;

@@ -171,8 +171,7 @@ final class FloodTrial implements AutoCloseable {
   }
 
   /**
-   * Checks that the flood did no lasting harm: no node exited, both chains advance, and the
-   * evidence is bounded.
+   * Checks that the flood did no lasting harm: no node exited, both chains advance, and no node holds too many items of double-signing evidence. Adds each failure to {@code problems}.
    */
   private void inspect(FloodKind kind, double after, List<String> problems) {
     List<String> exited = meter.exited();

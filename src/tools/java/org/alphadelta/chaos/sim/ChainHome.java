@@ -64,8 +64,7 @@ record ChainHome(HonestNode node, SimWorld world) {
   }
 
   /**
-   * Returns the number of blocks that are stored on the disk of one of the validator's non-signing
-   * machines. Creates an empty block file if there is none.
+   * Returns the number of blocks on {@code disk}, and creates an empty block file there if none exists. It is for a validator that runs on several machines; the disk belongs to a standby machine, which follows the chain without signing.
    */
   long follow(Disk disk) {
     disk.mkdirs(directory());

@@ -48,7 +48,9 @@ import org.alphadelta.core.chain.Committee;
  * but did not send before the crash appear late.
  */
 final class ConductOracle {
-  /** Messages more than this many heights above the highest stored block are ignored. */
+  /**
+   * The oracle does not record votes and proposals that are more than this many heights above the highest block that any node has stored.
+   */
   private static final int AHEAD = 2;
 
   private final BlockOracle oracle;
@@ -130,7 +132,11 @@ final class ConductOracle {
     }
   }
 
-  /** Records that a validator has started. See {@link ValidatorHistory#starts}. */
+  /**
+   * Records that a validator's process has started or restarted.
+   * @param blocks the number of blocks found on its disk
+   * @param last the last signed message that is recorded on its disk
+   */
   void started(PublicKey key, long blocks, Optional<OwnMessage> last) {
     history(key).starts(blocks, last);
   }

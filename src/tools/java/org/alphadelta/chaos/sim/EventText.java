@@ -39,7 +39,9 @@ record EventText(SimWorld world) {
     };
   }
 
-  /** Formats the three block sync messages. Any other message is shown by its kind only. */
+  /**
+   * Formats a chain status, a block request or a block response for the event log. Any other message is shown by its frame kind only.
+   */
   private static String message(PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus m) {
       return "status: has height " + m.height();

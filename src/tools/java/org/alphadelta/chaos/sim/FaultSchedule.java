@@ -37,8 +37,7 @@ final class FaultSchedule {
   private static final int RESTORE_POLLS = 8;
 
   /**
-   * Byzantine validators start the new chains of an upgrade too early, this many blocks before its
-   * activation height.
+   * How many blocks before an upgrade's activation height the Byzantine validators start the new chains. Starting them that early is a deliberate violation.
    */
   private static final int EARLY = 2;
 
@@ -94,8 +93,7 @@ final class FaultSchedule {
   }
 
   /**
-   * Starts a fault period with some probability. It is called at a chain's first or last block,
-   * when faults are most dangerous.
+   * May start a period of faults, chosen at random. It is called at a chain's first or last block, when faults are most dangerous.
    */
   void milestone() {
     if (restored && first.random.nextInt(3) == 0) {

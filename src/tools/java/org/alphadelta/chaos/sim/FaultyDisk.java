@@ -52,8 +52,7 @@ public final class FaultyDisk implements Disk {
     }
 
     /**
-     * Returns true if this crash is a power loss. If false, the caller may treat it as either a
-     * power loss or a killed process.
+     * Returns true if the caller must simulate this crash as a power loss, which can lose unsynced data. If false, the caller may choose between a power loss and a killed process.
      */
     boolean isPowerLoss() {
       return powerLoss;

@@ -184,8 +184,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Returns whether this node has the Alpha block that a Delta block refers to. Always true for an
-   * Alpha block.
+   * Returns whether the Alpha block that a Delta block refers to is already stored. Always true if {@code block} is an Alpha block.
+   * @param height returns the height up to which a chain is stored
    */
   boolean isAnchored(CertifiedBlock block, ToLongFunction<HonestChain> height) {
     return alpha.isEmpty()
@@ -247,7 +247,9 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     }
   }
 
-  /** Retries pending blocks and block requests. It is called periodically. */
+  /**
+   * Called periodically. Retries the blocks that could not be processed yet, and lets block sync request missing blocks from peers.
+   */
   void tick() {
     if (runs()) {
       retryWaiting();
@@ -333,7 +335,9 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     later(1 + world.random.nextInt(10), this::wake);
   }
 
-  /** Starts consensus for the next height, unless the chain still has to wait. */
+  /**
+   * Tries to start consensus for the next height. Call it when something that the chain may be waiting for has happened, such as a new block on another chain of this node.
+   */
   void wake() {
     node.guarded(this::startNextHeight);
   }

@@ -106,7 +106,9 @@ final class HonestNode {
     cluster.ifPresentOrElse(SimCluster::start, this::run);
   }
 
-  /** Starts the validator process and opens the chains that the node should be running by now. */
+  /**
+   * Starts the validator process. It opens each chain whose start condition, given to {@link #add}, is already met.
+   */
   void run() {
     incarnation++;
     running = true;
@@ -181,7 +183,9 @@ final class HonestNode {
     }
   }
 
-  /** Code that runs inside the simulated process and may crash it. */
+  /**
+   * Code that runs inside the simulated process. An injected fault may crash the process while this code runs.
+   */
   interface Body {
     void run() throws IOException;
   }

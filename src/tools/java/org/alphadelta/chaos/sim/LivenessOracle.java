@@ -23,8 +23,7 @@ final class LivenessOracle {
   private static final int POLL_MILLIS = 50;
 
   /**
-   * The number of consecutive polls for which a validator may lag behind on Alpha without hindering
-   * consensus on Delta. Together these polls take less time than the propose timeout.
+   * For how many consecutive polls a validator may lag behind on Alpha before the lag excuses slow rounds on Delta. These polls together take less time than the propose timeout, so a shorter lag cannot make a Delta round fail.
    */
   private static final int TOLERATED_POLLS = 3;
 

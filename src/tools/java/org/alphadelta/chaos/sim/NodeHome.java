@@ -16,12 +16,13 @@ final class NodeHome {
   static final Path HOME = Path.of("/home");
   static final HomeLayout LAYOUT = new HomeLayout(HOME);
 
-  /** A scheduled fault occurs within this many disk operations. */
+  /**
+   * A disk fault is scheduled to hit a random one of the next disk operations. This is how many operations ahead it can be.
+   */
   private static final int SOON = 30;
 
   /**
-   * A power loss that is scheduled to follow a file sync occurs after at most this many syncs of
-   * the file.
+   * One kind of injected fault cuts the power right after the n-th fsync of a chosen file. This is the greatest n that is drawn.
    */
   private static final int SOON_SYNCED = 2;
 
@@ -72,7 +73,9 @@ final class NodeHome {
     disk.strike(-1, FaultyDisk.Fault.CRASH_BEFORE);
   }
 
-  /** Returns whether an I/O error or a full disk was scheduled since the last call. */
+  /**
+   * Returns whether an I/O error or a full disk was scheduled since the last call. It is called when a node stops, to tell whether an injected fault explains the stop.
+   */
   boolean mayHaveFailed() {
     boolean asked = mayFail;
     mayFail = false;

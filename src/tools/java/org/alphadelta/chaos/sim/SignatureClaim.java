@@ -46,8 +46,7 @@ record SignatureClaim(
   }
 
   /**
-   * Returns whether these validators are more than a third of the committee. The signer of the
-   * checked message is not counted.
+   * Returns whether these validators are more than a third of the committee, so that at least one of them is honest. The validator whose signature is being checked does not count, even if it is among them.
    */
   boolean oneHonest(SortedSet<PublicKey> of) {
     return 3 * weight(of) > committee.size();

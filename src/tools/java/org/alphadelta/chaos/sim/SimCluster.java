@@ -163,7 +163,9 @@ final class SimCluster {
     database.tables().decided(chain.chain).headMap(everywhere, true).clear();
   }
 
-  /** Injects or schedules one random fault. */
+  /**
+   * Injects or schedules one random fault: a database restart, lost or failing database writes, a pause of the signing machine, or a disk fault on one machine.
+   */
   void strike() {
     switch (world.random.nextInt(8)) {
       case 0 -> database.restart(world.random.nextInt(AWAY_MILLIS), 0, false);

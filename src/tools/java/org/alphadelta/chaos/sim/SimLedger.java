@@ -93,8 +93,7 @@ final class SimLedger {
   }
 
   /**
-   * Builds an empty block. A Delta block refers to the newest Alpha block, even if an upgrade
-   * forbids references above its activation height.
+   * Builds an empty block for a Byzantine proposer. On Delta, the block refers to the newest Alpha block, even when the rules forbid that because the Alpha block is above an upgrade's activation height.
    */
   Optional<Block> buildPassing(PublicKey self) {
     return buildOn(world.kind == ChainKind.ALPHA ? alpha : new Uncapped(alpha), self);

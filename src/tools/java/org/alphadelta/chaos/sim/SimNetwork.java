@@ -171,8 +171,7 @@ final class SimNetwork {
   }
 
   /**
-   * Returns whether to drop a packet because one node has been singled out to decide alone. Only
-   * that node receives the precommits of round 0. All other nodes stay locked and undecided.
+   * Returns whether to drop a packet for the fault in which only one chosen node can decide a block. The precommits of round 0 are dropped on their way to any other node, so those nodes stay locked and undecided.
    */
   private boolean unfavoured(int to, Packet packet) {
     if (favourite == NOBODY || favourite == to || !(packet instanceof Packet.Consensus p)) {

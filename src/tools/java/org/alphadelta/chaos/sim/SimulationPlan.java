@@ -39,8 +39,7 @@ public record SimulationPlan(
   }
 
   /**
-   * Returns whether this scenario tries to make a validator forget a lock that no other node knows
-   * about. The scenario cuts the validator's power between two disk syncs.
+   * Returns whether this scenario tries to make a validator forget its consensus lock. A Byzantine validator lets only that validator see a polka, so no other node knows of the lock. The validator then loses power between two fsync calls.
    */
   boolean hidesLocks() {
     return byzantine.contains(Misbehavior.LONE_POLKA);

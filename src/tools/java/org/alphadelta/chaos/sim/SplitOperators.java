@@ -50,7 +50,9 @@ final class SplitOperators {
     }
   }
 
-  /** Adds placeholders to the upgrade's new chains for a validator that stays on the old chains. */
+  /**
+   * Adds an inactive peer to each of the upgrade's new chains, in place of a validator that stays on the old chains. Every node thus has the same index on all chains.
+   */
   private void sitsOut() {
     worlds.nextAlpha.peers.add(new Bystander());
     worlds.nextDelta.peers.add(new Bystander());

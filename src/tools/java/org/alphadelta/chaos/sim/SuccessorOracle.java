@@ -55,8 +55,7 @@ final class SuccessorOracle {
   }
 
   /**
-   * Checks that {@code author}, if it is honest, was allowed to send this message on one of the
-   * upgrade's new chains.
+   * Checks the first vote or proposal that an honest validator signs on the upgrade's new chains. The validator must be in the new committee and must have left the old chains. All other messages are ignored.
    */
   void onWire(PublicKey author, ConsensusMessage message) {
     boolean signs =

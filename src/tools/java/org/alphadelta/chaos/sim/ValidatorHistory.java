@@ -69,7 +69,9 @@ final class ValidatorHistory {
     stored = height;
   }
 
-  /** Records that the validator sent the polka of this round. */
+  /**
+   * Records that the validator has sent a polka certificate for this height and round to its peers.
+   */
   void shows(long height, int round) {
     shown.add(new Round(height, round));
   }
@@ -121,7 +123,9 @@ final class ValidatorHistory {
     }
   }
 
-  /** Checks that a new signature comes in the right order. */
+  /**
+   * Checks that the validator was allowed to sign a new message, given what it did before. For example, it must not sign at a height whose block it has already stored. Each violation is passed to {@code wrong}.
+   */
   void checkOrder(SignatureClaim claim, Consumer<String> wrong) {
     Position at = claim.at();
     if (at.compareTo(signState) <= 0) {

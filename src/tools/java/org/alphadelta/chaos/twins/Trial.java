@@ -13,7 +13,9 @@ import org.alphadelta.chaos.sim.SimulationPlan;
 public final class Trial {
   private Trial() {}
 
-  /** Runs one seed and returns its first failure, if any. */
+  /**
+   * Runs the simulation for one seed with the given consensus engines. Returns the first safety violation, or else the first liveness failure, or empty if there is neither.
+   */
   public static Optional<String> simulate(long seed, int heights, Engines engines) {
     Simulation.Outcome outcome = Simulation.run(SimulationPlan.of(seed, heights), true, engines);
     return first(outcome.violations()).or(() -> first(outcome.undecided()));

@@ -110,8 +110,7 @@ final class FaultInjector {
   }
 
   /**
-   * Returns the name of the calling actor, found from the call stack. Returns empty for routine
-   * operations that occur with every block.
+   * Returns the name of the actor that is performing {@code operation}, found from the call stack. Returns empty if no fault should be injected into the operation, such as a routine write that occurs with every block.
    */
   private static Optional<String> actor(String operation) {
     List<String> classes =

@@ -25,9 +25,7 @@ record StepHomes(Path folder) {
       """;
 
   /**
-   * The starting point of one fault test: a snapshot of the node's home directory, and the point at
-   * which to inject the fault. The point's occurrence number counts from the node's start on this
-   * snapshot.
+   * The starting point of one fault test: a snapshot of the node's home directory, and the operation at which to inject the fault. {@link FaultPoint#occurrence} is renumbered to count only the operations that the node performs after it starts from this snapshot.
    */
   record Entry(Path home, FaultPoint point) {}
 
@@ -60,8 +58,8 @@ record StepHomes(Path folder) {
   }
 
   /**
-   * Returns the latest snapshot of the node's home directory that the point's actor took before it
-   * reached this fault point.
+   * Chooses the snapshot from which to start a test that injects a fault at {@code point}. Each snapshot was taken when some actor began a series of file changes. The result is the latest snapshot before {@code point} that was taken for the same actor.
+   * @param passed the points that the node passed in the run without faults, in order
    */
   Entry before(FaultPoint point, List<FaultPoint> passed) {
     int occurrence = 0;

@@ -86,8 +86,7 @@ final class UpgradeNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the validator into which faults are injected. Its turn to propose comes last on the new
-   * chains, so the other validators can complete the upgrade without it.
+   * Returns the validator into which faults are injected. It is the validator whose turn to propose a block comes last on the new chains. The other validators can thus complete the upgrade without waiting for a block from it.
    */
   private LiveMember victim() {
     return network.proposer(0);

@@ -205,9 +205,7 @@ final class UpgradeTrial {
   }
 
   /**
-   * Waits until the node has closed the pre-upgrade chains, and then retries its blocked upgrade
-   * twice: with the fault still active, and with the fault removed. Fails if either retry changes a
-   * file of the closed chains.
+   * Tests that retrying a blocked upgrade leaves the old chains untouched. Waits until the node has closed the old chains. Then retries the upgrade twice, first with the injected fault still active and then without it. Fails if a file of the old chains has changed.
    */
   private void resumeBesideOldChains() {
     require("close of the source chains", () -> node.has("succession", "source-closed"));
@@ -231,7 +229,9 @@ final class UpgradeTrial {
         .isPresent();
   }
 
-  /** Runs {@code adn upgrade retry} until the node accepts it or is no longer blocked. */
+  /**
+   * Resumes an upgrade that a fault has blocked. Repeats {@code adn upgrade retry} until the node accepts the command or the upgrade is no longer blocked.
+   */
   private void retry() {
     require("accepted retry", () -> isRetried() || !blocked());
   }
