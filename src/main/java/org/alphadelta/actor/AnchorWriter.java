@@ -40,7 +40,9 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
   }
 
   /**
-   * Returns the last record hash of each stream of the node's previous journal, if a new journal has replaced it. The new journal records these hashes to link itself to the previous one. After that, the list is empty.
+   * Returns the last record hash of each stream of the node's previous journal, if a new journal
+   * has replaced it. The new journal records these hashes to link itself to the previous one. After
+   * that, the list is empty.
    */
   public synchronized List<LinkChain> before() {
     return anchor.before();

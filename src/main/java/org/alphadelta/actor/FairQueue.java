@@ -67,7 +67,8 @@ public final class FairQueue<T> {
   }
 
   /**
-   * Puts unfinished work back at the front of its peer's queue. The work continues on that peer's next turn, after the other peers have had theirs.
+   * Puts unfinished work back at the front of its peer's queue. The work continues on that peer's
+   * next turn, after the other peers have had theirs.
    */
   public void again(Turn<T> turn) {
     queue(turn.from())

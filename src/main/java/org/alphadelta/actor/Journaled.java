@@ -66,7 +66,11 @@ public record Journaled<E extends Canonical, B>(
   }
 
   /**
-   * Returns the state after applying an event. <p>A {@link StreamPruned} event only marks that old records were removed from the journal, so it leaves the domain state unchanged. Removed events that are still needed are written again after that marker.
+   * Returns the state after applying an event.
+   *
+   * <p>A {@link StreamPruned} event only marks that old records were removed from the journal, so
+   * it leaves the domain state unchanged. Removed events that are still needed are written again
+   * after that marker.
    */
   public Journaled<E, B> after(Linked<E> linked) {
     Canonical event = linked.event();

@@ -7,9 +7,12 @@ import org.alphadelta.journal.LinkChain;
 
 /**
  * The dependencies that all event-sourced actors of a node share.
+ *
  * @param codecs encode events as journal records
  * @param clock timestamps the records
- * @param anchor receives the hash of an actor's newest journal record once that record is durable. It saves the hash outside the journal, so that a shortened or rewritten journal can be detected.
+ * @param anchor receives the hash of an actor's newest journal record once that record is durable.
+ *     It saves the hash outside the journal, so that a shortened or rewritten journal can be
+ *     detected.
  */
 public record Journaling(
     EventCodecs codecs,

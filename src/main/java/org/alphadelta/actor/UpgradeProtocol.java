@@ -67,7 +67,9 @@ public final class UpgradeProtocol {
       implements Command {}
 
   /**
-   * Tells the upgrade actor that this validator has finished voting on the old Delta chain. {@code height} and {@code block} identify the last Delta block that it had to vote on, which this node has now stored. Repeated for as long as the node keeps the old chains open.
+   * Tells the upgrade actor that this validator has finished voting on the old Delta chain. {@code
+   * height} and {@code block} identify the last Delta block that it had to vote on, which this node
+   * has now stored. Repeated for as long as the node keeps the old chains open.
    */
   public record DeltaClosed(GenesisPairId source, long height, Hash block) implements Command {}
 
@@ -116,7 +118,10 @@ public final class UpgradeProtocol {
   public record Recovered(Optional<GenesisPairId> current) implements Notification {}
 
   /**
-   * Tells the node that an upgrade has removed this validator from the old Alpha chain at {@code height}. The node must sign nothing above that height on the old Alpha chain, but keeps serving its blocks. On the old Delta chain, it keeps voting up to and including the Delta block that refers to this Alpha height.
+   * Tells the node that an upgrade has removed this validator from the old Alpha chain at {@code
+   * height}. The node must sign nothing above that height on the old Alpha chain, but keeps serving
+   * its blocks. On the old Delta chain, it keeps voting up to and including the Delta block that
+   * refers to this Alpha height.
    */
   public record RetireSource(GenesisPairId source, long height) implements Notification {}
 

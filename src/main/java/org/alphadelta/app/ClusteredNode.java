@@ -169,7 +169,8 @@ final class ClusteredNode {
   }
 
   /**
-   * Registers {@code end} as the action that stops the current node when the process gets a shutdown signal. If the signal has already arrived, runs the action at once.
+   * Registers {@code end} as the action that stops the current node when the process gets a
+   * shutdown signal. If the signal has already arrived, runs the action at once.
    */
   private void onStop(Runnable end) {
     stop = end;
@@ -231,7 +232,9 @@ final class ClusteredNode {
   }
 
   /**
-   * Decides whether the process exits after one of its nodes has stopped. Returns the reason to exit, or empty to start a new node. If {@code end} holds a reason, that reason is returned. Otherwise the process exits, with success, only if it has received a shutdown signal.
+   * Decides whether the process exits after one of its nodes has stopped. Returns the reason to
+   * exit, or empty to start a new node. If {@code end} holds a reason, that reason is returned.
+   * Otherwise the process exits, with success, only if it has received a shutdown signal.
    */
   private Optional<Node.Stop> unlessStopping(Optional<Node.Stop> end) {
     return end.isEmpty() && stopping
@@ -321,7 +324,9 @@ final class ClusteredNode {
   }
 
   /**
-   * Called after the signing node has stopped. Throws {@link SeatLost} if the node failed because this machine lost the seat (the right to sign). The process then starts a non-signing node instead of exiting.
+   * Called after the signing node has stopped. Throws {@link SeatLost} if the node failed because
+   * this machine lost the seat (the right to sign). The process then starts a non-signing node
+   * instead of exiting.
    */
   private static void requireHeld(HeldSeat seat, Node.Stop why) {
     if (why.exitCode() != ExitCode.DONE) {

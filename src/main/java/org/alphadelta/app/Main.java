@@ -57,14 +57,17 @@ public final class Main {
   }
 
   /**
-   * Returns a command-line parser whose only command is {@code adn start}. The node does its file operations through {@code disk}, which lets tests inject disk failures.
+   * Returns a command-line parser whose only command is {@code adn start}. The node does its file
+   * operations through {@code disk}, which lets tests inject disk failures.
    */
   public static CommandLine node(CliContext context, Disk disk) {
     return node(context, disk, Ed25519.verifier());
   }
 
   /**
-   * Returns a command-line parser whose only command is {@code adn start}. The node does its file operations through {@code disk} and checks signatures with {@code verifier}, which lets a benchmark measure them.
+   * Returns a command-line parser whose only command is {@code adn start}. The node does its file
+   * operations through {@code disk} and checks signatures with {@code verifier}, which lets a
+   * benchmark measure them.
    */
   public static CommandLine node(CliContext context, Disk disk, SignatureVerifier verifier) {
     return Commands.of(context, List.of(new StartCommand(context, disk, verifier)));

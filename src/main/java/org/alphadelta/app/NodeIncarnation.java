@@ -24,14 +24,16 @@ final class NodeIncarnation {
   }
 
   /**
-   * A background task that runs while the node runs, for example to wait until this machine gains the right to sign. If it throws, the process exits with an error for the operator.
+   * A background task that runs while the node runs, for example to wait until this machine gains
+   * the right to sign. If it throws, the process exits with an error for the operator.
    */
   interface Watch {
     void run() throws InterruptedException;
   }
 
   /**
-   * Stops the running node without ending the process, so that the caller can start a new node. Called, for example, when this machine gains or loses the right to sign.
+   * Stops the running node without ending the process, so that the caller can start a new node.
+   * Called, for example, when this machine gains or loses the right to sign.
    */
   void over(String reason) {
     Node.Stop why = new Node.Stop(ExitCode.DONE, reason);

@@ -84,7 +84,8 @@ final class NodeProcess {
   private final StreamStates states = new StreamStates();
 
   /**
-   * If the peer port is configured as 0, the operating system picks a free port. This socket keeps that port reserved until the node starts listening on it.
+   * If the peer port is configured as 0, the operating system picks a free port. This socket keeps
+   * that port reserved until the node starts listening on it.
    */
   private final Socket chosenPort = new Socket();
 
@@ -103,7 +104,8 @@ final class NodeProcess {
   }
 
   /**
-   * What a node starts with: the build of adn, the configuration, and the validators that the operator trusts to vouch for the genesis ({@code pins}).
+   * What a node starts with: the build of adn, the configuration, and the validators that the
+   * operator trusts to vouch for the genesis ({@code pins}).
    */
   record Definition(CliContext context, NodeConfig config, Pins pins) {}
 
@@ -223,7 +225,8 @@ final class NodeProcess {
   }
 
   /**
-   * Stops a node that could not open its ports, and returns the reason for stopping. That is {@code why}, unless a shutdown had already begun for another reason.
+   * Stops a node that could not open its ports, and returns the reason for stopping. That is {@code
+   * why}, unless a shutdown had already begun for another reason.
    */
   private Node.Stop unopened(ActorSystem<Node.Command> system, Node.Stop why) {
     shutdown.begin(why);
@@ -232,7 +235,8 @@ final class NodeProcess {
   }
 
   /**
-   * Converts an exception during startup into a reason for stopping the node. Its exit code is {@link ExitCode#FAILURE}, after which a service manager may restart the node.
+   * Converts an exception during startup into a reason for stopping the node. Its exit code is
+   * {@link ExitCode#FAILURE}, after which a service manager may restart the node.
    */
   private static Node.Stop unopened(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();

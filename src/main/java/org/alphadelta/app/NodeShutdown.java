@@ -82,7 +82,8 @@ final class NodeShutdown {
   }
 
   /**
-   * Returns the exit code and reason for a shutdown that was started by Akka and not by the node itself. The code is success if the process got a signal such as SIGTERM, and failure otherwise.
+   * Returns the exit code and reason for a shutdown that was started by Akka and not by the node
+   * itself. The code is success if the process got a signal such as SIGTERM, and failure otherwise.
    */
   private static Node.Stop reasonOf(CoordinatedShutdown phases) {
     boolean signal =

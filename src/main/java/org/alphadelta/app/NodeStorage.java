@@ -23,9 +23,13 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
   }
 
   /**
-   * What a node needs in order to cooperate with the other machines of a validator that runs on several machines.
+   * What a node needs in order to cooperate with the other machines of a validator that runs on
+   * several machines.
+   *
    * @param heights receives the current heights of the chains
-   * @param commands chooses where an operator's commands go. It takes this node's own command handler, and returns a handler that reaches the machine that currently signs, which may be this machine.
+   * @param commands chooses where an operator's commands go. It takes this node's own command
+   *     handler, and returns a handler that reaches the machine that currently signs, which may be
+   *     this machine.
    */
   record OtherMachines(
       SeatReport seat,
@@ -53,7 +57,8 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
   }
 
   /**
-   * Returns a copy of this storage for a validator that runs on several machines. {@code machines} is the node's link to the validator's other machines.
+   * Returns a copy of this storage for a validator that runs on several machines. {@code machines}
+   * is the node's link to the validator's other machines.
    */
   NodeStorage among(OtherMachines machines) {
     return new NodeStorage(disk, home, akka, machines);

@@ -42,12 +42,16 @@ final class SeatCandidate {
   private static final int MAX_CATCH_UP_POLLS = 30;
 
   /**
-   * A rollback of the shared database can lose the record of what the validator last signed. This is how long this machine waits for another of the validator's machines to restore that record. After that, it uses the heights that its peers report to decide where signing can safely resume.
+   * A rollback of the shared database can lose the record of what the validator last signed. This
+   * is how long this machine waits for another of the validator's machines to restore that record.
+   * After that, it uses the heights that its peers report to decide where signing can safely
+   * resume.
    */
   private static final Duration OTHER_MACHINES = Duration.ofSeconds(5);
 
   /**
-   * A machine gives up the seat (the right to sign) if it lacks a genesis or blocks that it needs. It then waits this long, so that another of the validator's machines can take the seat.
+   * A machine gives up the seat (the right to sign) if it lacks a genesis or blocks that it needs.
+   * It then waits this long, so that another of the validator's machines can take the seat.
    */
   private static final Duration OTHERS_FIRST = Duration.ofSeconds(1);
 
@@ -83,8 +87,15 @@ final class SeatCandidate {
   }
 
   /**
-   * Waits until the seat (the right to sign) is free and takes it. Then waits until this machine has all blocks that the previous signing machine had. <p>Returns null if this machine must restart its node first. That happens after a rollback of the shared database: to find a safe height for signing, the machine needs heights that peers have reported since the rollback.
-   * @param beganMillis a monotonic time before this machine's current, non-signing node first connected to a peer
+   * Waits until the seat (the right to sign) is free and takes it. Then waits until this machine
+   * has all blocks that the previous signing machine had.
+   *
+   * <p>Returns null if this machine must restart its node first. That happens after a rollback of
+   * the shared database: to find a safe height for signing, the machine needs heights that peers
+   * have reported since the rollback.
+   *
+   * @param beganMillis a monotonic time before this machine's current, non-signing node first
+   *     connected to a peer
    */
   @Nullable Taken take(MemberHeights heights, long beganMillis) throws InterruptedException {
     String said = "";
@@ -125,7 +136,10 @@ final class SeatCandidate {
   }
 
   /**
-   * Prevents double signing after the shared database was rolled back and no machine could restore the record of what this validator signed. From the heights that the other validators report, it derives the highest height that this validator may have signed on each chain. It then forbids signing up to those heights. Does nothing until enough validators have reported.
+   * Prevents double signing after the shared database was rolled back and no machine could restore
+   * the record of what this validator signed. From the heights that the other validators report, it
+   * derives the highest height that this validator may have signed on each chain. It then forbids
+   * signing up to those heights. Does nothing until enough validators have reported.
    */
   private void forbid(SeatPoll poll, MemberHeights heights) throws SQLException, IOException {
     Optional<Map<ChainId, Long>> last =

@@ -41,7 +41,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The command {@code adn start}, which runs a node until it is stopped. Before the node starts, the command locks the home directory. It also checks the configuration, the keys, the pin file (the list of validators trusted to vouch for the genesis), and that this build can run the network.
+ * The command {@code adn start}, which runs a node until it is stopped. Before the node starts, the
+ * command locks the home directory. It also checks the configuration, the keys, the pin file (the
+ * list of validators trusted to vouch for the genesis), and that this build can run the network.
  */
 @Command(
     name = "start",
@@ -141,7 +143,11 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Turns a validator that runs on several machines back into a single-machine validator. This is needed after an upgrade to mainnet, because the mainnet build of adn reads only local files. The journal and the record of what the validator last signed move from the shared database into this home directory. The first machine to do this becomes the validator's only machine, and the others never sign again.
+   * Turns a validator that runs on several machines back into a single-machine validator. This is
+   * needed after an upgrade to mainnet, because the mainnet build of adn reads only local files.
+   * The journal and the record of what the validator last signed move from the shared database into
+   * this home directory. The first machine to do this becomes the validator's only machine, and the
+   * others never sign again.
    */
   private void leaveCluster(NodeConfig config) throws IOException, KeyFileException {
     new Migration(
@@ -167,7 +173,9 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Checks that this build of adn can run the node. Fails with exit code 20 if the node has been upgraded to mainnet, so that the operator must start the mainnet build instead. Otherwise fails with exit code 11 if this build cannot run the node's network.
+   * Checks that this build of adn can run the node. Fails with exit code 20 if the node has been
+   * upgraded to mainnet, so that the operator must start the mainnet build instead. Otherwise fails
+   * with exit code 11 if this build cannot run the node's network.
    */
   private void requireBuild(NodeConfig config, Optional<GenesisPairId> handedOver) {
     BuildInfo build = context.build();
@@ -224,7 +232,9 @@ final class StartCommand extends AdnCommand {
   }
 
   /**
-   * Returns a stand-in for the actor that carries out upgrades. It is used by an archive node, which only serves old chains and never upgrades. The stand-in tells the node once which Alpha and Delta chains to open ({@code pair}), and ignores all messages.
+   * Returns a stand-in for the actor that carries out upgrades. It is used by an archive node,
+   * which only serves old chains and never upgrades. The stand-in tells the node once which Alpha
+   * and Delta chains to open ({@code pair}), and ignores all messages.
    */
   private static Behavior<UpgradeProtocol.Command> swappedTo(
       Optional<GenesisPairId> pair, ActorRef<UpgradeProtocol.Notification> node) {

@@ -94,7 +94,8 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   }
 
   /**
-   * Returns the setup for a node's actor system. The settings in {@code values} override those in {@code adn-akka.conf}.
+   * Returns the setup for a node's actor system. The settings in {@code values} override those in
+   * {@code adn-akka.conf}.
    */
   static BootstrapSetup bootstrap(Map<String, Object> values, ClassLoader libraries) {
     Config akka =

@@ -11,8 +11,10 @@ import org.alphadelta.journal.EventCodecs;
 
 /**
  * The dependencies of the commands, supplied by the application at start-up.
+ *
  * @param settings the configuration keys that only this build of adn has
- * @param checks the checks with which {@code adn journal verify} tests that the recorded events are consistent with each other
+ * @param checks the checks with which {@code adn journal verify} tests that the recorded events are
+ *     consistent with each other
  * @param actors the initial state of each event-sourced actor, for {@code adn journal replay}
  */
 public record CliContext(

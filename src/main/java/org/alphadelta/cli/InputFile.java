@@ -16,7 +16,8 @@ public final class InputFile {
   private InputFile() {}
 
   /**
-   * Reads a file that holds one value in adn's canonical binary encoding, and decodes it. Fails with exit code 3 if the content is malformed.
+   * Reads a file that holds one value in adn's canonical binary encoding, and decodes it. Fails
+   * with exit code 3 if the content is malformed.
    */
   public static <T extends Canonical> T read(Path file, Codec<T> codec) throws IOException {
     return codec

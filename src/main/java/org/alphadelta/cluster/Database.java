@@ -173,7 +173,10 @@ public final class Database {
   }
 
   /**
-   * Takes the seat (the right to sign for the validator) away from the machine that has it, and reserves it for {@code machine} for a few seconds. If {@code machine} is empty, any machine may take the seat.
+   * Takes the seat (the right to sign for the validator) away from the machine that has it, and
+   * reserves it for {@code machine} for a few seconds. If {@code machine} is empty, any machine may
+   * take the seat.
+   *
    * @param epoch the seat's change counter, as the caller last read it
    * @throws SQLException if the seat has changed hands since that read
    */
@@ -250,7 +253,8 @@ public final class Database {
   }
 
   /**
-   * Starts the transaction that copies a validator's local files into the database. It sets the idle timeout to 60 seconds, because the session is idle while those files are read.
+   * Starts the transaction that copies a validator's local files into the database. It sets the
+   * idle timeout to 60 seconds, because the session is idle while those files are read.
    */
   private static boolean begin(Connection session) throws SQLException {
     try (Statement command = session.createStatement()) {

@@ -53,7 +53,8 @@ public final class DatabaseRecords {
   }
 
   /**
-   * Copies the validator's {@code signing/} files from the database into the directory layout {@code to}, so that a command can read them as ordinary files.
+   * Copies the validator's {@code signing/} files from the database into the directory layout
+   * {@code to}, so that a command can read them as ordinary files.
    */
   public static void copySigning(NodeConfig config, HomeLayout to) {
     try (HeldSeat reader = reader(config)) {

@@ -155,7 +155,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /**
-   * Permanently prevents every machine from taking the seat (the right to sign). This is called when the validator's data is moved out of the database, back to a single machine.
+   * Permanently prevents every machine from taking the seat (the right to sign). This is called
+   * when the validator's data is moved out of the database, back to a single machine.
    */
   void halt(String reason) {
     run(

@@ -77,7 +77,8 @@ record LocalCopies(Disk disk, HomeLayout home) {
   }
 
   /**
-   * Returns whether the consensus log named {@code log} belongs to older chains than {@code pair}. A pair is an Alpha and a Delta chain, and each upgrade creates a newer pair.
+   * Returns whether the consensus log named {@code log} belongs to older chains than {@code pair}.
+   * A pair is an Alpha and a Delta chain, and each upgrade creates a newer pair.
    */
   boolean isBefore(String log, GenesisPairId pair) {
     return signStates().stream()

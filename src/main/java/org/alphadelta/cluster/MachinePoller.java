@@ -110,7 +110,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /**
-   * Creates and returns an empty tracker of the heights that the committee members have reached. The poller writes the tracker's heights into this machine's heartbeat. Call this each time the process starts its node, whether as a standby or to sign. The new tracker replaces the previous one.
+   * Creates and returns an empty tracker of the heights that the committee members have reached.
+   * The poller writes the tracker's heights into this machine's heartbeat. Call this each time the
+   * process starts its node, whether as a standby or to sign. The new tracker replaces the previous
+   * one.
    */
   public MemberHeights nextHeights() {
     heights = new MemberHeights(clock);

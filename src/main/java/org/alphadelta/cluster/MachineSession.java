@@ -102,7 +102,8 @@ public record MachineSession(Connection open, String name, String process) imple
   }
 
   /**
-   * Removes this process's claim on the machine's name in the database. A restarted process can then register under that name without waiting for the old heartbeat to expire.
+   * Removes this process's claim on the machine's name in the database. A restarted process can
+   * then register under that name without waiting for the old heartbeat to expire.
    */
   void leave() throws SQLException {
     try (PreparedStatement update =
@@ -164,8 +165,11 @@ public record MachineSession(Connection open, String name, String process) imple
   }
 
   /**
-   * Asks the machine that currently signs to stop cleanly and pass the seat (the right to sign) to this session's machine.
-   * @param epoch the current value of the counter that increases whenever the seat is taken or released; the request lapses when the counter changes
+   * Asks the machine that currently signs to stop cleanly and pass the seat (the right to sign) to
+   * this session's machine.
+   *
+   * @param epoch the current value of the counter that increases whenever the seat is taken or
+   *     released; the request lapses when the counter changes
    */
   public void askForSeat(long epoch) throws SQLException {
     try (PreparedStatement ask =

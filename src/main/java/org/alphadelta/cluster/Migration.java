@@ -52,7 +52,9 @@ public final class Migration {
   }
 
   /**
-   * Checks the home directory before its data is moved into the database. Fails if the directory is damaged or has no signing states (the files that prevent double signing). The caller must hold the directory's lock.
+   * Checks the home directory before its data is moved into the database. Fails if the directory is
+   * damaged or has no signing states (the files that prevent double signing). The caller must hold
+   * the directory's lock.
    */
   public void requireWhole() {
     requireSignStates();
@@ -60,7 +62,9 @@ public final class Migration {
   }
 
   /**
-   * Marks the home directory as one machine of a clustered validator, by creating the directory that the machine uses while on standby. The node then refuses to start as a single-machine validator.
+   * Marks the home directory as one machine of a clustered validator, by creating the directory
+   * that the machine uses while on standby. The node then refuses to start as a single-machine
+   * validator.
    */
   public void mark() {
     disk.mkdirs(home.follower().records());

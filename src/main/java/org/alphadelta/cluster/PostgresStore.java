@@ -75,7 +75,8 @@ public final class PostgresStore implements SharedStore {
   }
 
   /**
-   * Writes a change to a file durably, in one SQL statement. Usually only the end of the file changes, and the statement updates a single row.
+   * Writes a change to a file durably, in one SQL statement. Usually only the end of the file
+   * changes, and the statement updates a single row.
    */
   @Override
   public synchronized void write(String name, Change change) {
@@ -183,7 +184,9 @@ public final class PostgresStore implements SharedStore {
   }
 
   /**
-   * Fails if the write statement produced a warning. PostgreSQL only warns, instead of failing, when it has committed a write that its synchronous replica never confirmed. Such a write could be lost in a failover.
+   * Fails if the write statement produced a warning. PostgreSQL only warns, instead of failing,
+   * when it has committed a write that its synchronous replica never confirmed. Such a write could
+   * be lost in a failover.
    */
   private static void requireConfirmed(Statement write) throws SQLException {
     if (write.getWarnings() != null) {

@@ -18,11 +18,15 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * What one machine of a clustered validator last saw in the shared database. If the database later has less data or a different history, it has been rolled back: it was restored from a backup, or failed over to a server that lacked the last writes.
+ * What one machine of a clustered validator last saw in the shared database. If the database later
+ * has less data or a different history, it has been rolled back: it was restored from a backup, or
+ * failed over to a server that lacked the last writes.
+ *
  * @param system PostgreSQL's system identifier
  * @param timeline the timeline of PostgreSQL's write-ahead log
  * @param log the end position of PostgreSQL's write-ahead log, in bytes
- * @param signed one line per signing state file, with the file's name and the height, round and step of its last signature
+ * @param signed one line per signing state file, with the file's name and the height, round and
+ *     step of its last signature
  * @param machines the names of the validator's machines
  */
 public record RollbackDetector(
@@ -79,7 +83,9 @@ public record RollbackDetector(
   }
 
   /**
-   * Returns how far the validator had signed when this machine last saw the database, whichever machine made the signatures. Each line gives a signing state file and the position (height, round and step) of its last signature.
+   * Returns how far the validator had signed when this machine last saw the database, whichever
+   * machine made the signatures. Each line gives a signing state file and the position (height,
+   * round and step) of its last signature.
    */
   public static List<String> seen(Disk disk, HomeLayout home) {
     return read(file(disk, home)).map(RollbackDetector::signed).orElse(List.of());

@@ -9,8 +9,11 @@ import java.util.Optional;
 
 /**
  * The result of reading the seat (the right to sign for the validator) from the database once.
- * @param now the database's current state, which is compared with earlier polls to detect a rollback
- * @param server identifies the running database server; a server started from a copy of the data has a different value
+ *
+ * @param now the database's current state, which is compared with earlier polls to detect a
+ *     rollback
+ * @param server identifies the running database server; a server started from a copy of the data
+ *     has a different value
  * @param running the number of the validator's machines that are running
  * @param free why this machine may take the seat, or empty if it may not
  */

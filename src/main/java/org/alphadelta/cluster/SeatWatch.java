@@ -80,7 +80,9 @@ public final class SeatWatch {
   private long rememberedAt;
 
   /**
-   * Identifies the database server that last passed the rollback check, meaning that it had every signature in this machine's local files. The local files are compared again only when the server changes.
+   * Identifies the database server that last passed the rollback check, meaning that it had every
+   * signature in this machine's local files. The local files are compared again only when the
+   * server changes.
    */
   private String compared = "";
 

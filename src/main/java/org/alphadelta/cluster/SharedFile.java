@@ -91,7 +91,9 @@ final class SharedFile implements DiskFile {
   }
 
   /**
-   * The database stores a file in fixed-size pieces. Returns, by index, the pieces that the buffered writes change. If the file has grown by a new piece, the piece that used to be last is also included.
+   * The database stores a file in fixed-size pieces. Returns, by index, the pieces that the
+   * buffered writes change. If the file has grown by a new piece, the piece that used to be last is
+   * also included.
    */
   private SortedMap<Integer, Bytes> changed() {
     SortedMap<Integer, Bytes> blocks = new TreeMap<>();

@@ -38,7 +38,9 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Keeps one machine's local signing files in step with the database that a clustered validator's machines share. If a local file has a later signature than the database, the database was rolled back. No machine may then sign until recovery from the rollback has finished.
+ * Keeps one machine's local signing files in step with the database that a clustered validator's
+ * machines share. If a local file has a later signature than the database, the database was rolled
+ * back. No machine may then sign until recovery from the rollback has finished.
  */
 public final class SharedHome {
   private static final int LIMIT = Integer.MAX_VALUE - 64;
@@ -91,7 +93,10 @@ public final class SharedHome {
   }
 
   /**
-   * Overwrites this machine's signing files with the versions in the database, like {@link #copyHere}. Returns false if this machine cannot sign yet because of an upgrade: it started directly on the new chains, but the validator still has to finish the old chains, whose blocks this machine lacks.
+   * Overwrites this machine's signing files with the versions in the database, like {@link
+   * #copyHere}. Returns false if this machine cannot sign yet because of an upgrade: it started
+   * directly on the new chains, but the validator still has to finish the old chains, whose blocks
+   * this machine lacks.
    */
   public boolean copyUnlessTooLate() {
     Map<String, SharedStore.Entry> unseen = copyKnown();
@@ -107,8 +112,12 @@ public final class SharedHome {
   }
 
   /**
-   * Copies the validator's signing files from the database to this machine, after uploading any that only this machine has. A consensus log is skipped if this machine has no directory for its chain.
-   * @return the skipped logs that may still be needed, which excludes those of chains that the validator has left in an upgrade
+   * Copies the validator's signing files from the database to this machine, after uploading any
+   * that only this machine has. A consensus log is skipped if this machine has no directory for its
+   * chain.
+   *
+   * @return the skipped logs that may still be needed, which excludes those of chains that the
+   *     validator has left in an upgrade
    */
   private Map<String, SharedStore.Entry> copyKnown() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();
@@ -197,7 +206,10 @@ public final class SharedHome {
   }
 
   /**
-   * Prevents double signing after a database rollback when some machine has not reported its last signatures. On each chain, forbids signing up to the last signature that this machine saw in the database. It also forbids signing up to the height of this machine's newest stored block. Both limits apply even if the operator has confirmed that nothing was lost.
+   * Prevents double signing after a database rollback when some machine has not reported its last
+   * signatures. On each chain, forbids signing up to the last signature that this machine saw in
+   * the database. It also forbids signing up to the height of this machine's newest stored block.
+   * Both limits apply even if the operator has confirmed that nothing was lost.
    */
   private void forbidSeen() throws IOException {
     Map<String, String> seen = RollbackDetector.newest(List.of(RollbackDetector.seen(local, home)));
@@ -233,8 +245,12 @@ public final class SharedHome {
   }
 
   /**
-   * Returns whether this machine has the blocks that it needs to take over signing. If the validator's consensus has reached height h on a chain, the machine needs that chain's blocks up to h - 1.
-   * @param stored given the path of a chain's consensus log, returns the height of this machine's newest block of that chain
+   * Returns whether this machine has the blocks that it needs to take over signing. If the
+   * validator's consensus has reached height h on a chain, the machine needs that chain's blocks up
+   * to h - 1.
+   *
+   * @param stored given the path of a chain's consensus log, returns the height of this machine's
+   *     newest block of that chain
    * @param withShared whether blocks in the shared database count as available
    */
   public boolean hasBlocks(ToLongFunction<Path> stored, boolean withShared) {
@@ -285,7 +301,10 @@ public final class SharedHome {
   }
 
   /**
-   * Prepares a standby machine to take over signing. Moves to the quarantine directory any chains that this machine has downloaded but for which the validator has no signing state. Otherwise the node would find blocks without a signing state, conclude that the signing state was lost, and refuse to start. Call this only while no node is running on this machine.
+   * Prepares a standby machine to take over signing. Moves to the quarantine directory any chains
+   * that this machine has downloaded but for which the validator has no signing state. Otherwise
+   * the node would find blocks without a signing state, conclude that the signing state was lost,
+   * and refuse to start. Call this only while no node is running on this machine.
    */
   public void putFollowedAside(PublicKey validator) {
     for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
@@ -300,7 +319,11 @@ public final class SharedHome {
   }
 
   /**
-   * Returns whether a database rollback erased the record that this validator has upgraded to the given chains, so that the upgrade must be carried out again. This is detected only for a governor (a validator that signs each new genesis). The signs are that its signature of the genesis is missing, and that its signing state holds no signature, only a limit that rollback recovery set.
+   * Returns whether a database rollback erased the record that this validator has upgraded to the
+   * given chains, so that the upgrade must be carried out again. This is detected only for a
+   * governor (a validator that signs each new genesis). The signs are that its signature of the
+   * genesis is missing, and that its signing state holds no signature, only a limit that rollback
+   * recovery set.
    */
   private boolean isOnlyForbidden(GenesisSummary known, PublicKey validator) {
     GenesisPairId pair = known.pair();

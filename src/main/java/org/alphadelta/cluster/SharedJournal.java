@@ -129,7 +129,8 @@ public final class SharedJournal implements RecordSource {
   }
 
   /**
-   * Copies a node's local journal into the database, when a single-machine validator becomes a clustered validator. Records are inserted in batches of {@link #PAGE}.
+   * Copies a node's local journal into the database, when a single-machine validator becomes a
+   * clustered validator. Records are inserted in batches of {@link #PAGE}.
    */
   void copyFrom(RecordSource source) {
     for (String stream : source.streams()) {

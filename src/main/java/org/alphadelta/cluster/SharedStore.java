@@ -37,7 +37,8 @@ public interface SharedStore extends SharedBlocks {
   }
 
   /**
-   * Files are stored in the database in pieces of {@link #BLOCK} bytes. Returns the index of the last piece of a file with this size.
+   * Files are stored in the database in pieces of {@link #BLOCK} bytes. Returns the index of the
+   * last piece of a file with this size.
    */
   static int lastBlock(long size) {
     return Math.toIntExact(Math.max(0, size - 1) / BLOCK);

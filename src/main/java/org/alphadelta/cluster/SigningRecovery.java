@@ -68,7 +68,10 @@ public record SigningRecovery(
   }
 
   /**
-   * Returns whether {@code machine} has work to do now in the recovery from a database rollback. No machine has until {@link #isComplete} is true, which normally means that all machines have reported their last signatures. After that, a machine has work if it can upload signatures that the database lacks. If the database lacks none, any machine can declare the recovery finished.
+   * Returns whether {@code machine} has work to do now in the recovery from a database rollback. No
+   * machine has until {@link #isComplete} is true, which normally means that all machines have
+   * reported their last signatures. After that, a machine has work if it can upload signatures that
+   * the database lacks. If the database lacks none, any machine can declare the recovery finished.
    */
   boolean needs(String machine) {
     return isComplete() && (isWhole() || !missing().getOrDefault(machine, Map.of()).isEmpty());

@@ -17,7 +17,8 @@ public record BuildInfo(Kind kind, String version, List<Module> modules) {
   private static final String RESOURCE = "/adn-build.properties";
 
   /**
-   * The three variants of the jar that are compiled from this source tree. The variant decides which networks a node can run.
+   * The three variants of the jar that are compiled from this source tree. The variant decides
+   * which networks a node can run.
    */
   public enum Kind implements Labeled {
     MAINNET,

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Reports at once all errors in a node's configuration or in its pin file (the list of validators trusted to vouch for a genesis). It leads to exit code 2.
+ * Reports at once all errors in a node's configuration or in its pin file (the list of validators
+ * trusted to vouch for a genesis). It leads to exit code 2.
  */
 public final class ConfigException extends Exception {
   private static final long serialVersionUID = 1;

@@ -245,7 +245,8 @@ public final class ConfigLoader {
   }
 
   /**
-   * A placeholder for a key that the configuration sets to {@code null}. No {@link ValueFormat} accepts the placeholder, so the key is reported as an error.
+   * A placeholder for a key that the configuration sets to {@code null}. No {@link ValueFormat}
+   * accepts the placeholder, so the key is reported as an error.
    */
   private record NoValue() {}
 

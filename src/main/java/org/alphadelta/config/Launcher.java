@@ -17,7 +17,9 @@ public record Launcher(Path script) {
   }
 
   /**
-   * Checks whether the launcher script can run the mainnet build. Returns empty if it can, because the mainnet jar exists or can be built from sources. Otherwise returns the path of the missing jar.
+   * Checks whether the launcher script can run the mainnet build. Returns empty if it can, because
+   * the mainnet jar exists or can be built from sources. Otherwise returns the path of the missing
+   * jar.
    */
   public Optional<Path> lacksMainnet() {
     return Optional.of(script.resolveSibling("mainnet").resolve("adn.jar"))

@@ -40,7 +40,10 @@ public record NodeConfig(
   }
 
   /**
-   * Which chains a new node joins if the network has been upgraded since its pin file was written. The pin file names a network, one genesis of it, and the validators that the operator trusts to vouch for that genesis. {@code SUCCESSION} follows the upgrades to the newest chains. {@code CHAIN} stays on the chains that the file names.
+   * Which chains a new node joins if the network has been upgraded since its pin file was written.
+   * The pin file names a network, one genesis of it, and the validators that the operator trusts to
+   * vouch for that genesis. {@code SUCCESSION} follows the upgrades to the newest chains. {@code
+   * CHAIN} stays on the chains that the file names.
    */
   public enum Follow implements Labeled {
     SUCCESSION,

@@ -23,7 +23,10 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Pins;
 
 /**
- * Reads and writes the pin file. It lists the governors, which are the validators that a joining node trusts to vouch for a genesis: {@code {"network": "testnet", "generation": 0, "governors": ["axtest1..."]}}. The generation counts how many times the network's genesis has been replaced. The file is the node's root of trust, so it is parsed strictly.
+ * Reads and writes the pin file. It lists the governors, which are the validators that a joining
+ * node trusts to vouch for a genesis: {@code {"network": "testnet", "generation": 0, "governors":
+ * ["axtest1..."]}}. The generation counts how many times the network's genesis has been replaced.
+ * The file is the node's root of trust, so it is parsed strictly.
  */
 public final class PinFile {
   private static final Set<String> FIELDS = Set.of("network", "generation", "governors");
@@ -43,6 +46,7 @@ public final class PinFile {
 
   /**
    * Reads a pin file, which lists the governors (the validators trusted to vouch for a genesis).
+   *
    * @throws ConfigException with all errors in the file; an empty list of governors is an error
    */
   public static Pins read(Path file) throws ConfigException {
@@ -55,7 +59,9 @@ public final class PinFile {
   }
 
   /**
-   * Returns the JSON text of a pin file. The file names a network, a generation (how many times that network's genesis has been replaced) and the governors (the validators that the operator trusts to vouch for the genesis).
+   * Returns the JSON text of a pin file. The file names a network, a generation (how many times
+   * that network's genesis has been replaced) and the governors (the validators that the operator
+   * trusts to vouch for the genesis).
    */
   public static String text(Pins pins) {
     ObjectNode root = JSON.createObjectNode();

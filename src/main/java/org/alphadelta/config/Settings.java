@@ -37,7 +37,8 @@ public final class Settings {
   }
 
   /**
-   * Returns all entries, in the order in which the generated configuration file ({@link ReferenceConf}) lists their keys.
+   * Returns all entries, in the order in which the generated configuration file ({@link
+   * ReferenceConf}) lists their keys.
    */
   public List<Entry> entries() {
     return List.copyOf(entries.values());

@@ -80,7 +80,8 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
   }
 
   /**
-   * Accepts a name that is {@code least} to 63 characters long. Only letters, digits, '.', '_' and '-' are allowed, so the name never needs quoting.
+   * Accepts a name that is {@code least} to 63 characters long. Only letters, digits, '.', '_' and
+   * '-' are allowed, so the name never needs quoting.
    */
   public static ValueFormat<String> name(int least) {
     return new ValueFormat<>(

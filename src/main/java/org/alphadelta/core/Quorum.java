@@ -21,7 +21,8 @@ public final class Quorum {
   }
 
   /**
-   * Returns whether at least 67 % of {@code total} voted Yes, the threshold for approving an upgrade. Returns false if {@code total} is zero.
+   * Returns whether at least 67 % of {@code total} voted Yes, the threshold for approving an
+   * upgrade. Returns false if {@code total} is zero.
    */
   public static boolean governance(long yes, long total) {
     return total >= 1 && Math.multiplyExact(100, yes) >= Math.multiplyExact(67, total);

@@ -13,7 +13,8 @@ public final class TimeDebt {
   private long paidOffAtNanos;
 
   /**
-   * Creates a rate limiter that at first allows work costing up to {@code burstNanos} to run without waiting.
+   * Creates a rate limiter that at first allows work costing up to {@code burstNanos} to run
+   * without waiting.
    */
   public TimeDebt(long burstNanos, long nowNanos) {
     this.burstNanos = burstNanos;

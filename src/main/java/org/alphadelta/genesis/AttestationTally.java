@@ -215,7 +215,9 @@ public final class AttestationTally {
   }
 
   /**
-   * Lets the verifier check the signatures of these genesis attestations as one batch. Call it before adding them one by one, to make that faster. Attestations that cannot change the tally are left out.
+   * Lets the verifier check the signatures of these genesis attestations as one batch. Call it
+   * before adding them one by one, to make that faster. Attestations that cannot change the tally
+   * are left out.
    */
   void expect(List<SignedAttestation> attestations, SignatureVerifier verifier) {
     verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);

@@ -40,7 +40,8 @@ public final class ChunkRequests<P, K> {
   public static final int PATIENCE_TICKS = 10;
 
   /**
-   * Limits requests to peers that have not delivered a chunk yet. Once a fast peer is known, such peers are asked only while fewer than this many chunk requests are pending in total.
+   * Limits requests to peers that have not delivered a chunk yet. Once a fast peer is known, such
+   * peers are asked only while fewer than this many chunk requests are pending in total.
    */
   private static final int MAX_FETCHING = 16;
 
@@ -105,7 +106,10 @@ public final class ChunkRequests<P, K> {
   }
 
   /**
-   * Returns the chunk requests to send while no peer is known to be fast. Each chosen idle peer is asked for one chunk, and several may be asked for the same chunk. Peers with the fewest timeouts are chosen first. Peers that timed out are retried too, so that an attacker cannot crowd out an honest peer by constantly opening new connections.
+   * Returns the chunk requests to send while no peer is known to be fast. Each chosen idle peer is
+   * asked for one chunk, and several may be asked for the same chunk. Peers with the fewest
+   * timeouts are chosen first. Peers that timed out are retried too, so that an attacker cannot
+   * crowd out an honest peer by constantly opening new connections.
    */
   private List<Request<P, K>> race(List<P> peers) {
     List<Request<P, K>> requests = new ArrayList<>();

@@ -59,7 +59,8 @@ final class ChunkSource<K> {
   }
 
   /**
-   * Checks whether this peer's pending chunk requests have just timed out, and records the timeout if so. Returns true only once per timeout, however many requests are pending.
+   * Checks whether this peer's pending chunk requests have just timed out, and records the timeout
+   * if so. Returns true only once per timeout, however many requests are pending.
    */
   boolean becomesLate(long now) {
     long patience = (long) ChunkRequests.PATIENCE_TICKS << Math.min(timeouts, MOST_DOUBLINGS);
@@ -103,7 +104,8 @@ final class ChunkSource<K> {
   }
 
   /**
-   * Returns whether the peer is free for a chunk request: it has no pending requests, and any pause after it reported a missing chunk is over.
+   * Returns whether the peer is free for a chunk request: it has no pending requests, and any pause
+   * after it reported a missing chunk is over.
    */
   boolean isIdle(long now) {
     return fetching() == 0 && now >= restsUntil;

@@ -43,7 +43,9 @@ public record DoubleAttestation(SignedAttestation first, SignedAttestation secon
   }
 
   /**
-   * Returns whether two genesis ids have the same network and generation. A governor may vouch for only one genesis per network and generation, so its signatures on two such ids conflict if the ids differ.
+   * Returns whether two genesis ids have the same network and generation. A governor may vouch for
+   * only one genesis per network and generation, so its signatures on two such ids conflict if the
+   * ids differ.
    */
   public static boolean sameSlot(GenesisPairId one, GenesisPairId other) {
     return one.network() == other.network() && one.generation() == other.generation();

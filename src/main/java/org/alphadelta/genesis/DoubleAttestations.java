@@ -34,7 +34,9 @@ public record DoubleAttestations(List<DoubleAttestation> all) {
   }
 
   /**
-   * Returns whether this evidence of two conflicting attestations should be added. It should if the list is not full and has no evidence yet against the same governor for the same network and generation.
+   * Returns whether this evidence of two conflicting attestations should be added. It should if the
+   * list is not full and has no evidence yet against the same governor for the same network and
+   * generation.
    */
   boolean wants(DoubleAttestation found) {
     return all.size() < MAX && !accuse(found.first().attestation());

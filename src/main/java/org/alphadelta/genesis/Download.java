@@ -77,7 +77,8 @@ public final class Download<P> {
   }
 
   /**
-   * Verifies a received chunk of a genesis file against the hash that the governors signed. Any peer that was asked for the chunk may deliver it, even after the request has timed out.
+   * Verifies a received chunk of a genesis file against the hash that the governors signed. Any
+   * peer that was asked for the chunk may deliver it, even after the request has timed out.
    */
   public Taken take(P from, Chunk chunk) {
     Piece piece = chunk.piece();

@@ -8,7 +8,14 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Decides which chains a node joins when certificates prove that its network has been upgraded, possibly several times. Normally the node follows every upgrade and joins the newest chains. <p>It does not follow an upgrade that its validator could vote on but did not vote Yes for, because that validator stays on the old chains. Nor does it follow one if its validator may have signed on the old chains. The node must then carry out the upgrade itself, which bars further signing there.
+ * Decides which chains a node joins when certificates prove that its network has been upgraded,
+ * possibly several times. Normally the node follows every upgrade and joins the newest chains.
+ *
+ * <p>It does not follow an upgrade that its validator could vote on but did not vote Yes for,
+ * because that validator stays on the old chains. Nor does it follow one if its validator may have
+ * signed on the old chains. The node must then carry out the upgrade itself, which bars further
+ * signing there.
+ *
  * @param follows whether the operator allows following upgrades ({@code adn.genesis.follow})
  * @param validator this node's validator key, if any
  * @param runs tests whether this build can run a network
@@ -17,8 +24,11 @@ public record FollowRule(
     boolean follows, Optional<PublicKey> validator, Predicate<NetworkId> runs) {
 
   /**
-   * Returns the series of upgrades {@code proven} without the later upgrades that this node must not follow. The node should join the chains at the end of the returned series.
-   * @param works tests whether this validator may already have signed on the chains with the given genesis
+   * Returns the series of upgrades {@code proven} without the later upgrades that this node must
+   * not follow. The node should join the chains at the end of the returned series.
+   *
+   * @param works tests whether this validator may already have signed on the chains with the given
+   *     genesis
    */
   public Succession.Line joined(Succession.Line proven, Predicate<GenesisPairId> works) {
     List<UpgradeCertificate> upgrades = proven.certificates();
@@ -34,7 +44,9 @@ public record FollowRule(
   }
 
   /**
-   * Returns whether this node has already carried out the upgrade itself. It has if its validator does not stay on the old chains and already has a signing state (the file that prevents double signing) for the new chains.
+   * Returns whether this node has already carried out the upgrade itself. It has if its validator
+   * does not stay on the old chains and already has a signing state (the file that prevents double
+   * signing) for the new chains.
    */
   private boolean hasLeft(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     return validator.filter(upgrade.stayers()::contains).isEmpty()

@@ -65,7 +65,9 @@ public final class GenesisGenerator {
   }
 
   /**
-   * Returns the root nodes of a chain's state trees at height 0. A large genesis stores its accounts separately, and its parameters hold only their root hash. The root node of the accounts tree is then a placeholder with just that hash.
+   * Returns the root nodes of a chain's state trees at height 0. A large genesis stores its
+   * accounts separately, and its parameters hold only their root hash. The root node of the
+   * accounts tree is then a placeholder with just that hash.
    */
   public static List<StateNode> roots(GenesisParameters parameters) {
     List<StateNode> roots =

@@ -106,7 +106,9 @@ public final class GenesisState {
   }
 
   /**
-   * Returns the journal event to write when this node's stored copy of a genesis is found damaged. {@code pins} gives the network and generation of that genesis. The list is empty if this node never accepted a genesis for them.
+   * Returns the journal event to write when this node's stored copy of a genesis is found damaged.
+   * {@code pins} gives the network and generation of that genesis. The list is empty if this node
+   * never accepted a genesis for them.
    */
   public List<GenesisEvent> quarantine(Pins pins, String reason) {
     return accepted(pins.network(), pins.generation()).stream()

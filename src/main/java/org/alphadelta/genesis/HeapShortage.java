@@ -29,7 +29,9 @@ public record HeapShortage(long genesis, long found, long needed) {
   public static final int MOST_FOR_PEERS = 50;
 
   /**
-   * Sets the safety margin of a recommended heap size: 1/20 is added to the heap that the node needs. The margin is necessary because the JVM reserves about 1/30 of the heap for the garbage collector.
+   * Sets the safety margin of a recommended heap size: 1/20 is added to the heap that the node
+   * needs. The margin is necessary because the JVM reserves about 1/30 of the heap for the garbage
+   * collector.
    */
   private static final long RESERVE = 20;
 

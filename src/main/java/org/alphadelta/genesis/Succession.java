@@ -27,7 +27,9 @@ public sealed interface Succession {
   int MAX_UPGRADES = 64;
 
   /**
-   * A verified sequence of consecutive network upgrades, with one certificate each. The first certificate is verified against the governors that the operator trusts ({@code pinned}). Each later certificate is verified against the new governors that the previous one names.
+   * A verified sequence of consecutive network upgrades, with one certificate each. The first
+   * certificate is verified against the governors that the operator trusts ({@code pinned}). Each
+   * later certificate is verified against the new governors that the previous one names.
    */
   record Line(Pins pinned, List<UpgradeCertificate> certificates) implements Succession {
     public Line {
@@ -88,7 +90,10 @@ public sealed interface Succession {
   }
 
   /**
-   * Picks from unordered certificates the longest sequence of consecutive, valid upgrades, at most {@link #MAX_UPGRADES}. The first must be approved by the governors in {@code pins}. Certificates that do not fit the sequence are skipped.
+   * Picks from unordered certificates the longest sequence of consecutive, valid upgrades, at most
+   * {@link #MAX_UPGRADES}. The first must be approved by the governors in {@code pins}.
+   * Certificates that do not fit the sequence are skipped.
+   *
    * @param source the id of the chains that the first upgrade starts from, if it is known
    */
   static Succession longest(
@@ -122,7 +127,11 @@ public sealed interface Succession {
   }
 
   /**
-   * Orders upgrade certificates for sending to a peer that runs the chains {@code pair}. A message may have space for only one, so the most useful comes first: the certificate of the upgrade that replaces the peer's chains. Second is the certificate of the upgrade that created the peer's generation, because the peer may hold a conflicting one. The certificates of later upgrades follow.
+   * Orders upgrade certificates for sending to a peer that runs the chains {@code pair}. A message
+   * may have space for only one, so the most useful comes first: the certificate of the upgrade
+   * that replaces the peer's chains. Second is the certificate of the upgrade that created the
+   * peer's generation, because the peer may hold a conflicting one. The certificates of later
+   * upgrades follow.
    */
   static List<UpgradeCertificate> from(
       GenesisPairId pair, Collection<UpgradeCertificate> certificates) {

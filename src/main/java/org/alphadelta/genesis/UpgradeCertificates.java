@@ -34,7 +34,10 @@ public final class UpgradeCertificates {
   private UpgradeCertificates() {}
 
   /**
-   * Assembles an upgrade certificate without verifying it. The attestations (the governors' signatures over the old chains' genesis) and the Yes votes are sorted by signer. Only as many attestations are kept as a verifier needs.
+   * Assembles an upgrade certificate without verifying it. The attestations (the governors'
+   * signatures over the old chains' genesis) and the Yes votes are sorted by signer. Only as many
+   * attestations are kept as a verifier needs.
+   *
    * @throws IllegalArgumentException if a governor or a voter occurs twice
    */
   public static UpgradeCertificate assemble(
@@ -115,7 +118,8 @@ public final class UpgradeCertificates {
   }
 
   /**
-   * Verifies an upgrade certificate against the governors in {@code trusted}. If {@code source} is present, also checks that it identifies the Alpha and Delta chains that approved the upgrade.
+   * Verifies an upgrade certificate against the governors in {@code trusted}. If {@code source} is
+   * present, also checks that it identifies the Alpha and Delta chains that approved the upgrade.
    */
   public static UpgradeVerdict verify(
       UpgradeCertificate certificate,

@@ -12,7 +12,10 @@ import org.alphadelta.governance.GovernorEvent.StatusRecorded;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 
 /**
- * Converts a {@link GovernorState} back into events that rebuild it: one for each proposal, vote, readiness report, closing of a proposal, and stored parameter file. Two event fields get placeholder values because the state does not keep them: a voter's role, and the chain that a parameter file was stored for.
+ * Converts a {@link GovernorState} back into events that rebuild it: one for each proposal, vote,
+ * readiness report, closing of a proposal, and stored parameter file. Two event fields get
+ * placeholder values because the state does not keep them: a voter's role, and the chain that a
+ * parameter file was stored for.
  */
 final class CompactedEvents {
   private static final Hash NO_CHAIN = Hash.of(new byte[Hash.LENGTH]);

@@ -146,9 +146,7 @@ public final class GovernanceState {
     return new GovernanceState(proposals, votes, readiness.plus(key, attested), closures);
   }
 
-  /**
-   * Returns this state without the votes and readiness reports of an upgrade proposal.
-   */
+  /** Returns this state without the votes and readiness reports of an upgrade proposal. */
   GovernanceState withoutVotes(Hash proposal) {
     return new GovernanceState(
         proposals,

@@ -19,8 +19,11 @@ public sealed interface GovernorCommand {
 
   /**
    * Asks this validator to vote on an upgrade proposal, on behalf of the operator.
+   *
    * @param context describes the earliest block that can include the vote
-   * @param rebuilt the hashes of the proposed genesis blocks, which only a Yes vote needs. The caller must compute them from the local parameter files for each vote, to prove that the node still has those files.
+   * @param rebuilt the hashes of the proposed genesis blocks, which only a Yes vote needs. The
+   *     caller must compute them from the local parameter files for each vote, to prove that the
+   *     node still has those files.
    */
   record CastVote(
       GovernanceContext context,

@@ -159,7 +159,10 @@ public final class GovernorState {
   }
 
   /**
-   * Returns the upgrade proposals for which this validator should now report that it is ready. A proposal qualifies if the validator's Yes vote is on chain, the node has generated the new genesis blocks, and the deadline for reports has not passed. Proposals that it has already reported on are left out.
+   * Returns the upgrade proposals for which this validator should now report that it is ready. A
+   * proposal qualifies if the validator's Yes vote is on chain, the node has generated the new
+   * genesis blocks, and the deadline for reports has not passed. Proposals that it has already
+   * reported on are left out.
    */
   public List<Hash> readinessDue(GovernanceState state, PublicKey self, long height, long freeze) {
     return rebuilt.keySet().stream()

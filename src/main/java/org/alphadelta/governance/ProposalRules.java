@@ -56,7 +56,11 @@ public final class ProposalRules {
   }
 
   /**
-   * Checks the timing of an upgrade proposal that is included at height {@code created}. Activation must be at least {@code notice} blocks after voting ends, and at most {@code horizon} blocks after {@code created}. The chain's parameters must also leave at least one block per committee member between the end of voting and the deadline for readiness reports: {@code notice >= freeze + members}. Heights that overflow are rejected.
+   * Checks the timing of an upgrade proposal that is included at height {@code created}. Activation
+   * must be at least {@code notice} blocks after voting ends, and at most {@code horizon} blocks
+   * after {@code created}. The chain's parameters must also leave at least one block per committee
+   * member between the end of voting and the deadline for readiness reports: {@code notice >=
+   * freeze + members}. Heights that overflow are rejected.
    */
   public static Optional<Rejection> checkHeights(
       long activation, long created, ChainParameters parameters, int members) {

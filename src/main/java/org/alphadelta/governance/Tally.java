@@ -102,7 +102,9 @@ public record Tally(
   }
 
   /**
-   * Returns whether an upgrade proposal can still be approved, assuming that all votes and readiness reports after {@code height} are in its favor. The result is false if another proposal is certain to be approved first. Once false, it stays false.
+   * Returns whether an upgrade proposal can still be approved, assuming that all votes and
+   * readiness reports after {@code height} are in its favor. The result is false if another
+   * proposal is certain to be approved first. Once false, it stays false.
    */
   public static boolean canStillPass(
       Proposal proposal, GovernanceState state, Committee committee, long freeze, long height) {

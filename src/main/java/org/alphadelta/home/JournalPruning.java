@@ -57,7 +57,8 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Pruning was refused. It requires a signed checkpoint (a Merkle root over the record hashes) that covers every record of the journal stream, and the given checkpoint does not.
+   * Pruning was refused. It requires a signed checkpoint (a Merkle root over the record hashes)
+   * that covers every record of the journal stream, and the given checkpoint does not.
    */
   public record Refused(Rejection reason) implements Outcome {}
 
@@ -173,7 +174,9 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Creates the {@link StreamPruned} record, which starts the pruned stream and replaces the deleted records. It gets the timestamp of the stream's original first record, so that it still comes first when records are sorted by time.
+   * Creates the {@link StreamPruned} record, which starts the pruned stream and replaces the
+   * deleted records. It gets the timestamp of the stream's original first record, so that it still
+   * comes first when records are sorted by time.
    */
   private JournalRecord beginning(JournalFiles source, Plan plan, long nowMillis) {
     StreamPruned deleted = Checkpoint.deleted(source, Streams.GOVERNOR, plan.kept(), nowMillis);
@@ -181,7 +184,9 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Completes or rolls back a replacement of the journal, such as by pruning, that a crash interrupted. If the old journal was already moved aside, the new journal is complete and is moved into place. Otherwise the new journal is deleted.
+   * Completes or rolls back a replacement of the journal, such as by pruning, that a crash
+   * interrupted. If the old journal was already moved aside, the new journal is complete and is
+   * moved into place. Otherwise the new journal is deleted.
    */
   public static void finish(Disk disk, HomeLayout home) {
     if (disk.exists(home.replacedJournal())) {

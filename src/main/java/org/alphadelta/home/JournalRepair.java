@@ -45,7 +45,9 @@ public record JournalRepair(Disk disk, HomeLayout home) {
   }
 
   /**
-   * The result of moving a journal to the quarantine directory: its new path, and the last readable record hash of each stream. The journal that replaces it stores these hashes in its first record.
+   * The result of moving a journal to the quarantine directory: its new path, and the last readable
+   * record hash of each stream. The journal that replaces it stores these hashes in its first
+   * record.
    */
   public record Retired(Optional<Path> kept, List<LinkChain> links) {
     public Retired {

@@ -28,7 +28,8 @@ final class JournalWriter implements AutoCloseable {
   }
 
   /**
-   * Adds a record to a journal stream. {@code stream} is the number that Akka's LevelDB plugin uses in its keys instead of the stream's name.
+   * Adds a record to a journal stream. {@code stream} is the number that Akka's LevelDB plugin uses
+   * in its keys instead of the stream's name.
    */
   void put(int stream, JournalRecord record) {
     put(AkkaKey.record(stream, record.sequence()), AkkaEnvelope.of(record));

@@ -54,7 +54,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   private static final int CONFIGURATION_LIMIT = 1 << 20;
 
   /**
-   * Returns the id of the mainnet Alpha and Delta chains that an upgrade has prepared in this home, or empty if the home was not upgraded to mainnet.
+   * Returns the id of the mainnet Alpha and Delta chains that an upgrade has prepared in this home,
+   * or empty if the home was not upgraded to mainnet.
    */
   public static Optional<GenesisPairId> handedOver(Disk disk, HomeLayout home) {
     return disk.exists(home.upgradeInfo())
@@ -92,7 +93,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the id of the Alpha and Delta chains that {@code adn start --archive} serves from this home. These are normally the home's current chains. If the home was upgraded to mainnet but its old chains are not archived yet, they are the chains that ran before the upgrade.
+   * Returns the id of the Alpha and Delta chains that {@code adn start --archive} serves from this
+   * home. These are normally the home's current chains. If the home was upgraded to mainnet but its
+   * old chains are not archived yet, they are the chains that ran before the upgrade.
    */
   public Optional<GenesisPairId> archived() {
     return handedOver(disk, home)
@@ -104,7 +107,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns whether the home still holds chains of a network other than the one that {@code pair} belongs to. After an upgrade to mainnet, such chains must be moved to the archive.
+   * Returns whether the home still holds chains of a network other than the one that {@code pair}
+   * belongs to. After an upgrade to mainnet, such chains must be moved to the archive.
    */
   public boolean isDue(GenesisPairId pair) {
     return GenesisFiles.read(disk, home).pairs().stream()
@@ -112,7 +116,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the id of the Alpha and Delta genesis in the file {@code genesis.cache}, or empty if that file holds no valid genesis. After an upgrade, the home may also have a newer genesis.
+   * Returns the id of the Alpha and Delta genesis in the file {@code genesis.cache}, or empty if
+   * that file holds no valid genesis. After an upgrade, the home may also have a newer genesis.
    */
   public Optional<GenesisPairId> cached() {
     return cache(home).read() instanceof GenesisCache.Valid valid
@@ -164,7 +169,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the genesis of the chains to archive: all Alpha and Delta chains in this home that are not on the same network as {@code now}. The chains that were upgraded to {@code now} come last in the list.
+   * Returns the genesis of the chains to archive: all Alpha and Delta chains in this home that are
+   * not on the same network as {@code now}. The chains that were upgraded to {@code now} come last
+   * in the list.
    */
   private List<GenesisPair> earlier(GenesisPair now) {
     Optional<?> predecessor = now.alpha().header().predecessor();
@@ -175,7 +182,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   }
 
   /**
-   * If this validator is a mainnet governor, signs the mainnet genesis hashes so that joining nodes can trust them. This happens here, in the mainnet build of adn, because the build that carried out the upgrade does not sign for mainnet.
+   * If this validator is a mainnet governor, signs the mainnet genesis hashes so that joining nodes
+   * can trust them. This happens here, in the mainnet build of adn, because the build that carried
+   * out the upgrade does not sign for mainnet.
    */
   private void attest(GenesisPair genesis, Signer key) {
     boolean governor =

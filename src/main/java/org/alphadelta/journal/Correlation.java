@@ -25,9 +25,7 @@ public record Correlation(Subject subject, Hash id) implements Canonical {
     UPGRADE,
     JOIN;
 
-    /**
-     * Lets a codec encode this enum as a numeric field.
-     */
+    /** Lets a codec encode this enum as a numeric field. */
     public static final FieldType<Subject> TYPE = Numbered.type("subject", Subject.class);
 
     @Override

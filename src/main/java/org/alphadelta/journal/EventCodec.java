@@ -36,7 +36,9 @@ public record EventCodec<E extends Canonical>(
   }
 
   /**
-   * Creates a codec whose events have no {@link Correlation}, the tag that groups the journal records about one proposal, one upgrade or this node's joining of a network. {@code formatter} renders an event as a sentence for users.
+   * Creates a codec whose events have no {@link Correlation}, the tag that groups the journal
+   * records about one proposal, one upgrade or this node's joining of a network. {@code formatter}
+   * renders an event as a sentence for users.
    */
   public EventCodec(
       String manifest, Class<E> type, Codec<? super E> codec, Function<E, String> formatter) {
@@ -44,7 +46,9 @@ public record EventCodec<E extends Canonical>(
   }
 
   /**
-   * Creates a codec whose events have no {@link Correlation}, the tag that groups related journal records. {@code formatter} renders an event as a sentence, and uses {@link Names} to print validator addresses.
+   * Creates a codec whose events have no {@link Correlation}, the tag that groups related journal
+   * records. {@code formatter} renders an event as a sentence, and uses {@link Names} to print
+   * validator addresses.
    */
   EventCodec(
       String manifest,
@@ -55,7 +59,9 @@ public record EventCodec<E extends Canonical>(
   }
 
   /**
-   * Returns copies of {@code codecs} that all use {@code subject} to find an event's {@link Correlation}. That tag groups the journal records about one proposal, one upgrade or this node's joining of a network.
+   * Returns copies of {@code codecs} that all use {@code subject} to find an event's {@link
+   * Correlation}. That tag groups the journal records about one proposal, one upgrade or this
+   * node's joining of a network.
    */
   public static <F extends Canonical> List<EventCodec<?>> family(
       Function<F, Optional<Correlation>> subject, List<EventCodec<? extends F>> codecs) {

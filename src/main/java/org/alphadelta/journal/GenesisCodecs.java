@@ -11,7 +11,8 @@ import org.alphadelta.genesis.GenesisEvent.GenesisAttested;
 import org.alphadelta.genesis.GenesisEvent.GenesisImported;
 
 /**
- * The codecs for the journal stream {@code genesis}, which records when this node imported, accepted or signed a genesis.
+ * The codecs for the journal stream {@code genesis}, which records when this node imported,
+ * accepted or signed a genesis.
  */
 final class GenesisCodecs {
   static final List<EventCodec<?>> ALL =

@@ -17,7 +17,8 @@ import org.alphadelta.governance.GovernorEvent.VoteCast;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 
 /**
- * The codecs for the journal stream {@code governor}, which records upgrade proposals, the votes on them and their status.
+ * The codecs for the journal stream {@code governor}, which records upgrade proposals, the votes on
+ * them and their status.
  */
 final class GovernorCodecs {
   static final List<EventCodec<?>> ALL =

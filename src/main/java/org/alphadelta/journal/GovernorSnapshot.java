@@ -9,14 +9,20 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 
 /**
- * A snapshot of the governor actor, which records upgrade proposals and votes in the journal. With it, the actor need not replay its whole journal stream at startup.
- * @param position the sequence number and hash of the last record that the state includes; the snapshot is valid only if the journal has this same record
- * @param newest the latest journal record about each recent proposal, kept so that the next record about that proposal can refer to it as its cause
+ * A snapshot of the governor actor, which records upgrade proposals and votes in the journal. With
+ * it, the actor need not replay its whole journal stream at startup.
+ *
+ * @param position the sequence number and hash of the last record that the state includes; the
+ *     snapshot is valid only if the journal has this same record
+ * @param newest the latest journal record about each recent proposal, kept so that the next record
+ *     about that proposal can refer to it as its cause
  */
 public record GovernorSnapshot(
     LinkChain position, List<JournalRecord> newest, GovernorState state) {
   /**
-   * The start of a made-up journal stream. A snapshot encodes the {@link GovernorState} as records of this stream. Increase the number in the stream's name whenever a code change makes the same events produce a different state. Old snapshots are then discarded.
+   * The start of a made-up journal stream. A snapshot encodes the {@link GovernorState} as records
+   * of this stream. Increase the number in the stream's name whenever a code change makes the same
+   * events produce a different state. Old snapshots are then discarded.
    */
   private static final LinkChain STATE = LinkChain.start("state-1");
 

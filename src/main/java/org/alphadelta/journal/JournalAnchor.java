@@ -93,7 +93,9 @@ public record JournalAnchor(Optional<Hash> journal, List<LinkChain> newest, List
   }
 
   /**
-   * Returns a copy that records {@code position} (a sequence number and hash) as the end of its journal stream. Returns this object unchanged if it already has the same or a higher sequence number for that stream.
+   * Returns a copy that records {@code position} (a sequence number and hash) as the end of its
+   * journal stream. Returns this object unchanged if it already has the same or a higher sequence
+   * number for that stream.
    */
   public JournalAnchor with(LinkChain position) {
     if (of(position.stream())

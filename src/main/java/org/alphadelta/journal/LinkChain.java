@@ -61,7 +61,9 @@ public record LinkChain(String stream, long sequence, Hash link) implements Cano
 
   /**
    * Returns the stream's position (last sequence number and hash) after {@code linked} is appended.
-   * @throws IllegalStateException if the record is not the stream's next one or has a wrong hash; the caller must then write nothing more to the journal
+   *
+   * @throws IllegalStateException if the record is not the stream's next one or has a wrong hash;
+   *     the caller must then write nothing more to the journal
    */
   public LinkChain after(Linked<?> linked) {
     JournalRecord record = linked.record();

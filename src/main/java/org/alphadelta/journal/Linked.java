@@ -5,7 +5,8 @@ import static com.google.common.base.Strings.lenientFormat;
 import org.alphadelta.core.codec.Canonical;
 
 /**
- * An event together with the hash-linked journal record that stores it. Event-sourced actors persist this pair. The constructor checks that the record's payload encodes the event.
+ * An event together with the hash-linked journal record that stores it. Event-sourced actors
+ * persist this pair. The constructor checks that the record's payload encodes the event.
  */
 public record Linked<E extends Canonical>(JournalRecord record, E event) {
   public Linked {

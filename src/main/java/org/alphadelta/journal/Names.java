@@ -28,7 +28,9 @@ record Names(Optional<NetworkId> network, Map<Hash, NetworkId> chains) {
   }
 
   /**
-   * Returns a copy that formats keys in events of this chain pair as addresses of the pair's network. If no default network is set yet, that network also becomes the default, which is used for events that name no chain.
+   * Returns a copy that formats keys in events of this chain pair as addresses of the pair's
+   * network. If no default network is set yet, that network also becomes the default, which is used
+   * for events that name no chain.
    */
   Names knowing(GenesisPairId pair) {
     Map<Hash, NetworkId> all = new HashMap<>(chains);

@@ -13,7 +13,8 @@ import org.alphadelta.journal.NodeEvent.SignStateEnded;
 import org.alphadelta.journal.NodeEvent.SignStateRaised;
 
 /**
- * The codecs for the journal stream {@code node}, which records the node's starts and stops and changes to where its key may sign.
+ * The codecs for the journal stream {@code node}, which records the node's starts and stops and
+ * changes to where its key may sign.
  */
 final class NodeCodecs {
   static final List<EventCodec<?>> ALL =

@@ -78,7 +78,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * The process is about to exit with this code. Code 10 means that the node stopped itself because continuing would be unsafe, for example with a corrupt file.
+   * The process is about to exit with this code. Code 10 means that the node stopped itself because
+   * continuing would be unsafe, for example with a corrupt file.
    */
   record NodeStopped(int exitCode, String reason) implements NodeEvent {
     public static final Codec<NodeStopped> CODEC =
@@ -95,7 +96,8 @@ public sealed interface NodeEvent extends Canonical {
   }
 
   /**
-   * The signing state file of this key and chain was created. The file records the key's last signed message to prevent double signing, and the key cannot sign on the chain without it.
+   * The signing state file of this key and chain was created. The file records the key's last
+   * signed message to prevent double signing, and the key cannot sign on the chain without it.
    */
   record SignStateCreated(ChainId chain, PublicKey key) implements NodeEvent {
     public static final Codec<SignStateCreated> CODEC =

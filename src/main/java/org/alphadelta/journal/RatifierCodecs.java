@@ -12,7 +12,9 @@ import org.alphadelta.governance.RatifierEvent.ProposalApproved;
 import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 
 /**
- * The codecs for the journal stream {@code ratifier}, which records whether each upgrade proposal was approved or closed without approval. They also read version 1 of these events, which did not record which approval rules were met.
+ * The codecs for the journal stream {@code ratifier}, which records whether each upgrade proposal
+ * was approved or closed without approval. They also read version 1 of these events, which did not
+ * record which approval rules were met.
  */
 final class RatifierCodecs {
   private static final EventCodec<ProposalApproved> APPROVED =

@@ -62,7 +62,9 @@ public record StreamPruned(
   }
 
   /**
-   * Returns whether this event can replace exactly {@code records} records of a stream. Its {@code size} must equal that number, and {@code kept} and {@code subtrees} must be possible for that size.
+   * Returns whether this event can replace exactly {@code records} records of a stream. Its {@code
+   * size} must equal that number, and {@code kept} and {@code subtrees} must be possible for that
+   * size.
    */
   public boolean follows(long records) {
     return size == records && kept <= size && subtrees.size() == Long.bitCount(size);

@@ -27,7 +27,10 @@ public final class BlockExecutor {
 
   /**
    * A proposed block, still encoded.
-   * @param fresh true if no quorum has voted for the block yet. Only a fresh block's timestamp is checked against the local clock. Checking other blocks too would let one slow clock stall the validators that are locked on such a block.
+   *
+   * @param fresh true if no quorum has voted for the block yet. Only a fresh block's timestamp is
+   *     checked against the local clock. Checking other blocks too would let one slow clock stall
+   *     the validators that are locked on such a block.
    */
   public record Candidate(long height, Hash id, Bytes body, boolean fresh) {}
 

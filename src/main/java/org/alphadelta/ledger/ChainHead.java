@@ -92,7 +92,8 @@ public record ChainHead(
   }
 
   /**
-   * Returns a copy of this chain head with its state replaced by {@code stored}, which has the same content but reads it from the block store on demand. Used after the block has been stored.
+   * Returns a copy of this chain head with its state replaced by {@code stored}, which has the same
+   * content but reads it from the block store on demand. Used after the block has been stored.
    */
   ChainHead in(ChainState stored) {
     return new ChainHead(origin, height, hash, timeMillis, stored, committee, anchor, split);

@@ -24,7 +24,8 @@ public record ChainOrigin(
   }
 
   /**
-   * Returns a copy with the genesis state replaced by {@code stored}, which has the same content but reads it from the block store on demand.
+   * Returns a copy with the genesis state replaced by {@code stored}, which has the same content
+   * but reads it from the block store on demand.
    */
   public ChainOrigin in(ChainState stored) {
     return new ChainOrigin(genesis, parameters, founders, stored);

@@ -93,7 +93,8 @@ public final class ChainState {
   }
 
   /**
-   * Returns an equal state that reads its entries from the block store on demand. {@code stored} are this state's trees, as the store returned them after writing them.
+   * Returns an equal state that reads its entries from the block store on demand. {@code stored}
+   * are this state's trees, as the store returned them after writing them.
    */
   public ChainState in(List<StateTree> stored) {
     ChainState same = new ChainState(network, kind, stored, governance);

@@ -3,7 +3,8 @@ package org.alphadelta.ledger;
 import org.alphadelta.core.Rejection;
 
 /**
- * The result of executing a block's transactions: either the new state, or the reason why the first invalid transaction was rejected.
+ * The result of executing a block's transactions: either the new state, or the reason why the first
+ * invalid transaction was rejected.
  */
 public sealed interface ExecutionResult {
   record Done(Executed executed) implements ExecutionResult {}

@@ -38,7 +38,8 @@ public sealed interface LedgerStep {
   record Waits(long alphaHeight) implements LedgerStep {}
 
   /**
-   * The block has a valid commit certificate, but this node finds the block invalid. Either more than a third of the committee is faulty, or this node is faulty. The node must stop.
+   * The block has a valid commit certificate, but this node finds the block invalid. Either more
+   * than a third of the committee is faulty, or this node is faulty. The node must stop.
    */
   record Contradicted(Rejection rejection) implements LedgerStep {}
 }

@@ -33,12 +33,15 @@ public final class Mappings {
   public static final String VOTES = "upgrade_votes";
 
   /**
-   * The name of the state table that maps {@code proposal-id:address} to a {@link org.alphadelta.governance.Readiness}, a validator's report that it has computed the proposal's new genesis hashes.
+   * The name of the state table that maps {@code proposal-id:address} to a {@link
+   * org.alphadelta.governance.Readiness}, a validator's report that it has computed the proposal's
+   * new genesis hashes.
    */
   public static final String READINESS = "readiness_attestations";
 
   /**
-   * The name of the state table that maps a proposal id to its {@link org.alphadelta.governance.Closure}, the record of how the proposal ended.
+   * The name of the state table that maps a proposal id to its {@link
+   * org.alphadelta.governance.Closure}, the record of how the proposal ended.
    */
   public static final String CLOSURES = "upgrade_closures";
 

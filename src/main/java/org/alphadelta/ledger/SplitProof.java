@@ -63,7 +63,9 @@ public record SplitProof(
   }
 
   /**
-   * Returns whether a later state, given by its tree roots, has the same governance data as the state in this proof. Proposals and votes cannot change after an upgrade. Without this check, the validators that stay on the chain could certify a snapshot with forged proposals or votes.
+   * Returns whether a later state, given by its tree roots, has the same governance data as the
+   * state in this proof. Proposals and votes cannot change after an upgrade. Without this check,
+   * the validators that stay on the chain could certify a snapshot with forged proposals or votes.
    */
   boolean hasGovernanceOf(List<Hash> later) {
     return later.size() == trees.size()

@@ -53,7 +53,10 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
   }
 
   /**
-   * Verifies the snapshot, and returns empty if a node may start from it. No earlier blocks are needed, because a chain's committee changes at most once, in an upgrade. The block was thus signed either by the genesis committee ({@code founders}) or by the later committee that the snapshot's {@link SplitProof} proves.
+   * Verifies the snapshot, and returns empty if a node may start from it. No earlier blocks are
+   * needed, because a chain's committee changes at most once, in an upgrade. The block was thus
+   * signed either by the genesis committee ({@code founders}) or by the later committee that the
+   * snapshot's {@link SplitProof} proves.
    */
   public Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
     Header header = header();

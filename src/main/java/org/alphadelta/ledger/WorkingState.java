@@ -48,7 +48,9 @@ final class WorkingState {
   }
 
   /**
-   * The result of deciding the upgrade proposals that are due at a block's height, which happens before its first transaction runs. It holds the resulting governance state, the id of the approved proposal if any, and the committee of the next height.
+   * The result of deciding the upgrade proposals that are due at a block's height, which happens
+   * before its first transaction runs. It holds the resulting governance state, the id of the
+   * approved proposal if any, and the committee of the next height.
    */
   private record Start(
       GovernanceState governance, Optional<Hash> upgrade, Committee nextCommittee) {}

@@ -18,7 +18,9 @@ import org.alphadelta.serial.proto.MachineSubmit;
 import org.alphadelta.serial.proto.MachineVote;
 
 /**
- * Codecs for the messages within a clustered validator, which is one validator that runs on several machines. The messages travel between the machines and the actor that coordinates which of them signs.
+ * Codecs for the messages within a clustered validator, which is one validator that runs on several
+ * machines. The messages travel between the machines and the actor that coordinates which of them
+ * signs.
  */
 final class MachineMessages {
 
@@ -107,7 +109,8 @@ final class MachineMessages {
   }
 
   /**
-   * Returns a codec for a transaction's operation, such as a transfer or a vote. It writes the same type tag and fields as an encoded transaction does.
+   * Returns a codec for a transaction's operation, such as a transfer or a vote. It writes the same
+   * type tag and fields as an encoded transaction does.
    */
   private static Codec<Payload> payload() {
     return Codec.of(

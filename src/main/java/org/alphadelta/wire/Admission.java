@@ -15,7 +15,9 @@ public interface Admission {
   Decision admit(Hello dialer);
 
   /**
-   * Returns the height at which an upgrade will take effect on the requested chains. Returns empty unless this node already knows that an upgrade will happen. This node announces the height in its first handshake message.
+   * Returns the height at which an upgrade will take effect on the requested chains. Returns empty
+   * unless this node already knows that an upgrade will happen. This node announces the height in
+   * its first handshake message.
    */
   default Optional<Long> activation(Wanted chain) {
     return Optional.empty();

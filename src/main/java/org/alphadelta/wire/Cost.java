@@ -62,7 +62,8 @@ public record Cost(int checks, int reads, int writes) {
   }
 
   /**
-   * Returns the cost of a message that needs {@code checks} signature checks and one write, with fsync, to the consensus write-ahead log.
+   * Returns the cost of a message that needs {@code checks} signature checks and one write, with
+   * fsync, to the consensus write-ahead log.
    */
   static Cost logged(int checks) {
     return new Cost(checks, 0, 1);

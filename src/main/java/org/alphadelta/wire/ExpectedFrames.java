@@ -29,7 +29,8 @@ public final class ExpectedFrames {
   }
 
   /**
-   * Records that a complete frame of this kind arrived. If this node was waiting for responses of that kind, it now expects one fewer.
+   * Records that a complete frame of this kind arrived. If this node was waiting for responses of
+   * that kind, it now expects one fewer.
    */
   public void arrived(FrameKind kind) {
     missing.computeIfPresent(kind, (k, left) -> left > 1 ? left - 1 : null);

@@ -138,9 +138,7 @@ enum FrameHandling {
       this.phases = EnumSet.of(first, more);
     }
 
-    /**
-     * Returns whether a connection in this phase accepts the kinds of frame in this group.
-     */
+    /** Returns whether a connection in this phase accepts the kinds of frame in this group. */
     boolean isTakenIn(Phase phase) {
       return phases.contains(phase);
     }

@@ -217,7 +217,8 @@ public enum FrameKind {
   }
 
   /**
-   * Returns whether incoming messages of this kind are delivered to {@code destination}, a component of this node.
+   * Returns whether incoming messages of this kind are delivered to {@code destination}, a
+   * component of this node.
    */
   public boolean isFor(Destination destination) {
     return handling.isFor(destination);

@@ -31,7 +31,8 @@ public final class FrameReader {
   private int end;
 
   /**
-   * The total length in bytes of the frame that is being received. It is 0 until that frame's kind and length have been accepted.
+   * The total length in bytes of the frame that is being received. It is 0 until that frame's kind
+   * and length have been accepted.
    */
   private int target;
 

@@ -44,7 +44,9 @@ record FrameSize(
   }
 
   /**
-   * Returns the size limits for a kind of frame that may arrive with or without a request. Without one, any peer may send up to {@link Limits#UNASKED_BYTES}.
+   * Returns the size limits for a kind of frame that may arrive with or without a request. Without
+   * one, any peer may send up to {@link Limits#UNASKED_BYTES}.
+   *
    * @param question the kind of request that this frame responds to
    * @param answers the maximum number of response frames per request
    * @param most the maximum size of each response frame, in bytes

@@ -73,7 +73,8 @@ public sealed interface GenesisMessage extends PeerMessage
     }
 
     /**
-     * Splits a list of attestations (signatures over the genesis hashes) into messages that each fit in one frame.
+     * Splits a list of attestations (signatures over the genesis hashes) into messages that each
+     * fit in one frame.
      */
     public static List<Attestations> batches(List<SignedAttestation> attestations) {
       return Batches.split(

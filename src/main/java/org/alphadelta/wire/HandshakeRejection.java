@@ -13,7 +13,8 @@ public sealed interface HandshakeRejection extends Rejection {
       implements HandshakeRejection {}
 
   /**
-   * This node refused an incoming connection, because its {@link Admission} policy did not accept the dialer.
+   * This node refused an incoming connection, because its {@link Admission} policy did not accept
+   * the dialer.
    */
   record NotAdmitted(HandshakeMessage.Refusal refusal) implements HandshakeRejection {
     @Override
@@ -89,7 +90,8 @@ public sealed interface HandshakeRejection extends Rejection {
   }
 
   /**
-   * The dialer's rejection of a welcome message. The listener has granted a scope (the set of allowed messages) that does not fit what the dialer asked for.
+   * The dialer's rejection of a welcome message. The listener has granted a scope (the set of
+   * allowed messages) that does not fit what the dialer asked for.
    */
   static Fault wrongScope(Scope scope, Wanted wanted) {
     return new Fault(

@@ -48,9 +48,7 @@ public record Hello(
 
   public static final int NONCE_BYTES = 32;
 
-  /**
-   * The oldest version of the peer protocol that this build supports.
-   */
+  /** The oldest version of the peer protocol that this build supports. */
   public static final int OLDEST_PROTOCOL = 1;
 
   public static final int NEWEST_PROTOCOL = 1;
@@ -73,7 +71,9 @@ public record Hello(
   }
 
   /**
-   * Returns the hello with which a listening node responds to a dialer. It is a copy of this hello that names the chains that the dialer asked for ({@code dialed}). {@code scheduled} is the height at which an upgrade of those chains will take effect, if any.
+   * Returns the hello with which a listening node responds to a dialer. It is a copy of this hello
+   * that names the chains that the dialer asked for ({@code dialed}). {@code scheduled} is the
+   * height at which an upgrade of those chains will take effect, if any.
    */
   Hello answering(Wanted dialed, Optional<Long> scheduled) {
     return new Hello(

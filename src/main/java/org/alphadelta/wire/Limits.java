@@ -100,7 +100,9 @@ public final class Limits {
       BlockStore.RESPONSE_BYTES + CERTIFIED_BLOCK_BYTES + SMALL_BYTES;
 
   /**
-   * The maximum size of a frame of attestations (validators' signatures over the genesis hashes). It is small enough that peers may send the frame without a request. A long list of attestations is split over several frames.
+   * The maximum size of a frame of attestations (validators' signatures over the genesis hashes).
+   * It is small enough that peers may send the frame without a request. A long list of attestations
+   * is split over several frames.
    */
   public static final int ATTESTATIONS_BYTES = UNASKED_BYTES;
 

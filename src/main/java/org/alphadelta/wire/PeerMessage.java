@@ -45,7 +45,9 @@ public sealed interface PeerMessage extends WireMessage
     }
 
     /**
-     * Wraps a consensus message for sending, and shortens it if it would not fit in one frame. Only a {@link ConsensusMessage.HeightAnswer}, which lists the proposals, votes and polkas of one height, can be too long. Each list that exceeds its limit loses its first elements.
+     * Wraps a consensus message for sending, and shortens it if it would not fit in one frame. Only
+     * a {@link ConsensusMessage.HeightAnswer}, which lists the proposals, votes and polkas of one
+     * height, can be too long. Each list that exceeds its limit loses its first elements.
      */
     public static ConsensusFrame fitting(ChainKind chain, ConsensusMessage message) {
       return message instanceof ConsensusMessage.HeightAnswer answer
@@ -108,7 +110,8 @@ public sealed interface PeerMessage extends WireMessage
   }
 
   /**
-   * Announces the height and hash of the sender's latest committed block, without proof. At height 0, {@code head} is the genesis hash.
+   * Announces the height and hash of the sender's latest committed block, without proof. At height
+   * 0, {@code head} is the genesis hash.
    */
   record ChainStatus(ChainKind chain, long height, Hash head) implements OfChain {
     public static final Codec<ChainStatus> CODEC =
@@ -169,9 +172,7 @@ public sealed interface PeerMessage extends WireMessage
     }
   }
 
-  /**
-   * Requests up to {@code count} consecutive committed blocks, starting at height {@code from}.
-   */
+  /** Requests up to {@code count} consecutive committed blocks, starting at height {@code from}. */
   record BlocksRequest(ChainKind chain, long from, int count) implements OfChain {
     public static final Codec<BlocksRequest> CODEC =
         Codec.of(

@@ -50,7 +50,8 @@ public sealed interface Wanted extends Canonical {
   int generation();
 
   /**
-   * Returns the chain id that both sides include in their handshake signatures, so that the signatures are valid for no other chain. For a {@link Pair}, it is the id of the Alpha chain.
+   * Returns the chain id that both sides include in their handshake signatures, so that the
+   * signatures are valid for no other chain. For a {@link Pair}, it is the id of the Alpha chain.
    */
   ChainId chain();
 

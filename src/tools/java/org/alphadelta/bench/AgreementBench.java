@@ -86,7 +86,9 @@ final class AgreementBench extends Benchmark {
   private int floorSeconds = LoadOptions.MOST_SECONDS;
 
   /**
-   * The benchmark's results for one load of transfers. One run can measure several loads, and the first load's report is the top-level report. Only that report contains the reports of the later loads ({@code then}) and the result of sending transfers at a fixed rate ({@code overload}).
+   * The benchmark's results for one load of transfers. One run can measure several loads, and the
+   * first load's report is the top-level report. Only that report contains the reports of the later
+   * loads ({@code then}) and the result of sending transfers at a fixed rate ({@code overload}).
    */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Report(

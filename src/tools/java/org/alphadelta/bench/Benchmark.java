@@ -51,7 +51,8 @@ abstract class Benchmark implements Callable<Integer> {
   }
 
   /**
-   * Prints a JSON report as text, one value per line. A nested value is prefixed with the names of the JSON objects that contain it.
+   * Prints a JSON report as text, one value per line. A nested value is prefixed with the names of
+   * the JSON objects that contain it.
    */
   private static void print(PrintWriter out, String prefix, JsonNode figures) {
     for (Map.Entry<String, JsonNode> figure : figures.properties()) {

@@ -32,9 +32,7 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
   /** A request to persist events. The reply is sent once all are durable. */
   record Record(List<GovernorEvent> events, ActorRef<Done> replyTo) {}
 
-  /**
-   * Holds the future that completes when the actor has recovered its state from the journal.
-   */
+  /** Holds the future that completes when the actor has recovered its state from the journal. */
   record Recovery(CompletableFuture<Recovered> end) {}
 
   /**

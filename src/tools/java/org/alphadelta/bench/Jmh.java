@@ -52,7 +52,8 @@ final class Jmh {
   }
 
   /**
-   * Generates the Java code with which JMH runs {@link TimedPart}, and returns the paths of the generated source files.
+   * Generates the Java code with which JMH runs {@link TimedPart}, and returns the paths of the
+   * generated source files.
    */
   private static List<String> generate(Path folder) throws IOException {
     RFGeneratorSource source = new RFGeneratorSource();

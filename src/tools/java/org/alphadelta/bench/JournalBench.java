@@ -42,7 +42,8 @@ final class JournalBench extends Benchmark {
   private static final int WARM_UP = 200;
 
   /**
-   * The number of journal events after which a real node, by default, saves a snapshot of an actor's state.
+   * The number of journal events after which a real node, by default, saves a snapshot of an
+   * actor's state.
    */
   private static final int SNAPSHOT_EVENTS = 10_000;
 

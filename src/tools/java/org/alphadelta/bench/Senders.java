@@ -117,7 +117,8 @@ final class Senders {
   }
 
   /**
-   * Keeps a transfer that was refused or not sent, so that it can be sent later. {@link #next} returns this transfer again when it is the same node's turn.
+   * Keeps a transfer that was refused or not sent, so that it can be sent later. {@link #next}
+   * returns this transfer again when it is the same node's turn.
    */
   synchronized void takeBack(Transfer transfer) {
     refused.put(transfer.account(), transfer.signed());

@@ -4,9 +4,13 @@ import org.alphadelta.api.json.Json.Numeric;
 
 /**
  * The duration of an upgrade, taken from block timestamps.
- * @param toFirstAlphaBlockMillis the time from the block that activates the upgrade to the first block of the new Alpha chain
- * @param toFirstDeltaBlockMillis the time from the block that activates the upgrade to the first block of the new Delta chain
- * @param fromGateToFirstDeltaBlockMillis the time from the gate to Delta's first block. The gate is the height that the new Alpha chain must reach before Delta may start.
+ *
+ * @param toFirstAlphaBlockMillis the time from the block that activates the upgrade to the first
+ *     block of the new Alpha chain
+ * @param toFirstDeltaBlockMillis the time from the block that activates the upgrade to the first
+ *     block of the new Delta chain
+ * @param fromGateToFirstDeltaBlockMillis the time from the gate to Delta's first block. The gate is
+ *     the height that the new Alpha chain must reach before Delta may start.
  */
 record UpgradeTimes(
     UpgradeScenario situation,

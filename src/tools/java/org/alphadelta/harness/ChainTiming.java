@@ -17,12 +17,21 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
   public static final int DELTA_GATE = 3;
 
   /**
-   * The timing of a chain that creates a block only when a transaction is waiting, because its block interval is a day. A test uses a {@link Pacemaker} to advance the chain to the height that it needs. <p>If a block proposer is down, the other validators also wait a day for its block. The voting period has enough blocks for four validators to send two transactions each: a vote on an upgrade, and a report that they are ready for it. A few blocks remain for other transactions.
+   * The timing of a chain that creates a block only when a transaction is waiting, because its
+   * block interval is a day. A test uses a {@link Pacemaker} to advance the chain to the height
+   * that it needs.
+   *
+   * <p>If a block proposer is down, the other validators also wait a day for its block. The voting
+   * period has enough blocks for four validators to send two transactions each: a vote on an
+   * upgrade, and a report that they are ready for it. A few blocks remain for other transactions.
    */
   public static final ChainTiming ON_DEMAND = new ChainTiming(86_400_000, 12);
 
   /**
-   * The number of blocks between the end of voting on an upgrade and its activation height. This is the smallest value that the chain allows. It consists of one block for each of four validators, plus the last two blocks before activation, in which validators can no longer report that they are ready.
+   * The number of blocks between the end of voting on an upgrade and its activation height. This is
+   * the smallest value that the chain allows. It consists of one block for each of four validators,
+   * plus the last two blocks before activation, in which validators can no longer report that they
+   * are ready.
    */
   private static final int NOTICE = 6;
 

@@ -72,7 +72,8 @@ public final class HomeAudit {
   }
 
   /**
-   * Describes the blocks that a node reported as decided during the test, but that are now missing or different on some node's disk.
+   * Describes the blocks that a node reported as decided during the test, but that are now missing
+   * or different on some node's disk.
    */
   public List<String> lost() {
     return List.copyOf(lost);
@@ -163,7 +164,8 @@ public final class HomeAudit {
   }
 
   /**
-   * Checks that no block was lost after a node reported it as decided. The block must be stored by every node that reported it, and by every other node that has reached its height.
+   * Checks that no block was lost after a node reported it as decided. The block must be stored by
+   * every node that reported it, and by every other node that has reached its height.
    */
   private void kept(ChainKind kind, Map<String, List<Hash>> byName, ReportedBlocks reported) {
     reported

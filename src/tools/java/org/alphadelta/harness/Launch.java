@@ -39,7 +39,9 @@ public record Launch(
   }
 
   /**
-   * Creates the settings for launching nodes from this JVM's system properties: the Java installation, the class path and the JVM options. The {@code adn} launcher script sets some of these properties.
+   * Creates the settings for launching nodes from this JVM's system properties: the Java
+   * installation, the class path and the JVM options. The {@code adn} launcher script sets some of
+   * these properties.
    */
   public static Launch of(Properties properties, int javaFeature) {
     String classPath = withoutTools(properties.getProperty("java.class.path", ""));
@@ -140,7 +142,9 @@ public record Launch(
 
   /**
    * Returns the command line that starts a node.
-   * @param archivist whether this node writes the JVM's class-data archive when it exits, unless a valid archive exists. The archive speeds up later node starts.
+   *
+   * @param archivist whether this node writes the JVM's class-data archive when it exits, unless a
+   *     valid archive exists. The archive speeds up later node starts.
    */
   public List<String> node(Path home, boolean archivist) {
     return adn(List.of("start", "--home", home.toString()), archivist);

@@ -208,7 +208,8 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the committee of the genesis. Every member is a governor, which means that its vote counts towards approving an upgrade.
+   * Returns the committee of the genesis. Every member is a governor, which means that its vote
+   * counts towards approving an upgrade.
    */
   public Committee committee() {
     return Committee.of(members.stream().map(m -> new Member(m.key(), Role.GOVERNOR)).toList());
@@ -239,7 +240,8 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /**
-   * Starts a node with {@code main} in place of its normal main class, and with {@code options} as additional JVM options.
+   * Starts a node with {@code main} in place of its normal main class, and with {@code options} as
+   * additional JVM options.
    */
   public synchronized void start(LiveMember member, Class<?> main, List<String> options) {
     start(member, launch.node(member.home(), main, options), Map.of());

@@ -110,7 +110,13 @@ public final class Pacemaker implements AutoCloseable {
   }
 
   /**
-   * Sends one transfer to trigger a block, unless the chain has reached the requested height. Returns whether the node accepted the transfer. <p>The chain never overshoots the requested height, even if this node lags behind. The height and the sender's sequence number are read from a single response. A lagging node therefore reports a sequence number that is already used, and a transfer with that number cannot trigger another block.
+   * Sends one transfer to trigger a block, unless the chain has reached the requested height.
+   * Returns whether the node accepted the transfer.
+   *
+   * <p>The chain never overshoots the requested height, even if this node lags behind. The height
+   * and the sender's sequence number are read from a single response. A lagging node therefore
+   * reports a sequence number that is already used, and a transfer with that number cannot trigger
+   * another block.
    */
   private boolean tick(NodeHttpClient node) {
     try {

@@ -14,7 +14,9 @@ public record PgBouncer(Process process, int port) implements AutoCloseable {
   public static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
 
   /**
-   * Starts PgBouncer in front of the PostgreSQL server on port {@code server}. PgBouncer is told to ignore the session parameters that a node sends when it connects, because it would otherwise reject the connection.
+   * Starts PgBouncer in front of the PostgreSQL server on port {@code server}. PgBouncer is told to
+   * ignore the session parameters that a node sends when it connects, because it would otherwise
+   * reject the connection.
    */
   public static PgBouncer before(int server) throws IOException {
     return before(server, "options,extra_float_digits,search_path");
@@ -22,7 +24,9 @@ public record PgBouncer(Process process, int port) implements AutoCloseable {
 
   /**
    * Starts PgBouncer in front of the PostgreSQL server on port {@code server}.
-   * @param ignored the comma-separated session parameters that PgBouncer ignores when a client connects. It rejects a client that sends any other parameter that it does not know.
+   *
+   * @param ignored the comma-separated session parameters that PgBouncer ignores when a client
+   *     connects. It rejects a client that sends any other parameter that it does not know.
    */
   public static PgBouncer before(int server, String ignored) throws IOException {
     int port = Ports.free(1, server).getFirst();

@@ -238,7 +238,8 @@ public final class Postgres implements AutoCloseable {
   }
 
   /**
-   * Starts the stopped server on its existing data directory, and waits until it accepts connections.
+   * Starts the stopped server on its existing data directory, and waits until it accepts
+   * connections.
    */
   public void begin() {
     asOwner("pg_ctl", "-D", data(), "-w", "-l", folder.resolve("log").toString(), "start");

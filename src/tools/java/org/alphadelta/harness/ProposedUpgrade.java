@@ -79,7 +79,9 @@ public record ProposedUpgrade(
   }
 
   /**
-   * Returns the network and generation number of the chains that replace {@code source} in a test upgrade. A testnet becomes mainnet generation 0. Any other network keeps its name and raises its generation number by one.
+   * Returns the network and generation number of the chains that replace {@code source} in a test
+   * upgrade. A testnet becomes mainnet generation 0. Any other network keeps its name and raises
+   * its generation number by one.
    */
   public static Generation successor(GenesisPairId source) {
     return source.network() == NetworkId.TESTNET

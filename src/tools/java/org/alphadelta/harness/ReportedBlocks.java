@@ -12,7 +12,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
- * The blocks that nodes reported as decided during a test, and which nodes reported each. {@link HomeAudit} later checks that these blocks are still on disk. Thread-safe.
+ * The blocks that nodes reported as decided during a test, and which nodes reported each. {@link
+ * HomeAudit} later checks that these blocks are still on disk. Thread-safe.
  */
 public final class ReportedBlocks {
   /** The first hash that was reported for a height, and the nodes that reported it. */

@@ -20,6 +20,7 @@ public record SettableClock(Path library, Path setting) {
 
   /**
    * Returns a clock that initially shows the true time, or empty if libfaketime is not installed.
+   *
    * @param setting the file in which the clock's offset is kept
    */
   public static Optional<SettableClock> at(Path setting) {

@@ -174,7 +174,8 @@ final class Assertions {
   }
 
   /**
-   * Checks that Delta's first block refers to the Alpha block with the hash {@code alphaBlock}, and that this block's height is at least {@code minHeight}.
+   * Checks that Delta's first block refers to the Alpha block with the hash {@code alphaBlock}, and
+   * that this block's height is at least {@code minHeight}.
    */
   static Check gate(HeaderJson firstDelta, Hash alphaBlock, long minHeight) {
     boolean ok =

@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
  */
 final class ChainParameterFlags {
   /**
-   * The number of blocks that is added when the test computes an upgrade's activation height. It allows for the blocks that pass until the upgrade proposal is included in a block.
+   * The number of blocks that is added when the test computes an upgrade's activation height. It
+   * allows for the blocks that pass until the upgrade proposal is included in a block.
    */
   static final long MARGIN = 16;
 

@@ -12,7 +12,10 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 
 /**
- * Tests a validator that joins after the upgrade. It starts with only one peer address and a list of the validators that it trusts to vouch for a genesis, so it must fetch the genesis. It is then restarted and must load the genesis from its cache. Its signature must appear in the commit certificates that other nodes serve.
+ * Tests a validator that joins after the upgrade. It starts with only one peer address and a list
+ * of the validators that it trusts to vouch for a genesis, so it must fetch the genesis. It is then
+ * restarted and must load the genesis from its cache. Its signature must appear in the commit
+ * certificates that other nodes serve.
  */
 final class JoinStep {
   private static final String STEP = "joiner";

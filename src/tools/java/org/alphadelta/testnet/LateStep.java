@@ -83,7 +83,8 @@ final class LateStep {
   }
 
   /**
-   * Configures a new node to stay on the old chains. By default, the node would move to the new chains once it has proof that the upgrade was approved.
+   * Configures a new node to stay on the old chains. By default, the node would move to the new
+   * chains once it has proof that the upgrade was approved.
    */
   private void stayOnPinnedChain(Participant joiner) {
     run.command(

@@ -27,7 +27,8 @@ final class SplitStep {
   private static final long ALONE = 2;
 
   /**
-   * How many of the Delta blocks that refer to an Alpha block below the activation height are checked. The test reads Delta backwards from its newest block until it has found this many.
+   * How many of the Delta blocks that refer to an Alpha block below the activation height are
+   * checked. The test reads Delta backwards from its newest block until it has found this many.
    */
   private static final int BEFORE = 3;
 

@@ -8,13 +8,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks {@code adn journal explain}, which describes a node's history in sentences that cite events of the node's journal. Every cited event must exist in the journal.
+ * Checks {@code adn journal explain}, which describes a node's history in sentences that cite
+ * events of the node's journal. Every cited event must exist in the journal.
  */
 record StoryCheck(CommandRunner runner) {
   private static final String STEP = "journals";
 
   /**
-   * Runs {@code adn journal explain} with the argument {@code subject} on a node's home directory. Returns whether the output is not empty and cites only events that are in the node's journal.
+   * Runs {@code adn journal explain} with the argument {@code subject} on a node's home directory.
+   * Returns whether the output is not empty and cites only events that are in the node's journal.
    */
   boolean isExplained(String subject, Path home) {
     String at = home.toString();

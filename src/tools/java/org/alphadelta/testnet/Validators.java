@@ -9,7 +9,13 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
 
 /**
- * The validators of a test scenario: the initial committee, and one validator that joins the new chains after the upgrade. <p>The committee members whose votes decide the upgrade are called governors. The other members are called public validators. One public validator votes Yes and becomes a governor of the new chains. An upgrade needs Yes votes from 67 % of the governors. The number of governors is chosen so that the upgrade would fail with one Yes vote fewer.
+ * The validators of a test scenario: the initial committee, and one validator that joins the new
+ * chains after the upgrade.
+ *
+ * <p>The committee members whose votes decide the upgrade are called governors. The other members
+ * are called public validators. One public validator votes Yes and becomes a governor of the new
+ * chains. An upgrade needs Yes votes from 67 % of the governors. The number of governors is chosen
+ * so that the upgrade would fail with one Yes vote fewer.
  */
 record Validators(List<Validator> all, boolean approved) {
   /**
@@ -41,7 +47,8 @@ record Validators(List<Validator> all, boolean approved) {
   }
 
   /**
-   * Returns a copy in which the node that joins after the upgrade is not a validator. That node follows the old chains and never signs.
+   * Returns a copy in which the node that joins after the upgrade is not a validator. That node
+   * follows the old chains and never signs.
    */
   Validators withObserver() {
     List<Validator> changed = new ArrayList<>(founders());
@@ -51,7 +58,9 @@ record Validators(List<Validator> all, boolean approved) {
   }
 
   /**
-   * Returns how many validators to make governors, whose votes decide an upgrade. The result is the largest number of which {@code yes} votes are still the required 67 %. At least one of the {@code members} validators remains a non-governor.
+   * Returns how many validators to make governors, whose votes decide an upgrade. The result is the
+   * largest number of which {@code yes} votes are still the required 67 %. At least one of the
+   * {@code members} validators remains a non-governor.
    */
   private static int governors(int members, int yes) {
     int governors = yes;
@@ -127,7 +136,8 @@ record Validators(List<Validator> all, boolean approved) {
   }
 
   /**
-   * Returns the number of Yes votes that the upgrade needs: 67 % of the initial committee's governors (the validators whose votes decide an upgrade).
+   * Returns the number of Yes votes that the upgrade needs: 67 % of the initial committee's
+   * governors (the validators whose votes decide an upgrade).
    */
   int needed() {
     return needed(with(0, Role.GOVERNOR).size());

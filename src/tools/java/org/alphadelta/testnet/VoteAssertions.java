@@ -38,7 +38,8 @@ final class VoteAssertions {
   }
 
   /**
-   * Checks the tally of an upgrade proposal before voting starts. All {@code needed} Yes votes must still be missing, and approval must still be possible.
+   * Checks the tally of an upgrade proposal before voting starts. All {@code needed} Yes votes must
+   * still be missing, and approval must still be possible.
    */
   static Check openTally(TallyJson tally, int needed) {
     boolean ok = tally.needed() == needed && tally.missing() == needed && tally.canStillPass();

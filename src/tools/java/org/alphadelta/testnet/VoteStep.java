@@ -20,7 +20,8 @@ import org.alphadelta.harness.MissionFailed;
 import org.alphadelta.harness.Participant;
 
 /**
- * The voting step of a test run. It proposes the upgrade, waits until the voters have fetched the parameter files from which the new genesis is generated, and casts the votes.
+ * The voting step of a test run. It proposes the upgrade, waits until the voters have fetched the
+ * parameter files from which the new genesis is generated, and casts the votes.
  */
 final class VoteStep {
   private static final String STEP = "votes";
@@ -116,7 +117,8 @@ final class VoteStep {
   }
 
   /**
-   * Returns the id of the upgrade proposal that this test run has submitted, or empty if the node does not list that proposal yet.
+   * Returns the id of the upgrade proposal that this test run has submitted, or empty if the node
+   * does not list that proposal yet.
    */
   private Optional<String> proposal(Participant node) {
     return node.ask("/v1/proposals", ProposalsJson.class).stream()

@@ -51,9 +51,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   private final TimerScheduler<Command> timers;
   private final RetryBackoff backoff = new RetryBackoff();
 
-  /**
-   * Returns the actor's initial, empty state, onto which its journal events are replayed.
-   */
+  /** Returns the actor's initial, empty state, onto which its journal events are replayed. */
   public static Journaled<ChainSwapEvent, ChainSwapState> start() {
     return Journaled.start(STREAM, ChainSwapState.EMPTY, ChainSwapState::after);
   }
@@ -133,7 +131,8 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   }
 
   /**
-   * Handles a command that produced no new events. The notifications that belong to the command are sent to the node again, because it may have missed them.
+   * Handles a command that produced no new events. The notifications that belong to the command are
+   * sent to the node again, because it may have missed them.
    */
   private void repeat(ChainSwapState state, Command command) {
     switch (command) {

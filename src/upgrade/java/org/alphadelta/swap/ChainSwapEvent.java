@@ -70,7 +70,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * The node starts the new Alpha chain that the upgrade creates. All files for the new chains are on disk, and the file {@code chains/current} names the new chains as the ones to run.
+   * The node starts the new Alpha chain that the upgrade creates. All files for the new chains are
+   * on disk, and the file {@code chains/current} names the new chains as the ones to run.
    */
   record AlphaStarted(Hash proposal, GenesisPairId target) implements ChainSwapEvent, PairStarted {
     public static final Codec<AlphaStarted> CODEC =
@@ -134,7 +135,8 @@ public sealed interface ChainSwapEvent extends Canonical {
   }
 
   /**
-   * The old Delta chain has committed the last block that the validators leaving in this upgrade must sign. This validator now has no more duties on the old chains.
+   * The old Delta chain has committed the last block that the validators leaving in this upgrade
+   * must sign. This validator now has no more duties on the old chains.
    */
   record SourceClosed(Hash proposal, long height, Hash block) implements ChainSwapEvent {
     public static final Codec<SourceClosed> CODEC =

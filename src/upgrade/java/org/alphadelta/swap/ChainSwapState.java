@@ -132,7 +132,8 @@ public final class ChainSwapState {
   }
 
   /**
-   * Returns the approved upgrade that moves this validator from the Alpha and Delta chains {@code source} to new chains, if there is one. The upgrade may still be in progress.
+   * Returns the approved upgrade that moves this validator from the Alpha and Delta chains {@code
+   * source} to new chains, if there is one. The upgrade may still be in progress.
    */
   public Optional<Upgrade> leaving(GenesisPairId source) {
     return line().stream().filter(u -> u.source().equals(source)).findFirst();
@@ -154,7 +155,8 @@ public final class ChainSwapState {
   }
 
   /**
-   * Returns whether this node has finished its part of an upgrade to mainnet. If so, the mainnet build of adn must run this node's home directory from now on.
+   * Returns whether this node has finished its part of an upgrade to mainnet. If so, the mainnet
+   * build of adn must run this node's home directory from now on.
    */
   public boolean isHandedOver() {
     return line().stream().anyMatch(u -> u.step() == UpgradeStep.HANDED_OVER);

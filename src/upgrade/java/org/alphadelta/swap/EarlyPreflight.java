@@ -49,7 +49,10 @@ final class EarlyPreflight {
   }
 
   /**
-   * Checks whether this machine could carry out one of the open upgrade proposals, if a check is due. Returns the warnings for all open proposals of the chain, or empty if the warnings have not changed. No check runs while this validator has a Yes vote on an open proposal, because checking other proposals could delay the upgrade that it voted for.
+   * Checks whether this machine could carry out one of the open upgrade proposals, if a check is
+   * due. Returns the warnings for all open proposals of the chain, or empty if the warnings have
+   * not changed. No check runs while this validator has a Yes vote on an open proposal, because
+   * checking other proposals could delay the upgrade that it voted for.
    */
   Optional<Foreseen> look(Supported now) {
     Foreseen before = findings(now.source());

@@ -52,9 +52,7 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     HEAP_TOO_SMALL(9, "heap-too-small"),
     CLOCK_WRONG(10, "clock-wrong");
 
-    /**
-     * Encodes this enum as a field of a {@code Codec}.
-     */
+    /** Encodes this enum as a field of a {@code Codec}. */
     public static final FieldType<Kind> TYPE = Numbered.type("obstacle", Kind.class);
 
     private final int number;
@@ -208,7 +206,9 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
   }
 
   /**
-   * Returns a reason to block an upgrade if no installed build of adn can run the network that it leads to. For mainnet, the launcher that started this node (if any) must have the mainnet jar. Any other network must be supported by this build.
+   * Returns a reason to block an upgrade if no installed build of adn can run the network that it
+   * leads to. For mainnet, the launcher that started this node (if any) must have the mainnet jar.
+   * Any other network must be supported by this build.
    */
   static Optional<Obstacle> ofBuilds(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, GenesisPairId target) {

@@ -86,7 +86,9 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
   }
 
   /**
-   * Checks that this node has the two parameter files from which a proposal's Alpha and Delta genesis blocks are generated. If it has both, rebuilds the genesis and checks heap and disk space.
+   * Checks that this node has the two parameter files from which a proposal's Alpha and Delta
+   * genesis blocks are generated. If it has both, rebuilds the genesis and checks heap and disk
+   * space.
    */
   public List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms) throws IOException {
     List<Check> checks = new ArrayList<>();

@@ -36,7 +36,8 @@ final class RetryBackoff {
   }
 
   /**
-   * Returns the minimum delay before an upgrade is retried. It is {@link #SHARE} times {@code took}, the duration of the last attempt.
+   * Returns the minimum delay before an upgrade is retried. It is {@link #SHARE} times {@code
+   * took}, the duration of the last attempt.
    */
   static Duration least(Duration took) {
     return took.multipliedBy(SHARE);

@@ -19,11 +19,16 @@ import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * Creates the files that a validator needs before it may sign on the new chains of an upgrade. Each chain gets a signing state, which prevents double signing. A governor (a validator whose votes approve upgrades) also stores an attestation: its signature over the new genesis hashes.
+ * Creates the files that a validator needs before it may sign on the new chains of an upgrade. Each
+ * chain gets a signing state, which prevents double signing. A governor (a validator whose votes
+ * approve upgrades) also stores an attestation: its signature over the new genesis hashes.
  */
 record SigningFiles(NodeEnvironment environment) {
   /**
-   * Signs the new genesis hashes and stores the signature, if the key belongs to a governor of the new chains (a validator that vouches for their genesis). Returns a reason to block the upgrade if the key has already signed a different genesis. Does nothing for an upgrade to mainnet, because the mainnet build signs later.
+   * Signs the new genesis hashes and stores the signature, if the key belongs to a governor of the
+   * new chains (a validator that vouches for their genesis). Returns a reason to block the upgrade
+   * if the key has already signed a different genesis. Does nothing for an upgrade to mainnet,
+   * because the mainnet build signs later.
    */
   Optional<Obstacle> attest(Upgrade upgrade, GenesisPair pair, Signer key) {
     boolean governor =

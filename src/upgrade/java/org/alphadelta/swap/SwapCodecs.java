@@ -20,7 +20,8 @@ import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
 /**
- * The codecs of the events that record the steps of an upgrade. These events form the journal stream {@code succession}.
+ * The codecs of the events that record the steps of an upgrade. These events form the journal
+ * stream {@code succession}.
  */
 public final class SwapCodecs {
   public static final List<EventCodec<?>> ALL =

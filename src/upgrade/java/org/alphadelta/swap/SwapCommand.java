@@ -34,8 +34,10 @@ public sealed interface SwapCommand {
 
   /**
    * Begins an upgrade that the chain has approved.
+   *
    * @param source the chains that the upgrade starts from
-   * @param verdict the result of verifying {@code certificate} against the governors of {@code source}, the validators whose votes approve upgrades
+   * @param verdict the result of verifying {@code certificate} against the governors of {@code
+   *     source}, the validators whose votes approve upgrades
    * @param self this node's validator key, if it has one
    */
   record Activate(

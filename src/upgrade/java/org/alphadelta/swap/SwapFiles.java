@@ -40,7 +40,9 @@ public final class SwapFiles {
   private static final int INFO_LIMIT = 64 * 1024;
 
   /**
-   * The disk space in bytes that an upgrade needs in addition to the new genesis. It covers the files that prevent double signing, this validator's signature over the new genesis, the upgrade certificate and the journal events.
+   * The disk space in bytes that an upgrade needs in addition to the new genesis. It covers the
+   * files that prevent double signing, this validator's signature over the new genesis, the upgrade
+   * certificate and the journal events.
    */
   private static final long SPARE_BYTES = 256 * 1024;
 
@@ -150,14 +152,18 @@ public final class SwapFiles {
   }
 
   /**
-   * Deletes the test files that the node writes to check its directories before an upgrade. They are left behind if the process is killed during that check.
+   * Deletes the test files that the node writes to check its directories before an upgrade. They
+   * are left behind if the process is killed during that check.
    */
   void clearProbes() {
     probe.clear();
   }
 
   /**
-   * Verifies an upgrade certificate against the governors (the validators whose votes approve upgrades) of {@code source}, the chains that the upgrade starts from. The governors are read from this node's stored genesis of those chains, or else from the operator's list of trusted governors.
+   * Verifies an upgrade certificate against the governors (the validators whose votes approve
+   * upgrades) of {@code source}, the chains that the upgrade starts from. The governors are read
+   * from this node's stored genesis of those chains, or else from the operator's list of trusted
+   * governors.
    */
   public UpgradeVerdict verify(GenesisPairId source, UpgradeCertificate certificate) {
     Pins trusted =
@@ -172,16 +178,15 @@ public final class SwapFiles {
         certificate, trusted, Optional.of(source), environment.verifier());
   }
 
-  /**
-   * Durably stores an upgrade certificate, the proof that an upgrade was approved.
-   */
+  /** Durably stores an upgrade certificate, the proof that an upgrade was approved. */
   public void keep(UpgradeCertificate certificate) {
     certificates.keep(certificate);
     environment.disk().syncDirectory(environment.home().certificates());
   }
 
   /**
-   * Stores the certificate that proves an upgrade's approval. Then rebuilds the new Alpha and Delta genesis blocks and compares them with the approved proposal.
+   * Stores the certificate that proves an upgrade's approval. Then rebuilds the new Alpha and Delta
+   * genesis blocks and compares them with the approved proposal.
    */
   public RebuiltPair check(Upgrade upgrade) {
     try {
@@ -193,7 +198,8 @@ public final class SwapFiles {
   }
 
   /**
-   * Writes the files that the upgrade's new Alpha and Delta chains need before they can start. Returns the reason why the upgrade is blocked, or empty on success.
+   * Writes the files that the upgrade's new Alpha and Delta chains need before they can start.
+   * Returns the reason why the upgrade is blocked, or empty on success.
    */
   public Optional<Obstacle> place(Upgrade upgrade) {
     try {
@@ -300,7 +306,9 @@ public final class SwapFiles {
   }
 
   /**
-   * Writes the last files of an upgrade to mainnet, so that the mainnet build of adn can take over the home directory. They include {@code upgrade-info.json} and {@code chains/current}, which names the chains to run. Returns the reason for a failure, or empty on success.
+   * Writes the last files of an upgrade to mainnet, so that the mainnet build of adn can take over
+   * the home directory. They include {@code upgrade-info.json} and {@code chains/current}, which
+   * names the chains to run. Returns the reason for a failure, or empty on success.
    */
   public Optional<Obstacle> handOver(Upgrade upgrade) {
     try {

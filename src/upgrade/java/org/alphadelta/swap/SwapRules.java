@@ -194,7 +194,8 @@ record SwapRules(ChainSwapState state) {
   }
 
   /**
-   * Returns the event that marks an upgrade as blocked by {@code obstacle}. Returns no event if the upgrade is already blocked by the same obstacle.
+   * Returns the event that marks an upgrade as blocked by {@code obstacle}. Returns no event if the
+   * upgrade is already blocked by the same obstacle.
    */
   private static SwapDecision block(Upgrade u, Obstacle obstacle) {
     return u.obstacle().filter(obstacle::equals).isPresent()

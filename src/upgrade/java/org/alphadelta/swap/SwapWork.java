@@ -52,7 +52,9 @@ import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 
 /**
- * Does the I/O for the upgrade actor, {@link ChainSwap}. Before the actor decides which events to persist, this class does the file work. After the events are persisted, it builds the notifications for the node. It is not thread-safe.
+ * Does the I/O for the upgrade actor, {@link ChainSwap}. Before the actor decides which events to
+ * persist, this class does the file work. After the events are persisted, it builds the
+ * notifications for the node. It is not thread-safe.
  */
 final class SwapWork {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
@@ -60,9 +62,7 @@ final class SwapWork {
   private final NodeEnvironment environment;
   private final SwapFiles files;
 
-  /**
-   * Tests whether this build of adn can run a given network, such as testnet or mainnet.
-   */
+  /** Tests whether this build of adn can run a given network, such as testnet or mainnet. */
   private final Predicate<NetworkId> runs;
 
   /**
@@ -149,7 +149,9 @@ final class SwapWork {
   }
 
   /**
-   * Returns the reply to a repeated request to begin an upgrade. If the upgrade has already begun, the reply tells the node again that this validator is leaving the old chains. Otherwise there is no reply.
+   * Returns the reply to a repeated request to begin an upgrade. If the upgrade has already begun,
+   * the reply tells the node again that this validator is leaving the old chains. Otherwise there
+   * is no reply.
    */
   static Optional<Notification> answer(ChainSwapState state, Activate repeated) {
     return state.leaving(repeated.source()).map(SwapWork::retire);
@@ -187,7 +189,9 @@ final class SwapWork {
   }
 
   /**
-   * Returns how long it last took to check whether this machine could carry out a proposed upgrade. A slow check lengthens the delay before the next retry. Returns zero if no proposal is waiting for approval, because the next retry then skips that check.
+   * Returns how long it last took to check whether this machine could carry out a proposed upgrade.
+   * A slow check lengthens the delay before the next retry. Returns zero if no proposal is waiting
+   * for approval, because the next retry then skips that check.
    */
   Duration lastPreflight(ChainSwapState state) {
     return pending(state).isEmpty() ? Duration.ZERO : lastPreflight;
@@ -281,7 +285,9 @@ final class SwapWork {
   }
 
   /**
-   * Checks whether this machine could carry out a proposed upgrade. The upgrade actor retries on a timer, and the check runs at most once per retry. It is repeated because files can be lost and the disk can fill up before the upgrade is approved.
+   * Checks whether this machine could carry out a proposed upgrade. The upgrade actor retries on a
+   * timer, and the check runs at most once per retry. It is repeated because files can be lost and
+   * the disk can fill up before the upgrade is approved.
    */
   private Optional<SwapCommand> prepare(ChainSwapState state, Prepare c) {
     Hash proposal = c.proposal().id();

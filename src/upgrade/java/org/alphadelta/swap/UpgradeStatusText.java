@@ -10,7 +10,8 @@ public final class UpgradeStatusText {
   private UpgradeStatusText() {}
 
   /**
-   * Describes what triggered the retry that unblocked an upgrade, such as "after an automatic retry". The text completes the sentence "The upgrade resumed ...".
+   * Describes what triggered the retry that unblocked an upgrade, such as "after an automatic
+   * retry". The text completes the sentence "The upgrade resumed ...".
    */
   static String of(Occasion occasion) {
     return switch (occasion) {

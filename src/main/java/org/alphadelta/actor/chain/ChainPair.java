@@ -31,7 +31,13 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors. After each block it starts consensus on the next height, if this validator is in the committee. <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha height. After that, the node only serves the stored blocks to peers. {@link PairLifecycle} lists these transitions.
+ * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors.
+ * After each block it starts consensus on the next height, if this validator is in the committee.
+ *
+ * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
+ * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
+ * height. After that, the node only serves the stored blocks to peers. {@link PairLifecycle} lists
+ * these transitions.
  */
 public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command> {
 

@@ -33,7 +33,9 @@ final class ChainViews {
   }
 
   /**
-   * Replies with the newest read-only view of the requested chain. If the chain has {@code started} but its ledger has not sent a view yet, the request is held back. An empty reply would wrongly tell the caller that the chain is not open.
+   * Replies with the newest read-only view of the requested chain. If the chain has {@code started}
+   * but its ledger has not sent a view yet, the request is held back. An empty reply would wrongly
+   * tell the caller that the chain is not open.
    */
   void answer(AskView request, boolean started) {
     if (started && get(request.kind()).isEmpty() && waitingRequests.size() < MAX_WAITING_REQUESTS) {

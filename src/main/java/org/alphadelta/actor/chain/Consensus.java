@@ -57,17 +57,21 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   record StopAfter(long height) implements Command {}
 
   /**
-   * The block at this height has been executed, whether it was decided by consensus or fetched from peers by block sync.
+   * The block at this height has been executed, whether it was decided by consensus or fetched from
+   * peers by block sync.
    */
   record Settled(long height) implements Command {}
 
   /**
-   * Reports a verified vote in a commit certificate that was signed with this validator's own key. Before consensus signs again, it checks that its record of signed messages is not behind this vote.
+   * Reports a verified vote in a commit certificate that was signed with this validator's own key.
+   * Before consensus signs again, it checks that its record of signed messages is not behind this
+   * vote.
    */
   record OwnSeen(SignedVote vote) implements Command {}
 
   /**
-   * An upgrade was activated at this height. The validators in {@code departed} voted for it and have left for the new chains. The rest of the committee continues this chain.
+   * An upgrade was activated at this height. The validators in {@code departed} voted for it and
+   * have left for the new chains. The rest of the committee continues this chain.
    */
   record CommitteeSplit(long height, SortedSet<PublicKey> departed) implements Command {}
 

@@ -81,7 +81,8 @@ public final class EvidenceKeeper
   private final SignatureVerifier verifier;
 
   /**
-   * Returns this actor's initial state, with no evidence, to which the events of its journal stream are applied.
+   * Returns this actor's initial state, with no evidence, to which the events of its journal stream
+   * are applied.
    */
   public static Journaled<Offence, State> start(ChainKind kind) {
     return Journaled.start(Streams.evidence(kind), State.EMPTY, State::after);

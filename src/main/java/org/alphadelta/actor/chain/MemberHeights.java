@@ -156,7 +156,12 @@ public final class MemberHeights {
   }
 
   /**
-   * Returns a future that completes when a relatively long pause in this validator's voting is likely to begin. A machine of a clustered validator waits for this before it hands signing to another machine, so that few votes are missed. <p>Alpha and Delta blocks alternate, so the gaps between blocks tend to be short and long in turn. The future completes at the end of a short gap.
+   * Returns a future that completes when a relatively long pause in this validator's voting is
+   * likely to begin. A machine of a clustered validator waits for this before it hands signing to
+   * another machine, so that few votes are missed.
+   *
+   * <p>Alpha and Delta blocks alternate, so the gaps between blocks tend to be short and long in
+   * turn. The future completes at the end of a short gap.
    */
   public synchronized CompletableFuture<Boolean> nextLull() {
     return lull.copy();

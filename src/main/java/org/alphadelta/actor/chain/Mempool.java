@@ -123,7 +123,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   static final Duration MAX_LINGER = Duration.ofMillis(100);
 
   /**
-   * When a node restarts, the other validators' propose timeouts are already running. So its mempool shortens the usual wait before it proposes an empty block, by at most this duration.
+   * When a node restarts, the other validators' propose timeouts are already running. So its
+   * mempool shortens the usual wait before it proposes an empty block, by at most this duration.
    */
   private static final Duration MAX_SKIPPED = Duration.ofMinutes(1);
 
@@ -147,12 +148,16 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private long waitingSinceMillis;
 
   /**
-   * The number of transactions that stayed pending although the chain produced an empty block. The validator that proposed that block may never have received them, so they do not count as a sign that the chain is congested.
+   * The number of transactions that stayed pending although the chain produced an empty block. The
+   * validator that proposed that block may never have received them, so they do not count as a sign
+   * that the chain is congested.
    */
   private int passedOver;
 
   /**
-   * Under load, the proposer waits briefly until this many transactions are pending before it builds a block. The value is the last block's transaction count plus the number of transactions that stayed pending. It is 0 (no wait) if the last block had at most one transaction.
+   * Under load, the proposer waits briefly until this many transactions are pending before it
+   * builds a block. The value is the last block's transaction count plus the number of transactions
+   * that stayed pending. It is 0 (no wait) if the last block had at most one transaction.
    */
   private int expected;
 

@@ -71,7 +71,10 @@ record PairLifecycle(
   }
 
   /**
-   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The wait is zero whenever an upgrade may be waiting for the block. That applies to Delta's first block. It also applies after validators have left Alpha through an upgrade, until Delta has produced the last block that they must vote on.
+   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The
+   * wait is zero whenever an upgrade may be waiting for the block. That applies to Delta's first
+   * block. It also applies after validators have left Alpha through an upgrade, until Delta has
+   * produced the last block that they must vote on.
    */
   Optional<Duration> deltaEmptyBlockInterval() {
     boolean split = alpha.filter(a -> a.split().isPresent()).isPresent();

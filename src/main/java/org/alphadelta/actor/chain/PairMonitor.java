@@ -39,7 +39,8 @@ final class PairMonitor {
   }
 
   /**
-   * Resets the consensus round that is shown for a chain to 0. Called when the chain moves to a new height.
+   * Resets the consensus round that is shown for a chain to 0. Called when the chain moves to a new
+   * height.
    */
   void advanced(ChainKind kind) {
     rounds.put(kind, 0);

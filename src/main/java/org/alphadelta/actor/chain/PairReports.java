@@ -55,7 +55,9 @@ final class PairReports {
   }
 
   /**
-   * Reports a chain's head to the upgrade actor. If this validator has left both chains through an upgrade ({@code closed}), the report for Delta also names the last Delta block that this validator had to vote on.
+   * Reports a chain's head to the upgrade actor. If this validator has left both chains through an
+   * upgrade ({@code closed}), the report for Delta also names the last Delta block that this
+   * validator had to vote on.
    */
   void progress(ChainKind kind, ChainLedger.View view, boolean closed) {
     tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));

@@ -46,7 +46,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private static final int SPARE_MIB = 512;
 
   /**
-   * How many Alpha blocks a pending snapshot waits for Delta before a newer snapshot may replace it. The wait is needed because a snapshot of an Alpha height can be written only once a Delta block refers to that height or a later one.
+   * How many Alpha blocks a pending snapshot waits for Delta before a newer snapshot may replace
+   * it. The wait is needed because a snapshot of an Alpha height can be written only once a Delta
+   * block refers to that height or a later one.
    */
   private static final int ANCHOR_LAG = 10;
 

@@ -38,9 +38,7 @@ sealed interface TransactionBatch {
   /** Reports that a transaction has an invalid signature. */
   void forged(Rejection reason);
 
-  /**
-   * Called by the {@link TransactionRelay} when it has finished with this batch.
-   */
+  /** Called by the {@link TransactionRelay} when it has finished with this batch. */
   void done();
 
   /** Transactions that a peer gossiped. */

@@ -30,7 +30,17 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 
 /**
- * Passes transactions from peers and from the public HTTP port to the {@link Mempool}, and gossips newly accepted transactions. <p>Each batch goes through three steps. First the mempool screens it, which means checking everything except signatures. Then {@link SignatureChecks} verifies the transactions that passed. Finally the mempool adds the valid transactions. The mempool gets only one small screening request at a time, so untrusted peers cannot keep it too busy to supply transactions for the next block. <p>Senders are served round-robin. Batches from the same sender are handled in order, because a transaction may depend on an earlier transaction.
+ * Passes transactions from peers and from the public HTTP port to the {@link Mempool}, and gossips
+ * newly accepted transactions.
+ *
+ * <p>Each batch goes through three steps. First the mempool screens it, which means checking
+ * everything except signatures. Then {@link SignatureChecks} verifies the transactions that passed.
+ * Finally the mempool adds the valid transactions. The mempool gets only one small screening
+ * request at a time, so untrusted peers cannot keep it too busy to supply transactions for the next
+ * block.
+ *
+ * <p>Senders are served round-robin. Batches from the same sender are handled in order, because a
+ * transaction may depend on an earlier transaction.
  */
 public final class TransactionRelay extends AbstractOnMessageBehavior<TransactionRelay.Command> {
 

@@ -80,7 +80,9 @@ final class AttestationPool {
   }
 
   /**
-   * Returns whether a received attestation (a signature over genesis hashes) is worth verifying. It must be new to this node. This node must also serve a genesis for the same network and generation (number of upgrades so far) that lists the signer as a governor.
+   * Returns whether a received attestation (a signature over genesis hashes) is worth verifying. It
+   * must be new to this node. This node must also serve a genesis for the same network and
+   * generation (number of upgrades so far) that lists the signer as a governor.
    */
   boolean isNew(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();

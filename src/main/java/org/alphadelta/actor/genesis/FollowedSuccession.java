@@ -69,7 +69,8 @@ final class FollowedSuccession {
   }
 
   /**
-   * Returns the certificates of the successive upgrades that lead from the genesis that the operator trusts to the genesis that this node joins.
+   * Returns the certificates of the successive upgrades that lead from the genesis that the
+   * operator trusts to the genesis that this node joins.
    */
   Succession.Line joined() {
     return joined;
@@ -80,7 +81,9 @@ final class FollowedSuccession {
   }
 
   /**
-   * Verifies a genesis from the local cache. It must be the genesis that the operator trusts, or a successor of it that upgrade certificates prove. Returns the reason if the genesis cannot be trusted.
+   * Verifies a genesis from the local cache. It must be the genesis that the operator trusts, or a
+   * successor of it that upgrade certificates prove. Returns the reason if the genesis cannot be
+   * trusted.
    */
   Optional<Rejection> check(CachedGenesis cached) {
     GenesisPair pair = cached.pair();
@@ -89,7 +92,8 @@ final class FollowedSuccession {
   }
 
   /**
-   * Returns a checker for the genesis that this node joins. It verifies a cached genesis against the governors (the validators that must vouch for it).
+   * Returns a checker for the genesis that this node joins. It verifies a cached genesis against
+   * the governors (the validators that must vouch for it).
    */
   CachedGenesisCheck check() {
     return new CachedGenesisCheck(joined, environment.verifier());

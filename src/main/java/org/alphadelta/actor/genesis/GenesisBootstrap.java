@@ -43,9 +43,7 @@ final class GenesisBootstrap {
   record Step(List<GenesisEvent> events, Consumer<GenesisState> then) {
     static final Step NONE = run(() -> {});
 
-    /**
-     * Returns a {@link Step} that runs {@code action} without journaling any event.
-     */
+    /** Returns a {@link Step} that runs {@code action} without journaling any event. */
     static Step run(Runnable action) {
       return new Step(List.of(), after -> action.run());
     }
@@ -67,7 +65,8 @@ final class GenesisBootstrap {
   private boolean verified;
 
   /**
-   * Whether the node has already started chains from a genesis, even one that an upgrade has since replaced.
+   * Whether the node has already started chains from a genesis, even one that an upgrade has since
+   * replaced.
    */
   private boolean running;
 
@@ -78,7 +77,9 @@ final class GenesisBootstrap {
   private boolean forUpgraded;
 
   /**
-   * Whether the genesis store is verifying upgrade certificates from a peer. The search for a genesis pauses meanwhile, because the certificates may show that an upgrade has replaced that genesis.
+   * Whether the genesis store is verifying upgrade certificates from a peer. The search for a
+   * genesis pauses meanwhile, because the certificates may show that an upgrade has replaced that
+   * genesis.
    */
   private boolean verifyingCertificates;
 

@@ -23,7 +23,8 @@ record GenesisCandidate(
     GenesisCommand command) {
 
   /**
-   * Wraps the genesis in the local cache so that the node can accept it. If it has no attestations (governors' signatures over its hashes), the operator must have imported it by hand.
+   * Wraps the genesis in the local cache so that the node can accept it. If it has no attestations
+   * (governors' signatures over its hashes), the operator must have imported it by hand.
    */
   static GenesisCandidate ofCache(
       CachedGenesis cached, CachedGenesisCheck check, GenesisState state) {
@@ -56,7 +57,9 @@ record GenesisCandidate(
   }
 
   /**
-   * Returns the events to journal when the node accepts this genesis. These are the events in {@code decided}, plus one for this validator's own signature over the genesis hashes ({@code own}) if that is not journaled yet.
+   * Returns the events to journal when the node accepts this genesis. These are the events in
+   * {@code decided}, plus one for this validator's own signature over the genesis hashes ({@code
+   * own}) if that is not journaled yet.
    */
   List<GenesisEvent> events(
       List<GenesisEvent> decided, Optional<SignedAttestation> own, GenesisState state) {

@@ -54,7 +54,8 @@ public final class GenesisFetcher
   public record Event(PeerConnection.Event event) implements Command {}
 
   /**
-   * Submits evidence that a governor (a validator that vouches for the genesis) signed two conflicting genesis pairs. The fetcher verifies the evidence before it journals it.
+   * Submits evidence that a governor (a validator that vouches for the genesis) signed two
+   * conflicting genesis pairs. The fetcher verifies the evidence before it journals it.
    */
   public record Accuse(DoubleAttestation evidence) implements Command {}
 
@@ -142,7 +143,9 @@ public final class GenesisFetcher
 
   /**
    * The settings of a node that needs a genesis.
-   * @param rule decides which of the network's successive genesis pairs to join (each upgrade creates a new one)
+   *
+   * @param rule decides which of the network's successive genesis pairs to join (each upgrade
+   *     creates a new one)
    * @param snapshots whether to start from a peer's state snapshot if one is available
    * @param dials whether the operator has configured any peers
    */

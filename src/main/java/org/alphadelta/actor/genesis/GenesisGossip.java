@@ -52,7 +52,8 @@ final class GenesisGossip {
   }
 
   /**
-   * Gossips new evidence that a governor signed two conflicting genesis pairs, by sending both signatures to peers. Evidence that was already known is not sent again.
+   * Gossips new evidence that a governor signed two conflicting genesis pairs, by sending both
+   * signatures to peers. Evidence that was already known is not sent again.
    */
   void publish(DoubleAttestations evidence) {
     for (DoubleAttestation found : pool.contradicted(evidence)) {
@@ -103,7 +104,9 @@ final class GenesisGossip {
   }
 
   /**
-   * Asks a peer for the certificate of any upgrade that has replaced the chain pair that this connection is for. Only peers that this node dialed are asked. Otherwise anyone could connect and make this node verify certificates at will.
+   * Asks a peer for the certificate of any upgrade that has replaced the chain pair that this
+   * connection is for. Only peers that this node dialed are asked. Otherwise anyone could connect
+   * and make this node verify certificates at will.
    */
   private static void askSuccessor(PeerConnection of) {
     of.pair()

@@ -6,7 +6,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.AttestationTally;
 
 /**
- * Formats, for the node's status, how many trusted validators (governors) have signed a genesis and how many must sign before the node accepts it.
+ * Formats, for the node's status, how many trusted validators (governors) have signed a genesis and
+ * how many must sign before the node accepts it.
  */
 final class GenesisProgress {
   private GenesisProgress() {}

@@ -95,7 +95,8 @@ final class GenesisSearch {
   private record LastRequest(long at, long pause) {}
 
   /**
-   * The certificates of the successive upgrades that lead from the genesis that the operator trusts to the genesis that is being searched for.
+   * The certificates of the successive upgrades that lead from the genesis that the operator trusts
+   * to the genesis that is being searched for.
    */
   private Succession.Line line;
 
@@ -113,8 +114,11 @@ final class GenesisSearch {
 
   /**
    * Restarts the search for a genesis.
-   * @param to the certificates of successive upgrades; the search is for the genesis that the last upgrade created, or for the one that the operator trusts if there are no upgrades
-   * @param known proofs that governors signed two conflicting genesis pairs; the signatures of these governors are not counted
+   *
+   * @param to the certificates of successive upgrades; the search is for the genesis that the last
+   *     upgrade created, or for the one that the operator trusts if there are no upgrades
+   * @param known proofs that governors signed two conflicting genesis pairs; the signatures of
+   *     these governors are not counted
    */
   void begin(Succession.Line to, List<DoubleAttestation> known) {
     line = to;

@@ -64,9 +64,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   record Asked(PeerConnection.Received message, GenesisMessage.Request request)
       implements Command {}
 
-  /**
-   * A peer's connection has closed, so its requests need no more responses.
-   */
+  /** A peer's connection has closed, so its requests need no more responses. */
   record Gone(PeerConnection connection) implements Command {}
 
   /** The previous response to this connection has been written to the socket. */

@@ -85,7 +85,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       implements Command {}
 
   /**
-   * Tells the store about all journaled cases in which a governor signed two conflicting genesis pairs. The store gossips both signatures of each case, so that other nodes see the evidence.
+   * Tells the store about all journaled cases in which a governor signed two conflicting genesis
+   * pairs. The store gossips both signatures of each case, so that other nodes see the evidence.
    */
   public record Contradicted(DoubleAttestations evidence) implements Command {}
 
@@ -113,7 +114,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   public record Stored(Cid cid, long size) implements LocalMessage {}
 
   /**
-   * Evidence that a governor (a validator that vouches for the genesis) signed two different genesis pairs for the same network and generation (number of upgrades so far).
+   * Evidence that a governor (a validator that vouches for the genesis) signed two different
+   * genesis pairs for the same network and generation (number of upgrades so far).
    */
   record ContradictionFound(DoubleAttestation evidence) implements LocalMessage {}
 

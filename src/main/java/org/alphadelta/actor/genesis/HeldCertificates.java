@@ -19,7 +19,10 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
- * Verifies and stores upgrade certificates, each of which proves that an upgrade was approved. A certificate is verified against the governors (the validators whose votes approve upgrades) of the old chain. This node reads those governors from a genesis that it serves. Otherwise it starts from the governors that the operator trusts, and follows the certificates of earlier upgrades.
+ * Verifies and stores upgrade certificates, each of which proves that an upgrade was approved. A
+ * certificate is verified against the governors (the validators whose votes approve upgrades) of
+ * the old chain. This node reads those governors from a genesis that it serves. Otherwise it starts
+ * from the governors that the operator trusts, and follows the certificates of earlier upgrades.
  */
 final class HeldCertificates {
   private final NodeEnvironment environment;
@@ -50,7 +53,8 @@ final class HeldCertificates {
   }
 
   /**
-   * Verifies an upgrade certificate and queues it for {@link #write}. Returns false if it is already known, or if it cannot be verified against any governors that this node knows.
+   * Verifies an upgrade certificate and queues it for {@link #write}. Returns false if it is
+   * already known, or if it cannot be verified against any governors that this node knows.
    */
   boolean keep(UpgradeCertificate certificate, AttestationPool pairs) {
     // Skip the signature checks for a known certificate.
@@ -61,7 +65,10 @@ final class HeldCertificates {
   }
 
   /**
-   * Returns whether the node must stop if {@link #write} fails to save the queued upgrade certificates. It must stop if it has never started a chain, because without the certificates it could start from an outdated genesis. It must also stop if two certificates conflict, because the conflict would otherwise go unreported.
+   * Returns whether the node must stop if {@link #write} fails to save the queued upgrade
+   * certificates. It must stop if it has never started a chain, because without the certificates it
+   * could start from an outdated genesis. It must also stop if two certificates conflict, because
+   * the conflict would otherwise go unreported.
    */
   boolean mustWrite() {
     return !unwritten.isEmpty()
@@ -100,7 +107,9 @@ final class HeldCertificates {
   }
 
   /**
-   * Returns whether a certificate belongs to the sequence of upgrades that starts at the genesis that the operator trusts. Also returns true for a valid certificate that conflicts with one in that sequence, so that the caller keeps it as evidence.
+   * Returns whether a certificate belongs to the sequence of upgrades that starts at the genesis
+   * that the operator trusts. Also returns true for a valid certificate that conflicts with one in
+   * that sequence, so that the caller keeps it as evidence.
    */
   private boolean isOnLine(UpgradeCertificate certificate, AttestationPool pairs) {
     List<UpgradeCertificate> all = new ArrayList<>(proven());

@@ -35,9 +35,7 @@ final class ParameterFetches {
    */
   static final int FORGOTTEN_TICKS = 120;
 
-  /**
-   * The maximum number of actors that can wait for the same parameter file.
-   */
+  /** The maximum number of actors that can wait for the same parameter file. */
   private static final int MAX_REQUESTERS = 8;
 
   private final ParameterStore files;
@@ -47,9 +45,7 @@ final class ParameterFetches {
   private final ActorRef<StateFetcher.Fetched> self;
   private final Map<Cid, Set<ActorRef<GenesisStore.Stored>>> wanted = new LinkedHashMap<>();
 
-  /**
-   * The timer tick at which each parameter file was last requested.
-   */
+  /** The timer tick at which each parameter file was last requested. */
   private final Map<Cid, Long> asked = new LinkedHashMap<>();
 
   private long ticks;
@@ -132,7 +128,8 @@ final class ParameterFetches {
   }
 
   /**
-   * Stores a parameter file that the operator supplied. Returns its hash, or a refusal if the file is too large.
+   * Stores a parameter file that the operator supplied. Returns its hash, or a refusal if the file
+   * is too large.
    */
   CommandResult pin(Bytes content) {
     if (content.length() > Limits.PARAMETERS_BYTES) {

@@ -96,7 +96,8 @@ final class SnapshotSearch {
   }
 
   /**
-   * Handles a peer's reply that describes the state snapshot that it can serve. Returns the reason if the reply is invalid and the peer should be dropped.
+   * Handles a peer's reply that describes the state snapshot that it can serve. Returns the reason
+   * if the reply is invalid and the peer should be dropped.
    */
   Optional<Rejection> offered(PeerConnection from, Bytes content) {
     unanswered.remove(from);

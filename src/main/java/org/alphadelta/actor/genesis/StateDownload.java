@@ -60,7 +60,9 @@ final class StateDownload {
   private final Set<PeerConnection> askedForAnother = new HashSet<>();
 
   /**
-   * The node keys of the peers that sent the outline (list of chunks) that this download uses. The download switches to another outline only when progress is slow, so these peers are then added to {@link #slow}.
+   * The node keys of the peers that sent the outline (list of chunks) that this download uses. The
+   * download switches to another outline only when progress is slow, so these peers are then added
+   * to {@link #slow}.
    */
   private final Set<PublicKey> agreeing = new HashSet<>();
 

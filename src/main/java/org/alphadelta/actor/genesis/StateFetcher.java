@@ -59,7 +59,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private record TickDue() implements Command {}
 
   /**
-   * A message to this actor itself, to verify the next downloaded chunk of the state tree with root hash {@code tree}.
+   * A message to this actor itself, to verify the next downloaded chunk of the state tree with root
+   * hash {@code tree}.
    */
   private record CheckDue(Hash tree) implements Command {}
 
@@ -73,15 +74,14 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Fetched(Hash root, Optional<Rejection> unusable) implements LocalMessage {}
 
   /**
-   * The maximum number of Merkle trees of accounts that are downloaded at once. Further requests are dropped and must be repeated.
+   * The maximum number of Merkle trees of accounts that are downloaded at once. Further requests
+   * are dropped and must be repeated.
    */
   private static final int MAX_FETCHED = 8;
 
   private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
 
-  /**
-   * Identifies the initial accounts of a genesis by their network and Merkle root.
-   */
+  /** Identifies the initial accounts of a genesis by their network and Merkle root. */
   private record Named(NetworkId network, AccountsRoot accounts) {
     static Named in(Fetch wanted) {
       return new Named(wanted.network(), wanted.accounts());

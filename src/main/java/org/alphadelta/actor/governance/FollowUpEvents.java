@@ -23,7 +23,13 @@ import org.alphadelta.store.genesis.GenesisRebuild;
 import org.slf4j.Logger;
 
 /**
- * Derives the journal events that the {@link Governor} produces without an operator's command. The caller persists them. <p>Once the two parameter files (the inputs of the new genesis) of an open upgrade proposal are stored, this class builds the proposed genesis and records its hashes. It also records this validator's readiness statement, in which a Yes voter confirms on chain that it computed the expected hashes.
+ * Derives the journal events that the {@link Governor} produces without an operator's command. The
+ * caller persists them.
+ *
+ * <p>Once the two parameter files (the inputs of the new genesis) of an open upgrade proposal are
+ * stored, this class builds the proposed genesis and records its hashes. It also records this
+ * validator's readiness statement, in which a Yes voter confirms on chain that it computed the
+ * expected hashes.
  */
 final class FollowUpEvents {
   private final Optional<PublicKey> self;
@@ -51,7 +57,10 @@ final class FollowUpEvents {
   }
 
   /**
-   * Returns the additional events to journal after {@code events}. There is one for each proposed genesis that can now be built. There is also one for each readiness statement (a Yes voter's confirmation of the genesis hashes) that this validator must now send.
+   * Returns the additional events to journal after {@code events}. There is one for each proposed
+   * genesis that can now be built. There is also one for each readiness statement (a Yes voter's
+   * confirmation of the genesis hashes) that this validator must now send.
+   *
    * @param before the {@link Governor} actor's state before {@code events}
    * @param chains the newest governance state of each Alpha chain that this node runs
    */

@@ -45,7 +45,9 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Reports the governance state of an Alpha chain that this node runs. Sent after each block and at startup. This actor sends {@code replyTo} any transactions, such as votes, that this validator must sign on that chain.
+   * Reports the governance state of an Alpha chain that this node runs. Sent after each block and
+   * at startup. This actor sends {@code replyTo} any transactions, such as votes, that this
+   * validator must sign on that chain.
    */
   public record Observe(GovernanceSnapshot snapshot, ActorRef<Submission> replyTo)
       implements Command {}
@@ -58,13 +60,16 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   public record ParametersStored(Cid cid, long size) implements Command {}
 
   /**
-   * Retries an operator's Yes vote that was waiting for the proposal's parameter files. Sent when the proposed genesis has been built from these files, or after {@link #YES_TIMEOUT}.
+   * Retries an operator's Yes vote that was waiting for the proposal's parameter files. Sent when
+   * the proposed genesis has been built from these files, or after {@link #YES_TIMEOUT}.
    */
   private record YesDue() implements Command {}
 
   /**
    * An operator's Yes vote that is delayed until the proposal's parameter files are stored.
-   * @param unpinned the error "parameter files not stored", with which the delayed vote is refused if the operator casts another vote in the meantime
+   *
+   * @param unpinned the error "parameter files not stored", with which the delayed vote is refused
+   *     if the operator casts another vote in the meantime
    */
   private record EarlyYes(Cast cast, Rejection unpinned) {}
 

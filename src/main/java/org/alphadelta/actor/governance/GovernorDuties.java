@@ -19,7 +19,10 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Payload;
 
 /**
- * Performs the side effects of the {@link Governor}'s journaled decisions. It fetches parameter files (the inputs of a proposed genesis). It resends this validator's votes and readiness statements (confirmations of the new genesis hashes) until a block includes them. It tells the upgrade actor which proposals this validator supports.
+ * Performs the side effects of the {@link Governor}'s journaled decisions. It fetches parameter
+ * files (the inputs of a proposed genesis). It resends this validator's votes and readiness
+ * statements (confirmations of the new genesis hashes) until a block includes them. It tells the
+ * upgrade actor which proposals this validator supports.
  */
 final class GovernorDuties {
   private static final int MAX_REQUESTED = 1_024;
@@ -57,7 +60,9 @@ final class GovernorDuties {
   }
 
   /**
-   * Reacts to a new state of an Alpha chain. Fetches the missing parameter files of open upgrade proposals. On a validator, also sends its governance transactions that are not on chain yet, and tells the upgrade actor which proposals it supports.
+   * Reacts to a new state of an Alpha chain. Fetches the missing parameter files of open upgrade
+   * proposals. On a validator, also sends its governance transactions that are not on chain yet,
+   * and tells the upgrade actor which proposals it supports.
    */
   void proceed(GovernorState state, Observe chain) {
     for (Proposal proposal : chain.snapshot().state().proposals().values()) {

@@ -27,7 +27,8 @@ public final class Ratifier
   public sealed interface Command extends LocalMessage {}
 
   /**
-   * Reports the newest governance state of an Alpha chain that this node runs, so that the outcomes of its upgrade proposals can be journaled.
+   * Reports the newest governance state of an Alpha chain that this node runs, so that the outcomes
+   * of its upgrade proposals can be journaled.
    */
   public record Observe(GovernanceSnapshot snapshot) implements Command {}
 

@@ -105,7 +105,10 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
   }
 
   /**
-   * Sends this machine's status to the {@link SeatCoordinator}, but only once Akka marks the machine as Up. The coordinator's reply makes this machine count as a working cluster member. That must not happen earlier, because only a machine that is Up can run the coordinator if the current one fails.
+   * Sends this machine's status to the {@link SeatCoordinator}, but only once Akka marks the
+   * machine as Up. The coordinator's reply makes this machine count as a working cluster member.
+   * That must not happen earlier, because only a machine that is Up can run the coordinator if the
+   * current one fails.
    */
   private void report() {
     if (Cluster.get(getContext().getSystem()).selfMember().status().equals(MemberStatus.up())) {

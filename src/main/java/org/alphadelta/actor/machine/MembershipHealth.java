@@ -39,7 +39,8 @@ final class MembershipHealth {
   private int unanswered;
 
   /**
-   * Records that the {@link SeatCoordinator} has just replied, which shows that this machine is still in the cluster. {@code machines} are the cluster members that the reply lists.
+   * Records that the {@link SeatCoordinator} has just replied, which shows that this machine is
+   * still in the cluster. {@code machines} are the cluster members that the reply lists.
    */
   synchronized void heard(Set<ListenAddress> machines) {
     roster = Set.copyOf(machines);

@@ -20,7 +20,9 @@ record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates
   static final NodeHistory EMPTY = new NodeHistory(Optional.empty(), new TreeMap<>());
 
   /**
-   * What the journal has recorded about one signing state (the file that prevents double signing on a chain).
+   * What the journal has recorded about one signing state (the file that prevents double signing on
+   * a chain).
+   *
    * @param raised the height up to which an operator has forbidden signing
    * @param lastHeight the last height at which the validator may sign, if it has left the chain
    */
@@ -29,7 +31,8 @@ record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates
   }
 
   /**
-   * Describes how the node's previous run ended: with an exit code and a reason, or without a journaled stop.
+   * Describes how the node's previous run ended: with an exit code and a reason, or without a
+   * journaled stop.
    */
   String lastEnd() {
     if (last.isEmpty()) {

@@ -19,7 +19,9 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * Journals each start and stop of the node, and changes to the files in {@code signing/}, which prevent double signing. It polls that directory, so it also sees changes that an operator made while the node was stopped.
+ * Journals each start and stop of the node, and changes to the files in {@code signing/}, which
+ * prevent double signing. It polls that directory, so it also sees changes that an operator made
+ * while the node was stopped.
  */
 final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent, NodeHistory> {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);

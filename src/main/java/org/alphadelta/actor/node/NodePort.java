@@ -23,7 +23,8 @@ import org.alphadelta.ledger.SignedTransaction;
  */
 public interface NodePort extends ValidatorPort {
   /**
-   * Returns the network of the running chains. Before any chain runs, returns the network that the operator chose to join in the pin file (the operator's trust settings).
+   * Returns the network of the running chains. Before any chain runs, returns the network that the
+   * operator chose to join in the pin file (the operator's trust settings).
    */
   NetworkId network();
 
@@ -81,7 +82,8 @@ public interface NodePort extends ValidatorPort {
     }
 
     /**
-     * A governor (a validator that vouches for the genesis) signed two different genesis pairs for the same network and generation (number of upgrades so far).
+     * A governor (a validator that vouches for the genesis) signed two different genesis pairs for
+     * the same network and generation (number of upgrades so far).
      */
     record OnGenesis(DoubleAttestation evidence) implements Offence {
       @Override

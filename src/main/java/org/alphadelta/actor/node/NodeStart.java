@@ -6,10 +6,12 @@ import org.alphadelta.journal.LinkChain;
 
 /**
  * The details that the node writes to its journal when it starts.
+ *
  * @param configuration the hash of all configuration keys and values
  * @param recovered descriptions of incomplete writes that were discarded after a crash
  * @param before the last record hashes of the previous journal, if a new journal replaces it
- * @param seat for a validator that runs on several machines, the state of the seat (the right to sign)
+ * @param seat for a validator that runs on several machines, the state of the seat (the right to
+ *     sign)
  */
 public record NodeStart(
     Hash configuration, List<String> recovered, List<LinkChain> before, SeatReport seat) {

@@ -123,7 +123,9 @@ final class PairLauncher {
   }
 
   /**
-   * Opens the chains of a newer genesis that this node learned of through upgrade certificates. They become the current chains, unless the node already runs these chains or the chains of a still later upgrade. The earlier chains stay open.
+   * Opens the chains of a newer genesis that this node learned of through upgrade certificates.
+   * They become the current chains, unless the node already runs these chains or the chains of a
+   * still later upgrade. The earlier chains stay open.
    */
   private void follow(GenesisFetcher.Verified later) {
     GenesisPairId id = later.pair().id();

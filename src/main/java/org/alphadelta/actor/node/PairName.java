@@ -5,7 +5,11 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
- * Selects a chain pair (an Alpha and a Delta chain) in an API request, by network and generation. The generation counts how often the network has received a new genesis. <p>The network defaults to that of the running pair. The generation defaults to the running pair's, or to the newest generation if another network is given.
+ * Selects a chain pair (an Alpha and a Delta chain) in an API request, by network and generation.
+ * The generation counts how often the network has received a new genesis.
+ *
+ * <p>The network defaults to that of the running pair. The generation defaults to the running
+ * pair's, or to the newest generation if another network is given.
  */
 public record PairName(Optional<NetworkId> network, Optional<Integer> generation) {
   /** Selects the running chain pair. */

@@ -11,7 +11,16 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 
 /**
- * Decides when a node may start its chains, and which chain pair it runs. The start is allowed once all of the following have happened, in any order, and stays allowed: <ul> <li>The {@code Governor} actor has replayed its journal. <li>The {@code Ratifier} actor has replayed its journal. <li>The upgrade actor, if the build has one, has replayed its journal. <li>A genesis is known: this validator has switched to one in an upgrade, or {@link GenesisFetcher} has verified one. If there are both, the upgrade's genesis is used. </ul>
+ * Decides when a node may start its chains, and which chain pair it runs. The start is allowed once
+ * all of the following have happened, in any order, and stays allowed:
+ *
+ * <ul>
+ *   <li>The {@code Governor} actor has replayed its journal.
+ *   <li>The {@code Ratifier} actor has replayed its journal.
+ *   <li>The upgrade actor, if the build has one, has replayed its journal.
+ *   <li>A genesis is known: this validator has switched to one in an upgrade, or {@link
+ *       GenesisFetcher} has verified one. If there are both, the upgrade's genesis is used.
+ * </ul>
  */
 record StartGate(
     boolean governor,
@@ -30,7 +39,11 @@ record StartGate(
     }
 
     /**
-     * Returns whether the file {@code chains/current}, which names the current chain pair, can stay unchanged at startup. It can stay if it names the pair that the node is about to run. It can also stay if it names a later pair, to which this validator may have been upgrading before the restart.
+     * Returns whether the file {@code chains/current}, which names the current chain pair, can stay
+     * unchanged at startup. It can stay if it names the pair that the node is about to run. It can
+     * also stay if it names a later pair, to which this validator may have been upgrading before
+     * the restart.
+     *
      * @param to the chain pair that the file names now
      */
     boolean keepsPointer(GenesisPairId to, Optional<PublicKey> self) {

@@ -197,7 +197,8 @@ final class StatusBoard {
   }
 
   /**
-   * Returns, for each open upgrade proposal, the Yes voters that computed other genesis hashes than the proposal expects.
+   * Returns, for each open upgrade proposal, the Yes voters that computed other genesis hashes than
+   * the proposal expects.
    */
   private Map<Proposal, Set<PublicKey>> divergences(Optional<GenesisPairId> current) {
     Map<Proposal, Set<PublicKey>> found = new LinkedHashMap<>();

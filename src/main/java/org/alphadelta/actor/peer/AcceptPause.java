@@ -22,7 +22,8 @@ final class AcceptPause {
     long most();
 
     /**
-     * Returns the file descriptor count and limit of this process. If the platform does not report them, the result shows no limit.
+     * Returns the file descriptor count and limit of this process. If the platform does not report
+     * them, the result shows no limit.
      */
     static Descriptors ofProcess() {
       return ManagementFactory.getOperatingSystemMXBean()

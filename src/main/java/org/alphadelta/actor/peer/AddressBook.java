@@ -48,7 +48,9 @@ final class AddressBook {
   static final int ARCHIVE_PORT = 4131;
 
   /**
-   * The map key under which the address book stores a validator's endpoint (its signed address and node key). The endpoint is gossiped only to peers of {@code network}, such as testnet. This node may still dial the address for the chains of another network.
+   * The map key under which the address book stores a validator's endpoint (its signed address and
+   * node key). The endpoint is gossiped only to peers of {@code network}, such as testnet. This
+   * node may still dial the address for the chains of another network.
    */
   record Entry(NetworkId network, PublicKey validator) implements Comparable<Entry> {
     private static final Comparator<Entry> ORDER =
@@ -203,7 +205,9 @@ final class AddressBook {
   }
 
   /**
-   * Returns the addresses to dial for the chains that this committee validates. These are the configured peers, the committee's members, and the {@link #ARCHIVE_PORT} of hosts that have been upgraded to another network but may still serve their old chains.
+   * Returns the addresses to dial for the chains that this committee validates. These are the
+   * configured peers, the committee's members, and the {@link #ARCHIVE_PORT} of hosts that have
+   * been upgraded to another network but may still serve their old chains.
    */
   List<ListenAddress> ofMembers(Committee committee, long nowMillis) {
     return Stream.concat(dialable(committee::contains, nowMillis).stream(), archives.stream())
@@ -297,7 +301,8 @@ final class AddressBook {
   }
 
   /**
-   * Returns whether the node with this key is one of the peers in this node's configuration. It is if the operator listed the key, or listed only an address and this key answered there.
+   * Returns whether the node with this key is one of the peers in this node's configuration. It is
+   * if the operator listed the key, or listed only an address and this key answered there.
    */
   private boolean isConfigured(PublicKey node) {
     return settings.peers().entrySet().stream()

@@ -28,7 +28,8 @@ public record AddressRange(Bytes prefix) {
   }
 
   /**
-   * Returns the subnet that contains this range: an IPv4 /24 or an IPv6 /48 (RFC 6177). One customer of an internet provider is assumed to control a whole subnet of this size.
+   * Returns the subnet that contains this range: an IPv4 /24 or an IPv6 /48 (RFC 6177). One
+   * customer of an internet provider is assumed to control a whole subnet of this size.
    */
   Bytes network() {
     int length = prefix.length() < IPV6_PREFIX_BYTES ? IPV4_NETWORK_BYTES : IPV6_NETWORK_BYTES;

@@ -12,7 +12,9 @@ final class Bans {
   static final long MILLIS = Duration.ofMinutes(1).toMillis();
 
   /**
-   * The maximum number of banned hosts that are remembered. Each ban takes a handshake, and the node allows fewer handshakes than this during one ban. An attacker therefore cannot end a ban early by filling the map with new bans.
+   * The maximum number of banned hosts that are remembered. Each ban takes a handshake, and the
+   * node allows fewer handshakes than this during one ban. An attacker therefore cannot end a ban
+   * early by filling the map with new bans.
    */
   private static final int MAX = 4_096;
 

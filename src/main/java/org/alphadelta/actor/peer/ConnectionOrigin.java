@@ -12,7 +12,8 @@ sealed interface ConnectionOrigin {
   String address();
 
   /**
-   * Returns the key under which this connection's CPU and memory use is counted if the peer is untrusted. The key is derived from the peer's address.
+   * Returns the key under which this connection's CPU and memory use is counted if the peer is
+   * untrusted. The key is derived from the peer's address.
    */
   CostAccount account();
 
@@ -39,7 +40,9 @@ sealed interface ConnectionOrigin {
     }
 
     /**
-     * Returns a placeholder, because this node asks for nothing on an inbound connection. There it is the dialing peer that says, in its first handshake message, which chains or genesis it wants.
+     * Returns a placeholder, because this node asks for nothing on an inbound connection. There it
+     * is the dialing peer that says, in its first handshake message, which chains or genesis it
+     * wants.
      */
     @Override
     public Wanted wanted(Pins pins) {

@@ -157,7 +157,9 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   /**
-   * Returns the connections of untrusted peers that count against the same address limit as the new connection. {@code shared} maps a peer's IP range to the unit that is limited: either the range itself or its subnet.
+   * Returns the connections of untrusted peers that count against the same address limit as the new
+   * connection. {@code shared} maps a peer's IP range to the unit that is limited: either the range
+   * itself or its subnet.
    */
   private static List<Slot> rivals(
       Slot newcomer, List<Slot> others, Function<AddressRange, Object> shared) {

@@ -18,7 +18,9 @@ public record CostAccount(Object group, Object holder) {
   }
 
   /**
-   * Returns an account that forms a group of its own. CPU and memory budgets are divided equally among groups, so this account gets a whole group's part. {@code holder} identifies the account, for example by a node key.
+   * Returns an account that forms a group of its own. CPU and memory budgets are divided equally
+   * among groups, so this account gets a whole group's part. {@code holder} identifies the account,
+   * for example by a node key.
    */
   static CostAccount single(Object holder) {
     return new CostAccount(holder, holder);

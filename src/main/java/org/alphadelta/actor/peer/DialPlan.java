@@ -31,7 +31,9 @@ final class DialPlan {
   private static final int MAX_AT_ONCE = 16;
 
   /**
-   * A new node that has no genesis yet asks peers for it, including peers whose addresses it learned through gossip. This is how long it stays connected to such a peer before it may disconnect and try another gossiped address.
+   * A new node that has no genesis yet asks peers for it, including peers whose addresses it
+   * learned through gossip. This is how long it stays connected to such a peer before it may
+   * disconnect and try another gossiped address.
    */
   static final long GOSSIPED_STAY_MILLIS = 5_000;
 

@@ -41,7 +41,8 @@ final class Dialing {
   }
 
   /**
-   * Returns how many times this node has dialed the attempt's address for the same chains or genesis. Only a limited number of counts is remembered, and a forgotten count restarts at 0.
+   * Returns how many times this node has dialed the attempt's address for the same chains or
+   * genesis. Only a limited number of counts is remembered, and a forgotten count restarts at 0.
    */
   int tries(Attempt attempt) {
     return tries.get(attempt).orElse(0);

@@ -61,7 +61,9 @@ final class FrameWriter {
   }
 
   /**
-   * If the frame is a large response, reserves its size in the memory pool for peer messages and returns the reservation. The reservation is held until the frame has been written to the socket. Returns empty for all other frames.
+   * If the frame is a large response, reserves its size in the memory pool for peer messages and
+   * returns the reservation. The reservation is held until the frame has been written to the
+   * socket. Returns empty for all other frames.
    */
   private Optional<PeerMemory.Lease> leaseFor(SharedFrame frame) {
     int bytes = frame.bytes().length();

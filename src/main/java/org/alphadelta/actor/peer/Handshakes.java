@@ -59,7 +59,9 @@ final class Handshakes<C, P> {
   }
 
   /**
-   * Queues a connection from an untrusted host for its handshake. If that would exceed the queue's limit, in total or for the host's IP range, one connection is dropped and returned. It may be the new connection. The caller must close it.
+   * Queues a connection from an untrusted host for its handshake. If that would exceed the queue's
+   * limit, in total or for the host's IP range, one connection is dropped and returned. It may be
+   * the new connection. The caller must close it.
    */
   Optional<C> offer(AddressRange range, C connection) {
     CostAccount account = CostAccount.of(range);

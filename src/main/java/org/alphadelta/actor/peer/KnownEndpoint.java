@@ -5,8 +5,16 @@ import java.util.Optional;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * A validator's newest signed endpoint (address and node key), with the peer that sent it and its time of arrival. <p>Each endpoint has a serial number, which is the time at which it was signed. An endpoint with a higher number replaces the stored one. A validator with a wrong clock could sign a number far in the future, which would block its later updates. So a stored endpoint expires after an hour, and then even a lower number can replace it.
- * @param outdated the serial number of an expired endpoint that was replaced by one with a lower number; the outdated number is not accepted again
+ * A validator's newest signed endpoint (address and node key), with the peer that sent it and its
+ * time of arrival.
+ *
+ * <p>Each endpoint has a serial number, which is the time at which it was signed. An endpoint with
+ * a higher number replaces the stored one. A validator with a wrong clock could sign a number far
+ * in the future, which would block its later updates. So a stored endpoint expires after an hour,
+ * and then even a lower number can replace it.
+ *
+ * @param outdated the serial number of an expired endpoint that was replaced by one with a lower
+ *     number; the outdated number is not accepted again
  */
 record KnownEndpoint(
     SignedEndpoint signed, Object sender, long sinceMillis, Optional<Long> outdated) {

@@ -37,12 +37,15 @@ final class MessageRouter {
   private Optional<List<Recipient<?>>> recipients = Optional.empty();
 
   /**
-   * The memory reserved for building the response to the peer's oldest request that has not been delivered to an actor yet.
+   * The memory reserved for building the response to the peer's oldest request that has not been
+   * delivered to an actor yet.
    */
   private Optional<PeerMemory.Lease> reserved = Optional.empty();
 
   /**
-   * Creates a router. A peer's request may have to wait until there is memory for its response. When that memory is granted, {@code memoryGranted} is called on any thread, and must cause the connection's actor to call {@link #routeWaiting}.
+   * Creates a router. A peer's request may have to wait until there is memory for its response.
+   * When that memory is granted, {@code memoryGranted} is called on any thread, and must cause the
+   * connection's actor to call {@link #routeWaiting}.
    */
   MessageRouter(
       PeerMemory memory, Supplier<CostOwner> holder, Runnable memoryGranted, ReadGate gate) {

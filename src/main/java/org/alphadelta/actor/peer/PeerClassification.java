@@ -14,7 +14,8 @@ public final class PeerClassification {
   private volatile Optional<Long> activation = Optional.empty();
 
   /**
-   * Creates the classification of a newly connected peer. {@code first} is the peer's initial trust level. {@code range} is the IP range from which an inbound peer connected.
+   * Creates the classification of a newly connected peer. {@code first} is the peer's initial trust
+   * level. {@code range} is the IP range from which an inbound peer connected.
    */
   public PeerClassification(PeerClass first, Optional<AddressRange> range) {
     this.range = range;

@@ -85,7 +85,9 @@ final class PeerConnector {
   }
 
   /**
-   * Starts the handshake of the next queued inbound connection, if the limits allow it. First it closes slow connections that keep others waiting: those that take too long over their handshake, and the one that holds the most memory in a slow transfer.
+   * Starts the handshake of the next queued inbound connection, if the limits allow it. First it
+   * closes slow connections that keep others waiting: those that take too long over their
+   * handshake, and the one that holds the most memory in a slow transfer.
    */
   void beginHandshakes() {
     handshakes

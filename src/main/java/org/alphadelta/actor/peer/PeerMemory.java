@@ -116,7 +116,9 @@ final class PeerMemory {
   }
 
   /**
-   * Reserves memory for a finished response until it has been written to the socket. This call never waits, because it takes the place of the reservation that was made for building the response.
+   * Reserves memory for a finished response until it has been written to the socket. This call
+   * never waits, because it takes the place of the reservation that was made for building the
+   * response.
    */
   synchronized Lease ofAnswer(CostOwner holder, long bytes) {
     Lease lease = new Lease(holder, bytes, () -> {});

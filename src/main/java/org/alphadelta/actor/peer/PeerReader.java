@@ -61,7 +61,9 @@ final class PeerReader {
   private long unpaidBytes;
 
   /**
-   * Creates a reader. When memory that this connection was waiting for becomes available, the callback {@code memoryGranted} runs on any thread. It must cause the connection's actor to call the method {@link #memoryGranted}.
+   * Creates a reader. When memory that this connection was waiting for becomes available, the
+   * callback {@code memoryGranted} runs on any thread. It must cause the connection's actor to call
+   * the method {@link #memoryGranted}.
    */
   PeerReader(
       RemotePeer other,
@@ -228,7 +230,10 @@ final class PeerReader {
   }
 
   /**
-   * Returns the CPU time, in nanoseconds, to charge to the peer's budget for a message. A response that this node requested is charged only the fixed cost of a frame, {@link Cost#FRAME}. Untrusted inbound peers pay in full even for such responses, because they can make this node send them any number of requests.
+   * Returns the CPU time, in nanoseconds, to charge to the peer's budget for a message. A response
+   * that this node requested is charged only the fixed cost of a frame, {@link Cost#FRAME}.
+   * Untrusted inbound peers pay in full even for such responses, because they can make this node
+   * send them any number of requests.
    */
   private long price(PeerMessage message, int bytes) {
     if (other.isUntrustedInbound()) {

@@ -15,6 +15,7 @@ import org.alphadelta.wire.SignedEndpoint;
 
 /**
  * The settings for connections to other nodes.
+ *
  * @param peers the configured peers, each with its expected node key if the operator gave one
  * @param endpoints the addresses learned through gossip
  * @param silence the idle time after which a connection is closed

@@ -63,7 +63,8 @@ final class PeerSocket {
   private Optional<Open> open = Optional.empty();
 
   /**
-   * Decrypted bytes that have not been delivered to the actor yet. The socket reads a little ahead of the actor, so that it notices a disconnect even while the actor asks for no more bytes.
+   * Decrypted bytes that have not been delivered to the actor yet. The socket reads a little ahead
+   * of the actor, so that it notices a disconnect even while the actor asks for no more bytes.
    */
   private ByteString ahead = ByteString.emptyByteString();
 
@@ -74,7 +75,8 @@ final class PeerSocket {
   private boolean closed;
 
   /**
-   * Creates the socket. Whenever the socket has work to do, it calls {@code due}, on any thread. That callback must cause the owning actor to call {@link #advance}.
+   * Creates the socket. Whenever the socket has work to do, it calls {@code due}, on any thread.
+   * That callback must cause the owning actor to call {@link #advance}.
    */
   PeerSocket(Connection connection, NodeTls tls, TlsRecords records, Runnable due) {
     this.channel = connection.channel();

@@ -53,7 +53,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   /**
-   * Starts dialing peers to ask them for the genesis, which this node does not have yet. {@code to} is the actor that receives their responses. An empty {@code to} stops the search.
+   * Starts dialing peers to ask them for the genesis, which this node does not have yet. {@code to}
+   * is the actor that receives their responses. An empty {@code to} stops the search.
    */
   public record Bootstrap(Optional<Recipient<?>> to) implements Command {}
 

@@ -70,7 +70,8 @@ final class ReadGate {
   }
 
   /**
-   * Records that this node has built the response to one of the peer's requests, and releases the memory that was reserved for building it. {@code question} is the frame kind of that request.
+   * Records that this node has built the response to one of the peer's requests, and releases the
+   * memory that was reserved for building it. {@code question} is the frame kind of that request.
    */
   void answered(FrameKind question) {
     unhandled.values().stream()
@@ -107,7 +108,9 @@ final class ReadGate {
   }
 
   /**
-   * Treats all delivered messages as handled, and releases their memory. Called when the connection's actor stops, because it can then no longer learn that other actors have finished with them.
+   * Treats all delivered messages as handled, and releases their memory. Called when the
+   * connection's actor stops, because it can then no longer learn that other actors have finished
+   * with them.
    */
   void giveUp() {
     List.copyOf(unhandled.keySet()).forEach(this::handled);

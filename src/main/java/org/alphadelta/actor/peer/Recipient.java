@@ -23,7 +23,8 @@ public record Recipient<T>(
     Function<PeerConnection.Event, T> as) {
 
   /**
-   * Returns a recipient through which {@code actor} receives one category of peer messages ({@code destination}), for both the Alpha and the Delta chain.
+   * Returns a recipient through which {@code actor} receives one category of peer messages ({@code
+   * destination}), for both the Alpha and the Delta chain.
    */
   public static <T> Recipient<T> of(
       Destination destination, ActorRef<T> actor, Function<PeerConnection.Event, T> as) {

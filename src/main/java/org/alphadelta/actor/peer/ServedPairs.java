@@ -30,7 +30,8 @@ final class ServedPairs {
   private final NetworkId pinned;
 
   /**
-   * Creates a tracker with no chains yet. {@code pinned} is the network that the operator configured, such as testnet. Peers may always ask this node for that network's genesis.
+   * Creates a tracker with no chains yet. {@code pinned} is the network that the operator
+   * configured, such as testnet. Peers may always ask this node for that network's genesis.
    */
   ServedPairs(NetworkId pinned) {
     this.pinned = pinned;
@@ -68,7 +69,8 @@ final class ServedPairs {
   }
 
   /**
-   * Records the height at which an upgrade of these Alpha and Delta chains takes effect. Returns false if the same height was already recorded for them.
+   * Records the height at which an upgrade of these Alpha and Delta chains takes effect. Returns
+   * false if the same height was already recorded for them.
    */
   boolean schedule(GenesisPairId pair, long activation) {
     return !Long.valueOf(activation).equals(activations.put(pair, activation));
@@ -106,7 +108,11 @@ final class ServedPairs {
   }
 
   /**
-   * Calls {@code action} for each pair of Alpha and Delta chains whose peers this node dials. <p>When this validator leaves its old chains in an upgrade, it keeps dialing their peers until the new chains run. It may still need one of those peers to send a parameter file, from which the new genesis is generated.
+   * Calls {@code action} for each pair of Alpha and Delta chains whose peers this node dials.
+   *
+   * <p>When this validator leaves its old chains in an upgrade, it keeps dialing their peers until
+   * the new chains run. It may still need one of those peers to send a parameter file, from which
+   * the new genesis is generated.
    */
   void forEachDialed(BiConsumer<GenesisPairId, Peers.Serve> action) {
     served.forEach(

@@ -44,7 +44,8 @@ public final class SocketLoop extends AbstractExecutorService {
   }
 
   /**
-   * The maximum number of tasks that the loop runs before it polls the sockets again. Each task processes the mailbox of one actor.
+   * The maximum number of tasks that the loop runs before it polls the sockets again. Each task
+   * processes the mailbox of one actor.
    */
   private static final int MAX_TASKS = 32;
 
@@ -54,7 +55,8 @@ public final class SocketLoop extends AbstractExecutorService {
   private final Thread thread;
 
   /**
-   * Akka's pending tasks, each of which processes the mailbox of one actor. Akka submits at most one task per actor at a time, so this queue needs no size limit.
+   * Akka's pending tasks, each of which processes the mailbox of one actor. Akka submits at most
+   * one task per actor at a time, so this queue needs no size limit.
    */
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 

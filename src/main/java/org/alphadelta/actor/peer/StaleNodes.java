@@ -9,7 +9,9 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Warns the operator when this node or a peer does not know of a scheduled upgrade. The warning comes after a short grace period, because the node may be just about to execute the block that schedules the upgrade. Each node is reported only once, and untrusted peers are never reported.
+ * Warns the operator when this node or a peer does not know of a scheduled upgrade. The warning
+ * comes after a short grace period, because the node may be just about to execute the block that
+ * schedules the upgrade. Each node is reported only once, and untrusted peers are never reported.
  */
 final class StaleNodes {
   static final long GRACE_MILLIS = 2_000;

@@ -36,7 +36,9 @@ final class TlsChannel {
   }
 
   /**
-   * The size in bytes that is allowed for one TLS key update or alert, including padding. TLS records up to this size do not count towards {@link #MAX_CONTROL_BYTES}. Instead, {@link TlsRecords} limits them by charging them to the peer's CPU budget.
+   * The size in bytes that is allowed for one TLS key update or alert, including padding. TLS
+   * records up to this size do not count towards {@link #MAX_CONTROL_BYTES}. Instead, {@link
+   * TlsRecords} limits them by charging them to the peer's CPU budget.
    */
   private static final int SHORT_RECORD_BYTES = 64;
 

@@ -85,7 +85,10 @@ final class WorkBudget {
     }
 
     /**
-     * Returns the number by which the shared CPU budget is divided to get the part of the account {@code holder}. The budget is split equally among the active groups (such as subnets), and then among the active accounts (such as IP ranges) of each group. So with 3 active groups and 2 active accounts in this account's group, the result is 6.
+     * Returns the number by which the shared CPU budget is divided to get the part of the account
+     * {@code holder}. The budget is split equally among the active groups (such as subnets), and
+     * then among the active accounts (such as IP ranges) of each group. So with 3 active groups and
+     * 2 active accounts in this account's group, the result is 6.
      */
     private long sharers(CostAccount holder, long now) {
       Set<Object> groups = new HashSet<>(Set.of(holder.group()));

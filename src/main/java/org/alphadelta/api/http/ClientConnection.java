@@ -44,7 +44,8 @@ final class ClientConnection extends SocketChannelEndPoint {
   static final int BYTES_PER_CHARGE = 1024;
 
   /**
-   * How long the socket stays open after the connection's last response was sent. Closing it at once could make the client miss that response.
+   * How long the socket stays open after the connection's last response was sent. Closing it at
+   * once could make the client miss that response.
    */
   private static final Duration LINGER = Duration.ofSeconds(1);
 

@@ -32,7 +32,9 @@ final class ClientTimeShare {
   static final long BURST_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
-   * The longest time, in nanoseconds, that a request in progress keeps the next request waiting. It is also the longest pause that the rate limit adds after a request. Without this cap, one slow request could block all clients.
+   * The longest time, in nanoseconds, that a request in progress keeps the next request waiting. It
+   * is also the longest pause that the rate limit adds after a request. Without this cap, one slow
+   * request could block all clients.
    */
   static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 

@@ -52,7 +52,9 @@ public record ConnectionEviction(int total, int perAddress) {
   private static final int PART = 8;
 
   /**
-   * Returns a copy of these connection limits, lowered if necessary so that one port uses only a fraction of the process's file descriptors. {@code descriptors} is the number that the process may open.
+   * Returns a copy of these connection limits, lowered if necessary so that one port uses only a
+   * fraction of the process's file descriptors. {@code descriptors} is the number that the process
+   * may open.
    */
   ConnectionEviction among(long descriptors) {
     int most = (int) Math.max(PART, Math.min(total, descriptors / PART));

@@ -36,7 +36,9 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
   public record Sequel(String lastEventId, BooleanSupplier hasNews) {}
 
   /**
-   * Keeps sending server-sent events until the client disconnects, and then throws an IOException. The caller has already sent the first batch of events, and {@code first} is the position at which that batch ended.
+   * Keeps sending server-sent events until the client disconnects, and then throws an IOException.
+   * The caller has already sent the first batch of events, and {@code first} is the position at
+   * which that batch ended.
    */
   void follow(Sequel first) throws IOException {
     exchange.write(RECONNECT_AFTER_A_SECOND, false);

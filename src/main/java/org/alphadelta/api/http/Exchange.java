@@ -84,6 +84,7 @@ final class Exchange {
 
   /**
    * Converts Jetty's request into a {@link Call}, without reading the body yet.
+   *
    * @throws ProblemException if the method, transfer encoding or URL is not acceptable
    */
   Call call(Optional<String> lastEventId) {

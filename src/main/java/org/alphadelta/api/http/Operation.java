@@ -107,7 +107,9 @@ public record Operation(
   }
 
   /**
-   * Adds the query parameter {@code generation} to a route whose path names a network. A network's first genesis is generation 0, and each new genesis adds one. With this parameter, a client can query the chains that the network ran before an upgrade.
+   * Adds the query parameter {@code generation} to a route whose path names a network. A network's
+   * first genesis is generation 0, and each new genesis adds one. With this parameter, a client can
+   * query the chains that the network ran before an upgrade.
    */
   public Operation ofGeneration() {
     return with(
@@ -115,7 +117,9 @@ public record Operation(
   }
 
   /**
-   * Adds the query parameters {@code network} and {@code generation} (how often that network's genesis had been replaced) to this route. With them, a client can query the chains that the node ran before an upgrade.
+   * Adds the query parameters {@code network} and {@code generation} (how often that network's
+   * genesis had been replaced) to this route. With them, a client can query the chains that the
+   * node ran before an upgrade.
    */
   public Operation ofPair() {
     return ofGeneration()

@@ -144,7 +144,9 @@ final class SlotConnector extends ServerConnector {
   }
 
   /**
-   * Handles a failed accept, which usually means that the process has run out of file descriptors. It frees one by closing the descriptor that is held in reserve, or else the connection of a client that has gone silent. A new client therefore waits only about a second.
+   * Handles a failed accept, which usually means that the process has run out of file descriptors.
+   * It frees one by closing the descriptor that is held in reserve, or else the connection of a
+   * client that has gone silent. A new client therefore waits only about a second.
    */
   @Override
   protected boolean handleAcceptFailure(Throwable failure) {

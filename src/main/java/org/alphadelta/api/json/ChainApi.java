@@ -73,7 +73,8 @@ public interface ChainApi {
       ChainIdJson chain, long height, @JsonUnwrapped CommitteeJson committee, Bytes canonical) {}
 
   /**
-   * A block header. Each block of the Delta chain refers to a committed block of the Alpha chain, called its {@code anchor}. Alpha blocks have no anchor.
+   * A block header. Each block of the Delta chain refers to a committed block of the Alpha chain,
+   * called its {@code anchor}. Alpha blocks have no anchor.
    */
   record HeaderJson(
       ChainIdJson chain,

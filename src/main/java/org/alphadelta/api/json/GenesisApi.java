@@ -116,7 +116,8 @@ public interface GenesisApi {
   record BalanceJson(Address address, long balance) {}
 
   /**
-   * A chain's parameters. Most of them are periods in the life of an upgrade proposal, measured in Alpha blocks. The transfer fee is in credits, the chain's currency.
+   * A chain's parameters. Most of them are periods in the life of an upgrade proposal, measured in
+   * Alpha blocks. The transfer fee is in credits, the chain's currency.
    */
   record ParametersJson(
       @Numeric long blockIntervalMillis,
@@ -160,7 +161,8 @@ public interface GenesisApi {
       PairJson pair, List<AttestationJson> attestations, List<UpgradeCertificateJson> upgrades) {}
 
   /**
-   * A signature with which a governor (a validator that decides on upgrades) vouches for the genesis hashes of the Alpha and Delta chains.
+   * A signature with which a governor (a validator that decides on upgrades) vouches for the
+   * genesis hashes of the Alpha and Delta chains.
    */
   record AttestationJson(
       Address governor, Hash alpha, Hash delta, Bytes signature, Bytes canonical) {

@@ -66,7 +66,9 @@ public interface NodeApi {
   }
 
   /**
-   * The node's progress in verifying its genesis. A node accepts a genesis once enough governors (validators that vouch for a genesis) have signed its hashes.
+   * The node's progress in verifying its genesis. A node accepts a genesis once enough governors
+   * (validators that vouch for a genesis) have signed its hashes.
+   *
    * @param have the number of trusted governors whose signatures the node has
    * @param needed the number of signatures that is required
    * @param pinned the number of governors that the operator has configured as trusted
@@ -81,8 +83,11 @@ public interface NodeApi {
 
   /**
    * The progress of one chain that the node runs.
-   * @param role "governor" for a validator whose votes decide on upgrades, "public" for any other validator, or "observer" for a node that only follows the chain
-   * @param signedHeight the height of the latest block whose commit certificate contains this node's signature
+   *
+   * @param role "governor" for a validator whose votes decide on upgrades, "public" for any other
+   *     validator, or "observer" for a node that only follows the chain
+   * @param signedHeight the height of the latest block whose commit certificate contains this
+   *     node's signature
    * @param concluded whether the chain has produced its last block
    */
   record ChainStatusJson(

@@ -191,7 +191,8 @@ public record ChainRoutes(NodeClient client) {
   }
 
   /**
-   * Returns the value that was decoded from a request's bytes. If decoding failed, throws an exception that becomes an HTTP error response and says what is malformed.
+   * Returns the value that was decoded from a request's bytes. If decoding failed, throws an
+   * exception that becomes an HTTP error response and says what is malformed.
    */
   static <T> T decoded(Decoded<T> result) {
     return result.orThrow(why -> Refusals.malformed(why).exception());

@@ -12,9 +12,7 @@ import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
 import org.alphadelta.core.chain.ChainKind;
 
-/**
- * Evaluates the conditions that a node must meet to pass the readiness check, {@code /readyz}.
- */
+/** Evaluates the conditions that a node must meet to pass the readiness check, {@code /readyz}. */
 final class Health {
   private Health() {}
 

@@ -25,7 +25,8 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 
 /**
- * The routes that serve the network's genesis blocks, and the signatures with which the governors (the validators that decide on upgrades) vouch for those blocks.
+ * The routes that serve the network's genesis blocks, and the signatures with which the governors
+ * (the validators that decide on upgrades) vouch for those blocks.
  */
 public record NetworkRoutes(NodeClient client) {
   private static final String CHAIN = "alpha or delta. Limits the response to that chain.";

@@ -50,6 +50,7 @@ public final class NodeClient {
 
   /**
    * Returns the HTTP 404 error for a height that is pruned or does not exist yet.
+   *
    * @param kind what was requested: "block" or "state"
    * @param setting the configuration key that controls the pruning, which the error names as a hint
    */
@@ -70,14 +71,17 @@ public final class NodeClient {
   }
 
   /**
-   * Runs a query on the ledger of the chain, Alpha or Delta, that the HTTP request names. The request may also select a chain that the node ran before an upgrade.
+   * Runs a query on the ledger of the chain, Alpha or Delta, that the HTTP request names. The
+   * request may also select a chain that the node ran before an upgrade.
    */
   <T> CompletionStage<T> chainOf(Call call, Function<LedgerView, T> query) {
     return chain(call, call.chain(), query);
   }
 
   /**
-   * Runs a query on the Alpha or Delta chain ({@code kind}). The node's current chain is used, unless the HTTP request selects one from before an upgrade. Fails with an error response if the node does not have that chain open.
+   * Runs a query on the Alpha or Delta chain ({@code kind}). The node's current chain is used,
+   * unless the HTTP request selects one from before an upgrade. Fails with an error response if the
+   * node does not have that chain open.
    */
   <T> CompletionStage<T> chain(Call call, ChainKind kind, Function<LedgerView, T> query) {
     PairName pair = pair(call);
@@ -103,7 +107,9 @@ public final class NodeClient {
   }
 
   /**
-   * Returns which pair of Alpha and Delta chains a request asks about. A pair is identified by its network and its generation (how often that network's genesis had been replaced). The network comes from the path or from {@code ?network=}, and the generation from {@code ?generation=}.
+   * Returns which pair of Alpha and Delta chains a request asks about. A pair is identified by its
+   * network and its generation (how often that network's genesis had been replaced). The network
+   * comes from the path or from {@code ?network=}, and the generation from {@code ?generation=}.
    */
   private PairName pair(Call call) {
     Optional<Integer> generation =

@@ -56,9 +56,14 @@ public record CertifiedHeader(Header claimed, CommitCertificate certificate) {
   }
 
   /**
-   * Returns whether two headers show that an upgrade changed a chain's committee from the genesis committee to {@code remaining}, the validators that stayed on the chain. A chain has at most one approved upgrade, so its committee changes only once.
-   * @param last the verified header of the genesis committee's last block; must name {@code remaining} as the next committee
-   * @param later a header that must be higher than {@code last} and have {@code remaining} as its committee
+   * Returns whether two headers show that an upgrade changed a chain's committee from the genesis
+   * committee to {@code remaining}, the validators that stayed on the chain. A chain has at most
+   * one approved upgrade, so its committee changes only once.
+   *
+   * @param last the verified header of the genesis committee's last block; must name {@code
+   *     remaining} as the next committee
+   * @param later a header that must be higher than {@code last} and have {@code remaining} as its
+   *     committee
    */
   public static boolean handsOver(Header last, Committee remaining, Header later) {
     return last.height() < later.height()

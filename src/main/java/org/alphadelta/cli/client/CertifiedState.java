@@ -64,7 +64,9 @@ public final class CertifiedState {
   }
 
   /**
-   * Returns the committee of the validators that stayed on this chain after an upgrade. The queried node is untrusted, so the committee that it reports is verified against the block at which the upgrade took effect. No other block can change the committee.
+   * Returns the committee of the validators that stayed on this chain after an upgrade. The queried
+   * node is untrusted, so the committee that it reports is verified against the block at which the
+   * upgrade took effect. No other block can change the committee.
    */
   private Committee remaining(Header later, long height) {
     long split = activationHeight();

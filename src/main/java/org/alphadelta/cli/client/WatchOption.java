@@ -10,9 +10,7 @@ import picocli.CommandLine.Option;
 
 /** A picocli mixin for {@code --interval} in commands that poll a node. */
 public final class WatchOption {
-  /**
-   * The request that a command sends to the node on each poll.
-   */
+  /** The request that a command sends to the node on each poll. */
   @FunctionalInterface
   public interface Request<T> {
     T send() throws IOException;

@@ -21,7 +21,9 @@ import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 
 /**
- * Verifies and copies the files that hold a chain's initial accounts. A genesis may contain just the Merkle root of its accounts. The accounts are then in separate files, either in a node's home directory or in a {@code state} directory next to the genesis file.
+ * Verifies and copies the files that hold a chain's initial accounts. A genesis may contain just
+ * the Merkle root of its accounts. The accounts are then in separate files, either in a node's home
+ * directory or in a {@code state} directory next to the genesis file.
  */
 public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, Shell shell) {
   static GenesisAccounts of(GenesisPair pair, StateFiles files, Shell shell) {

@@ -137,7 +137,9 @@ final class GenesisCreate extends AdnCommand {
   }
 
   /**
-   * Writes the files that {@code adn genesis create} produces. If the initial accounts are stored in separate files ({@code chunks}), those are moved into place first, so that no genesis file refers to missing accounts.
+   * Writes the files that {@code adn genesis create} produces. If the initial accounts are stored
+   * in separate files ({@code chunks}), those are moved into place first, so that no genesis file
+   * refers to missing accounts.
    */
   private void create(Optional<AccountsRoot> stored, Optional<Path> chunks) throws IOException {
     Committee committee = committee();

@@ -47,7 +47,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code adn genesis import}: copies the genesis blocks of Alpha and Delta from a file into a node's home directory. <p>The command verifies both blocks before it signs anything, and every write is idempotent. It writes, in this order: the initial accounts, the signing state of both chains, the node's signature over the genesis hashes if it is a governor (a validator that vouches for a genesis), and a cached copy of the blocks. At its next start, the node records the import in its journal and creates the chain directories.
+ * {@code adn genesis import}: copies the genesis blocks of Alpha and Delta from a file into a
+ * node's home directory.
+ *
+ * <p>The command verifies both blocks before it signs anything, and every write is idempotent. It
+ * writes, in this order: the initial accounts, the signing state of both chains, the node's
+ * signature over the genesis hashes if it is a governor (a validator that vouches for a genesis),
+ * and a cached copy of the blocks. At its next start, the node records the import in its journal
+ * and creates the chain directories.
  */
 @Command(
     name = "import",

@@ -79,7 +79,8 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
   }
 
   /**
-   * Returns a copy of this journal that reads its records from {@code view}, such as a wrapper that checks each record or shows progress.
+   * Returns a copy of this journal that reads its records from {@code view}, such as a wrapper that
+   * checks each record or shows progress.
    */
   Journal through(RecordSource view) {
     return new Journal(view, findings, home, running);
@@ -87,7 +88,9 @@ record Journal(RecordSource source, List<Finding> findings, Optional<Home> home,
 
   /**
    * Reports the journal's condition by passing messages to {@code say}.
-   * @param read the record source that the command used; the missing records and broken hash links that it has found are reported, followed by the problems found when the journal was opened
+   *
+   * @param read the record source that the command used; the missing records and broken hash links
+   *     that it has found are reported, followed by the problems found when the journal was opened
    * @param deletions messages about records that an operator has pruned, which are reported first
    * @return whether the journal is damaged
    */

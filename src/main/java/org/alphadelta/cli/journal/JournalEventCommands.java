@@ -189,7 +189,9 @@ final class JournalEventCommands {
     private final SortedMap<String, Long> next = new TreeMap<>();
 
     /**
-     * The home directory of a stopped node whose journal has been read to its end, or empty otherwise. A stopped node writes no new events, so polls skip reading its journal until it restarts.
+     * The home directory of a stopped node whose journal has been read to its end, or empty
+     * otherwise. A stopped node writes no new events, so polls skip reading its journal until it
+     * restarts.
      */
     private Optional<Home> settled = Optional.empty();
 

@@ -15,7 +15,8 @@ abstract class ObservedRecords implements RecordSource {
   }
 
   /**
-   * Called at the start of each {@link #read}. Returns the consumer to which that read passes each of its entries, in order.
+   * Called at the start of each {@link #read}. Returns the consumer to which that read passes each
+   * of its entries, in order.
    */
   protected abstract Consumer<StoredEntry> observer(String stream, long from);
 

@@ -23,7 +23,9 @@ final class TypedIds {
   }
 
   /**
-   * Parses an event id, which is the name of a journal stream and a sequence number, such as {@code governor 7}. Also accepts {@code governor:7} and {@code governor/7}, which need no quotes in a shell.
+   * Parses an event id, which is the name of a journal stream and a sequence number, such as {@code
+   * governor 7}. Also accepts {@code governor:7} and {@code governor/7}, which need no quotes in a
+   * shell.
    */
   static EventId event(String option, String text) {
     try {

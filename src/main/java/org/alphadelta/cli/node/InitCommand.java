@@ -41,7 +41,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn init}: creates a node's home directory with keys, a configuration file and a pin file (the list of validators trusted to vouch for a genesis). It checks all input before writing, and never overwrites a file.
+ * {@code adn init}: creates a node's home directory with keys, a configuration file and a pin file
+ * (the list of validators trusted to vouch for a genesis). It checks all input before writing, and
+ * never overwrites a file.
  */
 @Command(
     name = "init",

@@ -176,7 +176,9 @@ public final class ProofCommand extends CommandGroup {
     }
 
     /**
-     * Returns the binary encoding of a saved node response, which the JSON holds as hex in its {@code canonical} field. No other field is read, because a saved response may omit all others.
+     * Returns the binary encoding of a saved node response, which the JSON holds as hex in its
+     * {@code canonical} field. No other field is read, because a saved response may omit all
+     * others.
      */
     private Bytes canonical(JsonNode json) {
       try {

@@ -38,7 +38,9 @@ final class ShownProof {
   }
 
   /**
-   * Decodes a state value from a Merkle proof into the readable JSON fields that the node's response should show for it. For an account, these are the balance and the next sequence number. Any other kind of value yields an empty object, so its content is not compared.
+   * Decodes a state value from a Merkle proof into the readable JSON fields that the node's
+   * response should show for it. For an account, these are the balance and the next sequence
+   * number. Any other kind of value yields an empty object, so its content is not compared.
    */
   private static Object value(StateKey at, Bytes value) {
     return Account.CODEC

@@ -18,7 +18,8 @@ import org.alphadelta.genesis.Attestation;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * Formats what a node's keys have signed, as text and as JSON: the last consensus message on each chain, and the attestations (signatures that vouch for a genesis).
+ * Formats what a node's keys have signed, as text and as JSON: the last consensus message on each
+ * chain, and the attestations (signatures that vouch for a genesis).
  */
 final class SigningReport {
   private final List<SigningFolder.Entry> entries;

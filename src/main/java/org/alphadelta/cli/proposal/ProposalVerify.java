@@ -112,7 +112,8 @@ final class ProposalVerify extends ContextCommand {
   }
 
   /**
-   * Returns the genesis blocks of the chains that the proposal would upgrade. They list the validators whose block signatures are needed to check the proposal's Merkle proof.
+   * Returns the genesis blocks of the chains that the proposal would upgrade. They list the
+   * validators whose block signatures are needed to check the proposal's Merkle proof.
    */
   private GenesisPair source(NodeHttpClient client) throws IOException, ConfigException {
     Optional<Path> home = node.home();

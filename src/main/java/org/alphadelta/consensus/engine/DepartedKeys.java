@@ -79,7 +79,9 @@ final class DepartedKeys {
   }
 
   /**
-   * Returns a candidate piece of evidence for every signed vote and proposal in a message. Each candidate claims that its signer left the chain after height {@code last} and still signed. The caller keeps only the candidates for which that is true.
+   * Returns a candidate piece of evidence for every signed vote and proposal in a message. Each
+   * candidate claims that its signer left the chain after height {@code last} and still signed. The
+   * caller keeps only the candidates for which that is true.
    */
   private Stream<Evidence> signatures(ConsensusMessage message, long last) {
     return switch (message) {
@@ -103,7 +105,9 @@ final class DepartedKeys {
   }
 
   /**
-   * Returns a candidate piece of evidence for a proposal and for each vote in its polka certificate. Each candidate claims that its signer left the chain after height {@code last} and still signed. The claims are checked later.
+   * Returns a candidate piece of evidence for a proposal and for each vote in its polka
+   * certificate. Each candidate claims that its signer left the chain after height {@code last} and
+   * still signed. The claims are checked later.
    */
   private Stream<Evidence> proposal(SignedProposal signed, long last) {
     SignedProposal alone =

@@ -192,8 +192,12 @@ final class EffectWriter {
   }
 
   /**
-   * Flushes the write-ahead log to disk before a new message is signed. After a crash, the log then lacks at most the last signed message, which can be restored from the signing state (consensus rule 24).
-   * @param everything true to flush if any entry is not on disk yet; false to flush only if one of this validator's own messages is not
+   * Flushes the write-ahead log to disk before a new message is signed. After a crash, the log then
+   * lacks at most the last signed message, which can be restored from the signing state (consensus
+   * rule 24).
+   *
+   * @param everything true to flush if any entry is not on disk yet; false to flush only if one of
+   *     this validator's own messages is not
    */
   private void settleBeforeSigning(boolean everything) throws IOException {
     if (everything ? unsynced : unsyncedOwn) {

@@ -33,8 +33,10 @@ import org.alphadelta.core.chain.ChainId;
 public final class Engine {
   /**
    * The engine's progress, for status reports.
+   *
    * @param round empty before the first round
-   * @param exchanging whether the node has just started and is waiting for other validators' votes before it signs anything
+   * @param exchanging whether the node has just started and is waiting for other validators' votes
+   *     before it signs anything
    */
   public record View(
       long height, Optional<Integer> round, Step step, boolean exchanging, boolean decided) {}

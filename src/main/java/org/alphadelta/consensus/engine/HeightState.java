@@ -43,9 +43,7 @@ import org.alphadelta.core.chain.Committee;
  */
 final class HeightState {
   enum Phase {
-    /**
-     * After a start, the node replays its write-ahead log. It sends nothing in this phase.
-     */
+    /** After a start, the node replays its write-ahead log. It sends nothing in this phase. */
     REPLAYING,
     /**
      * After a start, the node asks its peers for the votes that they hold, to detect any vote of
@@ -194,7 +192,8 @@ final class HeightState {
   }
 
   /**
-   * Returns the effect that asks for a block to be validated. Remembers the current round, so that {@link #needsValidation} can tell when to ask again. The block's body must have been received.
+   * Returns the effect that asks for a block to be validated. Remembers the current round, so that
+   * {@link #needsValidation} can tell when to ask again. The block's body must have been received.
    */
   Effect.ValidateBlock validation(Hash value) {
     Bytes body = bodies.get(value);
@@ -237,7 +236,9 @@ final class HeightState {
   }
 
   /**
-   * Called for a verified vote before it is counted. If its validator already has a counted vote of this type in this round, remembers the double vote, so that {@link #alreadyAccused} can ignore further ones.
+   * Called for a verified vote before it is counted. If its validator already has a counted vote of
+   * this type in this round, remembers the double vote, so that {@link #alreadyAccused} can ignore
+   * further ones.
    */
   void accuse(Vote vote) {
     if (driver.votes.vote(vote.type(), vote.round(), vote.validator()).isPresent()) {

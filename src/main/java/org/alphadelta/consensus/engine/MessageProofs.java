@@ -57,7 +57,10 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
   }
 
   /**
-   * Returns the proposal with a polka certificate that is known to be valid. If this node already has a polka for the proposal's block and valid round, it does not verify the certificate attached to the proposal. This method replaces that unverified certificate with the one that the node has.
+   * Returns the proposal with a polka certificate that is known to be valid. If this node already
+   * has a polka for the proposal's block and valid round, it does not verify the certificate
+   * attached to the proposal. This method replaces that unverified certificate with the one that
+   * the node has.
    */
   SignedProposal proven(HeightState height, SignedProposal signed) {
     return new SignedProposal(

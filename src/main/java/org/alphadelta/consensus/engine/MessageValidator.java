@@ -38,7 +38,9 @@ final class MessageValidator {
   static final int MAX_ANSWER_PROPOSALS = 400;
 
   /**
-   * The maximum number of buffered votes that this node verifies to answer one query. Votes for the next height are buffered unverified, and a peer that is already at that height may ask for them.
+   * The maximum number of buffered votes that this node verifies to answer one query. Votes for the
+   * next height are buffered unverified, and a peer that is already at that height may ask for
+   * them.
    */
   static final int MAX_WAITING_VOTES = 256;
 

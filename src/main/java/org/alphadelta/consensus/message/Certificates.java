@@ -39,7 +39,9 @@ public final class Certificates {
 
   /**
    * Verifies a polka certificate, and returns empty if it is valid.
-   * @param held tells whether this node has already verified a vote; the signature of such a vote is not verified again
+   *
+   * @param held tells whether this node has already verified a vote; the signature of such a vote
+   *     is not verified again
    */
   public static Optional<Rejection> verify(
       PolkaCertificate certificate,

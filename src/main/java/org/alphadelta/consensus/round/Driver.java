@@ -157,7 +157,8 @@ public final class Driver {
   }
 
   /**
-   * Returns whether no quorum has voted for this block in any round. Only such a block has its timestamp checked against the local clock.
+   * Returns whether no quorum has voted for this block in any round. Only such a block has its
+   * timestamp checked against the local clock.
    */
   public boolean isFresh(Hash value) {
     return !backed(value);
@@ -189,7 +190,8 @@ public final class Driver {
   }
 
   /**
-   * Returns whether round {@code of} is at most one round ahead of the current round. Blocks proposed in such a round are worth storing.
+   * Returns whether round {@code of} is at most one round ahead of the current round. Blocks
+   * proposed in such a round are worth storing.
    */
   private boolean isDue(int of) {
     return of == 0 || !round.isLater(of - 1);

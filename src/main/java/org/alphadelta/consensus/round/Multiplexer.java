@@ -181,7 +181,10 @@ public final class Multiplexer {
   }
 
   /**
-   * Handles a polka that became known only after its round ended. Looks for polkas for valid blocks in the rounds after Tendermint's valid round and before the current round, {@code here}. Returns the input that makes the block of the latest such polka the valid value, or empty if there is none.
+   * Handles a polka that became known only after its round ended. Looks for polkas for valid blocks
+   * in the rounds after Tendermint's valid round and before the current round, {@code here}.
+   * Returns the input that makes the block of the latest such polka the valid value, or empty if
+   * there is none.
    */
   private Optional<RoundInput> latePolka(int here) {
     int first = state.valid().map(v -> v.round() + 1).orElse(0);

@@ -36,7 +36,9 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
   }
 
   /**
-   * Returns whether to store a proposal. It is not stored if its round already has a proposal for the same block. It is also not stored if its round has the maximum number of proposals, unless a quorum voted for its block ({@code quorumBehind}).
+   * Returns whether to store a proposal. It is not stored if its round already has a proposal for
+   * the same block. It is also not stored if its round has the maximum number of proposals, unless
+   * a quorum voted for its block ({@code quorumBehind}).
    */
   boolean keeps(BlockProposal proposal, boolean quorumBehind) {
     return !names(proposal.round(), proposal.value())

@@ -58,7 +58,9 @@ public sealed interface RoundInput {
   record Elapsed(Timeout timeout) implements RoundInput {}
 
   /**
-   * The polka of an earlier round became known only after that round ended. Its block becomes the valid value, so it can be proposed again. The Tendermint paper has no such rule (addition (b) in {@code docs/consensus-rules.md}).
+   * The polka of an earlier round became known only after that round ended. Its block becomes the
+   * valid value, so it can be proposed again. The Tendermint paper has no such rule (addition (b)
+   * in {@code docs/consensus-rules.md}).
    */
   record LatePolka(Hash value, int round) implements RoundInput {}
 }

@@ -178,7 +178,9 @@ public record RoundState(
   }
 
   /**
-   * Returns whether a polka in {@code validRound} lets this validator prevote for a re-proposed block. It does if the validator is not locked, or locked in that round or earlier (paper line 29, consensus rule 6).
+   * Returns whether a polka in {@code validRound} lets this validator prevote for a re-proposed
+   * block. It does if the validator is not locked, or locked in that round or earlier (paper line
+   * 29, consensus rule 6).
    */
   private boolean unlockedBy(int validRound) {
     return locked.filter(l -> l.round() > validRound).isEmpty();

@@ -112,7 +112,9 @@ public record SignRecord(
   }
 
   /**
-   * Returns a copy of this record in which the count of messages signed at its height ({@code ordinal}) is {@code messages}. This aligns the count with the write-ahead log after a restart, if the record holds no signed message.
+   * Returns a copy of this record in which the count of messages signed at its height ({@code
+   * ordinal}) is {@code messages}. This aligns the count with the write-ahead log after a restart,
+   * if the record holds no signed message.
    */
   SignRecord counting(long messages) {
     return new SignRecord(chain, key, watermark, last, messages, lastHeight);

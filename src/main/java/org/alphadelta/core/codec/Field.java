@@ -41,7 +41,8 @@ public abstract class Field<T, V> {
   }
 
   /**
-   * Creates an optional field. A scalar value must not be zero or empty, because the encoding omits such a value and the field would then be decoded as absent.
+   * Creates an optional field. A scalar value must not be zero or empty, because the encoding omits
+   * such a value and the field would then be decoded as absent.
    */
   public static <T, V> Field<T, Optional<V>> optional(
       int number, String name, FieldType<V> type, Function<T, Optional<V>> get) {

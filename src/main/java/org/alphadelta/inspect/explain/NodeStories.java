@@ -73,7 +73,9 @@ public final class NodeStories {
   }
 
   /**
-   * Explains why the node stopped. {@code event} is the id of the journal record of the stop; if it is empty, the latest stop is explained. A killed process writes no such record, so its stop is identified by the record of the next start.
+   * Explains why the node stopped. {@code event} is the id of the journal record of the stop; if it
+   * is empty, the latest stop is explained. A killed process writes no such record, so its stop is
+   * identified by the record of the next start.
    */
   public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);

@@ -77,7 +77,8 @@ public record Story(List<Sentence> sentences) {
     }
 
     /**
-     * Adds a sentence to the explanation: the one-line description that {@link EventCodecs} gives for this journal record.
+     * Adds a sentence to the explanation: the one-line description that {@link EventCodecs} gives
+     * for this journal record.
      */
     void say(JournalRecord record) {
       say(codecs.sentence(record), record.id());

@@ -20,7 +20,8 @@ public record AkkaKey(int stream, long sequence, int mapping) {
   /** The kind of value that is stored under a key. */
   public enum Kind {
     /**
-     * A key under which a stream's name (persistence id) is stored. The key's {@link #mapping} field holds the number of that stream.
+     * A key under which a stream's name (persistence id) is stored. The key's {@link #mapping}
+     * field holds the number of that stream.
      */
     NAME,
     /** The highest sequence number of a stream. */

@@ -83,7 +83,8 @@ public final class AnchorFindings {
   }
 
   /**
-   * Returns the hash that the journal holds for the record that {@code known} names by stream and sequence number. Returns empty if the journal has no such hash.
+   * Returns the hash that the journal holds for the record that {@code known} names by stream and
+   * sequence number. Returns empty if the journal has no such hash.
    */
   private static Optional<Hash> link(RecordSource source, LinkChain known) {
     List<StoredEntry> found = new ArrayList<>();

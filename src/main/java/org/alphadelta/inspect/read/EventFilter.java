@@ -30,7 +30,8 @@ public record EventFilter(
   }
 
   /**
-   * Returns the names of the journal streams in {@code source} that this filter selects, or all names if the filter lists no streams.
+   * Returns the names of the journal streams in {@code source} that this filter selects, or all
+   * names if the filter lists no streams.
    */
   public List<String> streams(RecordSource source) {
     return source.streams().stream()

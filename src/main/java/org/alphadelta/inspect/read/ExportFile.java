@@ -44,7 +44,8 @@ public final class ExportFile implements RecordSource {
     private static final int LINES_APART = 500;
 
     /**
-     * Maps a sequence number n to an offset in the export file. All records of this stream with a number above n are at or after that offset.
+     * Maps a sequence number n to an offset in the export file. All records of this stream with a
+     * number above n are at or after that offset.
      */
     private final NavigableMap<Long, Long> offsets = new TreeMap<>();
 

@@ -17,9 +17,7 @@ public record Finding(
    * verification: ok, unknown or wrong.
    */
   public enum Kind {
-    /**
-     * A journal record was altered, or its event cannot be true.
-     */
+    /** A journal record was altered, or its event cannot be true. */
     WRONG("wrong", VerificationReport.Verdict.WRONG),
 
     /** A file is missing, or its bytes differ from those that were written. */
@@ -71,9 +69,7 @@ public record Finding(
     return new Finding(kind, Optional.empty(), Optional.of(file), offset, what);
   }
 
-  /**
-   * Returns a {@link Finding} that reports a write that a crash left incomplete.
-   */
+  /** Returns a {@link Finding} that reports a write that a crash left incomplete. */
   public static Finding of(LevelFiles.Torn torn) {
     return of(
         Kind.TORN,
@@ -82,9 +78,7 @@ public record Finding(
         "a crash interrupted the last write; no acknowledged data is lost");
   }
 
-  /**
-   * Describes this journal problem in one line for users.
-   */
+  /** Describes this journal problem in one line for users. */
   public String sentence() {
     String place =
         event

@@ -149,7 +149,9 @@ public final class JournalScan implements LevelFiles.Entries {
   }
 
   /**
-   * Returns the last sequence number and record hash of every journal stream, merging the results of this scan with {@code others}. If both have an entry for a stream, the one with the higher sequence number wins.
+   * Returns the last sequence number and record hash of every journal stream, merging the results
+   * of this scan with {@code others}. If both have an entry for a stream, the one with the higher
+   * sequence number wins.
    */
   public List<LinkChain> newest(List<LinkChain> others) {
     SortedMap<String, LinkChain> newest = new TreeMap<>();

@@ -36,7 +36,8 @@ public interface RecordSource {
   }
 
   /**
-   * Estimates the last sequence number of a journal stream without reading the whole stream. The estimate is at most 1,000 too low.
+   * Estimates the last sequence number of a journal stream without reading the whole stream. The
+   * estimate is at most 1,000 too low.
    */
   default long nearEnd(String stream) {
     OptionalLong remembered = highest(stream);

@@ -47,9 +47,7 @@ public final class RecordedGovernance {
   /** An event and its position in the journal. */
   public record Told<E>(EventId at, E event) {}
 
-  /**
-   * Reports that the journal event {@code event} cannot be true. {@code what} gives the reason.
-   */
+  /** Reports that the journal event {@code event} cannot be true. {@code what} gives the reason. */
   public record Objection(EventId event, String what) {}
 
   private static final class Story {
@@ -68,7 +66,8 @@ public final class RecordedGovernance {
   }
 
   /**
-   * Collects what one journal event says about upgrade proposals. Call it for each event in order. Events of streams other than {@code governor} and {@code ratifier} are ignored.
+   * Collects what one journal event says about upgrade proposals. Call it for each event in order.
+   * Events of streams other than {@code governor} and {@code ratifier} are ignored.
    */
   public void see(JournalRecord record, Canonical event) {
     EventId at = record.id();
@@ -105,7 +104,8 @@ public final class RecordedGovernance {
   }
 
   /**
-   * Returns each validator's last vote on each upgrade proposal, grouped by the Alpha genesis hash of the chain on which it was cast.
+   * Returns each validator's last vote on each upgrade proposal, grouped by the Alpha genesis hash
+   * of the chain on which it was cast.
    */
   public Map<Hash, List<Told<VoteRecorded>>> votes() {
     return stories.values().stream()

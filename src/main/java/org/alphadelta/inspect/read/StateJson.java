@@ -30,7 +30,9 @@ public final class StateJson {
   private StateJson() {}
 
   /**
-   * Hashes an event-sourced actor's state together with {@code position}, which identifies the last journal record applied to that state. Two hashes can be compared only if the same version of adn computed them.
+   * Hashes an event-sourced actor's state together with {@code position}, which identifies the last
+   * journal record applied to that state. Two hashes can be compared only if the same version of
+   * adn computed them.
    */
   public static Hash hash(LinkChain position, Object state) {
     Pieces pieces = new Pieces();
@@ -42,9 +44,7 @@ public final class StateJson {
     return Sha256.tagged("adn/journal-state", position.canonical(), pieces.end().bytes());
   }
 
-  /**
-   * Writes an event-sourced actor's state, or a part of it, as JSON to {@code out}.
-   */
+  /** Writes an event-sourced actor's state, or a part of it, as JSON to {@code out}. */
   public static void write(Object value, JsonGenerator out) throws IOException {
     switch (value) {
       case Canonical canonical -> out.writeTree(EventJson.of(canonical));
@@ -114,7 +114,8 @@ public final class StateJson {
   }
 
   /**
-   * Hashes a byte stream without holding it in memory. Each piece of 64 KiB is hashed together with the hash of the previous piece.
+   * Hashes a byte stream without holding it in memory. Each piece of 64 KiB is hashed together with
+   * the hash of the previous piece.
    */
   private static final class Pieces extends OutputStream {
     private static final int PIECE = 64 * 1024;

@@ -61,7 +61,9 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
   }
 
   /**
-   * Returns the directory that holds the home's journal. Pruning renames the old journal before it moves the pruned one into place. After a crash between these two steps, this returns the renamed old journal.
+   * Returns the directory that holds the home's journal. Pruning renames the old journal before it
+   * moves the pruned one into place. After a crash between these two steps, this returns the
+   * renamed old journal.
    */
   public static Path directory(HomeLayout home) {
     Disk disk = new ReadOnlyDisk();

@@ -32,16 +32,19 @@ public final class Timeline {
   private static final long PAGE_BYTES = 1024 * 1024;
 
   /**
-   * One element of the timeline: either a single journal record, or a range of records that are missing or unreadable.
+   * One element of the timeline: either a single journal record, or a range of records that are
+   * missing or unreadable.
    */
   public sealed interface Item {
     /**
-     * Returns the id of this journal record. For a range of missing or unreadable records, returns the id of the first.
+     * Returns the id of this journal record. For a range of missing or unreadable records, returns
+     * the id of the first.
      */
     EventId at();
 
     /**
-     * Returns the sequence number of this journal record. For a range of missing or unreadable records, returns the number of the last.
+     * Returns the sequence number of this journal record. For a range of missing or unreadable
+     * records, returns the number of the last.
      */
     long last();
   }
@@ -67,7 +70,8 @@ public final class Timeline {
   }
 
   /**
-   * Receives the journal's records, and the gaps between them, in time order. Returns false to stop reading.
+   * Receives the journal's records, and the gaps between them, in time order. Returns false to stop
+   * reading.
    */
   public interface Visitor {
     boolean take(Item item);
@@ -106,7 +110,8 @@ public final class Timeline {
   }
 
   /**
-   * Visits the records of several journal streams, merged in time order. {@code from} maps the name of each stream to the first sequence number to read.
+   * Visits the records of several journal streams, merged in time order. {@code from} maps the name
+   * of each stream to the first sequence number to read.
    */
   public static void read(RecordSource source, Map<String, Long> from, Visitor visitor) {
     Timeline timeline = new Timeline(source);
@@ -145,7 +150,9 @@ public final class Timeline {
   }
 
   /**
-   * Returns the cursor of the stream that contains the record {@code cause}, or empty if that record has already been visited. This is used to visit a record before any record that names it as its cause.
+   * Returns the cursor of the stream that contains the record {@code cause}, or empty if that
+   * record has already been visited. This is used to visit a record before any record that names it
+   * as its cause.
    */
   private Optional<Cursor> waiting(EventId cause) {
     return open.stream()
@@ -154,9 +161,7 @@ public final class Timeline {
         .findFirst();
   }
 
-  /**
-   * The read position in one journal stream, with a buffer of the stream's next records.
-   */
+  /** The read position in one journal stream, with a buffer of the stream's next records. */
   private final class Cursor {
     private final String stream;
     private final Deque<Item> items = new ArrayDeque<>();
@@ -222,7 +227,8 @@ public final class Timeline {
     }
 
     /**
-     * Returns the timestamp by which this stream's next record is sorted. A range of missing or unreadable records has no timestamp, so it gets the time of the previous record.
+     * Returns the timestamp by which this stream's next record is sorted. A range of missing or
+     * unreadable records has no timestamp, so it gets the time of the previous record.
      */
     private long time() {
       if (items.element() instanceof Told told) {

@@ -3,9 +3,7 @@ package org.alphadelta.inspect.read;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The result of verifying a journal: the numbers of streams and events, and the problems found.
- */
+/** The result of verifying a journal: the numbers of streams and events, and the problems found. */
 public record VerificationReport(long streams, long events, List<Finding> findings) {
   /**
    * The overall result of verifying a journal. The constants are in ascending order of severity.

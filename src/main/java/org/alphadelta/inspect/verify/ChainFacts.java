@@ -40,7 +40,8 @@ final class ChainFacts {
   private EventId last = new EventId(Streams.GOVERNOR, 1);
 
   /**
-   * The highest block height that the journal's events mention. All governance activity on chain up to this height must be in the journal.
+   * The highest block height that the journal's events mention. All governance activity on chain up
+   * to this height must be in the journal.
    */
   private long observed;
 

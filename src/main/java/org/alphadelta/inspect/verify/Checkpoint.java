@@ -38,7 +38,8 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   /**
-   * Computes the checkpoint (a Merkle root) over the first {@code most} records of a journal stream, or over all if there are fewer. Returns empty if the stream has no records.
+   * Computes the checkpoint (a Merkle root) over the first {@code most} records of a journal
+   * stream, or over all if there are fewer. Returns empty if the stream has no records.
    */
   private static Optional<Checkpoint> of(RecordSource source, String stream, long most) {
     Leaves leaves = leaves(source, stream, most);
@@ -48,8 +49,12 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   /**
-   * Returns the {@link StreamPruned} event with which a journal stream starts after pruning. The event summarizes all records now in the stream as a Merkle tree of their hashes, so that checkpoints can still be computed once the records are deleted.
-   * @param kept the number of old records that pruning keeps, by copying them into the stream after this event
+   * Returns the {@link StreamPruned} event with which a journal stream starts after pruning. The
+   * event summarizes all records now in the stream as a Merkle tree of their hashes, so that
+   * checkpoints can still be computed once the records are deleted.
+   *
+   * @param kept the number of old records that pruning keeps, by copying them into the stream after
+   *     this event
    */
   public static StreamPruned deleted(
       RecordSource source, String stream, long kept, long nowMillis) {
@@ -65,7 +70,8 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   /**
-   * Adds the record hashes of a journal stream to a Merkle tree, in order. It stops at the first missing or unreadable record, or when the tree has {@code most} leaves.
+   * Adds the record hashes of a journal stream to a Merkle tree, in order. It stops at the first
+   * missing or unreadable record, or when the tree has {@code most} leaves.
    */
   private static final class Leaves implements RecordSource.Visitor {
     private final long most;
@@ -124,7 +130,8 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   /**
-   * Checks that the journal stream still starts with the records that this checkpoint covers. Returns the problem if it does not, or if pruning has made the check impossible.
+   * Checks that the journal stream still starts with the records that this checkpoint covers.
+   * Returns the problem if it does not, or if pruning has made the check impossible.
    */
   public Optional<Finding> missingIn(RecordSource source) {
     Optional<Checkpoint> now = of(source, stream(), size);

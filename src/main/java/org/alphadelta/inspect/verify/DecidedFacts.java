@@ -53,7 +53,9 @@ public final class DecidedFacts {
   private final Map<Hash, Hash> summed = new LinkedHashMap<>();
 
   /**
-   * For each upgrade proposal that is still open, the keys of its votes and readiness reports in the map {@link #facts}. They are kept so that these entries can be found when the proposal ends.
+   * For each upgrade proposal that is still open, the keys of its votes and readiness reports in
+   * the map {@link #facts}. They are kept so that these entries can be found when the proposal
+   * ends.
    */
   private final Map<Hash, SortedSet<String>> open = new HashMap<>();
 
@@ -68,7 +70,9 @@ public final class DecidedFacts {
    */
   public record Fact(Hash content, EventId event, String sentence, long height, boolean isFinal) {
     /**
-     * Returns whether {@code other}, from the other journal, may be a later change of this vote. That is so if the voter could still change this vote and {@code other} was cast at a later height. The two journals may then differ without contradicting each other.
+     * Returns whether {@code other}, from the other journal, may be a later change of this vote.
+     * That is so if the voter could still change this vote and {@code other} was cast at a later
+     * height. The two journals may then differ without contradicting each other.
      */
     public boolean isReplacedBy(Fact other) {
       return !isFinal && height < other.height;
@@ -120,7 +124,10 @@ public final class DecidedFacts {
   }
 
   /**
-   * Returns the upgrade proposals whose votes must be compared one by one with the other journal, because comparing one hash over all votes is not enough. These are the proposals that ended without approval in this journal, and that in the other journal are still open or have a different hash.
+   * Returns the upgrade proposals whose votes must be compared one by one with the other journal,
+   * because comparing one hash over all votes is not enough. These are the proposals that ended
+   * without approval in this journal, and that in the other journal are still open or have a
+   * different hash.
    */
   private Stream<Hash> unequal(DecidedFacts other) {
     return summed.entrySet().stream()
@@ -246,7 +253,9 @@ public final class DecidedFacts {
   }
 
   /**
-   * Adds a journal event that has no special handling to the data on which two journals are compared. For a step of an upgrade, only the kind of step and its upgrade are kept, because the details differ between nodes. Any other event is identified by the hash of its bytes.
+   * Adds a journal event that has no special handling to the data on which two journals are
+   * compared. For a step of an upgrade, only the kind of step and its upgrade are kept, because the
+   * details differ between nodes. Any other event is identified by the hash of its bytes.
    */
   private void other(JournalRecord record) {
     String about =

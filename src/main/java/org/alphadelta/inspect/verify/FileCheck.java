@@ -45,14 +45,16 @@ public final class FileCheck {
   }
 
   /**
-   * Returns the incomplete writes that this check has found. A crash can leave one at the end of an append-only file, such as a LevelDB log.
+   * Returns the incomplete writes that this check has found. A crash can leave one at the end of an
+   * append-only file, such as a LevelDB log.
    */
   public List<LevelFiles.Torn> torn() {
     return torn;
   }
 
   /**
-   * Returns the result of checking the home's genesis files. Damage to these files is reported here and not with the other damage, because the caller can restore them.
+   * Returns the result of checking the home's genesis files. Damage to these files is reported here
+   * and not with the other damage, because the caller can restore them.
    */
   public GenesisFiles genesis() {
     return genesis;

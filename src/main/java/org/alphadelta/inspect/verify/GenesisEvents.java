@@ -40,8 +40,10 @@ final class GenesisEvents {
 
   /**
    * Reports differences between the journal's genesis events and the home's files.
+   *
    * @param pairs the id of each Alpha and Delta genesis stored in the home
-   * @param slots the genesis attestations that this node signed as a governor, as stored in {@code signing/}
+   * @param slots the genesis attestations that this node signed as a governor, as stored in {@code
+   *     signing/}
    */
   void compare(
       Collection<GenesisPairId> pairs,

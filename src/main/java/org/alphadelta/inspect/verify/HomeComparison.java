@@ -46,7 +46,11 @@ import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * Compares a journal with the other files of its home. The accepted genesis must be signed (attested) by the validators that the operator lists as trusted in {@code pins.json}. Events about this validator's signing states and its own genesis signatures must match the files in {@code signing/}. Votes and proposal outcomes must match the stored blocks, the chain state and the upgrade certificates.
+ * Compares a journal with the other files of its home. The accepted genesis must be signed
+ * (attested) by the validators that the operator lists as trusted in {@code pins.json}. Events
+ * about this validator's signing states and its own genesis signatures must match the files in
+ * {@code signing/}. Votes and proposal outcomes must match the stored blocks, the chain state and
+ * the upgrade certificates.
  */
 final class HomeComparison implements SemanticCheck {
   private final HomeLayout home;

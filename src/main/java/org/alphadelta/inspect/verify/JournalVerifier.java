@@ -61,14 +61,16 @@ public final class JournalVerifier {
   }
 
   /**
-   * Verifies the journal's records alone, without comparing them with the other files in the node's home directory.
+   * Verifies the journal's records alone, without comparing them with the other files in the node's
+   * home directory.
    */
   public VerificationReport verify(RecordSource source) {
     return verify(source, List.of());
   }
 
   /**
-   * Like {@link #verify(RecordSource)}, and also reports {@code before}, the problems that the caller has already found.
+   * Like {@link #verify(RecordSource)}, and also reports {@code before}, the problems that the
+   * caller has already found.
    */
   public VerificationReport verify(RecordSource source, List<Finding> before) {
     Verification records = new Verification(before, List.of());
@@ -88,7 +90,10 @@ public final class JournalVerifier {
   }
 
   /**
-   * Returns the chain pairs that the node may be running according to the journal, for comparison with the file {@code chains/current}. The result has every pair in {@code upgraded}, which the node started in its own upgrades. It also has each pair in {@code accepted} (the node fetched or imported its genesis) that is newer than all of those.
+   * Returns the chain pairs that the node may be running according to the journal, for comparison
+   * with the file {@code chains/current}. The result has every pair in {@code upgraded}, which the
+   * node started in its own upgrades. It also has each pair in {@code accepted} (the node fetched
+   * or imported its genesis) that is newer than all of those.
    */
   private static Set<GenesisPairId> running(
       Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {

@@ -20,7 +20,10 @@ import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.journal.Streams;
 
 /**
- * Selects the records that pruning must keep in the journal stream {@code governor}, which records upgrade proposals and votes. Only records about proposals that ended without approval can be deleted. For such a proposal, pruning deletes the votes, the validators' reports that they are ready to upgrade, and every vote count except the last.
+ * Selects the records that pruning must keep in the journal stream {@code governor}, which records
+ * upgrade proposals and votes. Only records about proposals that ended without approval can be
+ * deleted. For such a proposal, pruning deletes the votes, the validators' reports that they are
+ * ready to upgrade, and every vote count except the last.
  */
 public final class LiveRecords {
   private final EventCodecs codecs;

@@ -8,7 +8,10 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvent.JournalBegan;
 
 /**
- * Checks the order of events in the journal stream {@code node}, which records the node's starts and stops. JournalBegan comes first and only once. The next event after JournalBegan or NodeStopped must be NodeStarted. Two starts in a row are valid, because a killed process records no stop.
+ * Checks the order of events in the journal stream {@code node}, which records the node's starts
+ * and stops. JournalBegan comes first and only once. The next event after JournalBegan or
+ * NodeStopped must be NodeStarted. Two starts in a row are valid, because a killed process records
+ * no stop.
  */
 final class NodeCheck implements SemanticCheck {
   private Optional<NodeEvent> before = Optional.empty();

@@ -23,7 +23,10 @@ import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 import org.alphadelta.journal.JournalRecord;
 
 /**
- * Checks the journal stream {@code ratifier}, which records whether each upgrade proposal was approved or closed without approval. A proposal may be decided only once, and a chain may approve only one proposal. The stream {@code governor} separately records each proposal's vote counts and status. If it has a final status, the decision must match that status and the last vote counts.
+ * Checks the journal stream {@code ratifier}, which records whether each upgrade proposal was
+ * approved or closed without approval. A proposal may be decided only once, and a chain may approve
+ * only one proposal. The stream {@code governor} separately records each proposal's vote counts and
+ * status. If it has a final status, the decision must match that status and the last vote counts.
  */
 final class RatifierCheck implements SemanticCheck {
   private final Map<Hash, TallyRecorded> tallies = new TreeMap<>();

@@ -49,7 +49,8 @@ public interface SemanticCheck {
   }
 
   /**
-   * Receives the problems that a check finds: journal events that are wrong or cannot be checked, and damaged files.
+   * Receives the problems that a check finds: journal events that are wrong or cannot be checked,
+   * and damaged files.
    */
   interface Objections {
     void wrong(EventId event, String what);

@@ -39,7 +39,9 @@ final class SigningEvents {
   private final List<Attested> attestations = new ArrayList<>();
 
   /**
-   * The journal event for the node's last stop, present only if the node has not started since. In that case the journal must mention every signing state file, because only a crash can keep a file's creation from being journaled.
+   * The journal event for the node's last stop, present only if the node has not started since. In
+   * that case the journal must mention every signing state file, because only a crash can keep a
+   * file's creation from being journaled.
    */
   private Optional<EventId> stopped = Optional.empty();
 

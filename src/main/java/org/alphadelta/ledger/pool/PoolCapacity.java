@@ -9,7 +9,12 @@ import org.alphadelta.ledger.LedgerRejections;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the transactions in the mempool and enforces its limits. <p>Governance transactions have their own quota, so transfers cannot crowd them out. Transfers are also limited by the peer or local HTTP port that delivered them. All such sources outside the committee may together fill three quarters of the transfer quota, and a single one at most half. Every sending account also has its own limit.
+ * Counts the transactions in the mempool and enforces its limits.
+ *
+ * <p>Governance transactions have their own quota, so transfers cannot crowd them out. Transfers
+ * are also limited by the peer or local HTTP port that delivered them. All such sources outside the
+ * committee may together fill three quarters of the transfer quota, and a single one at most half.
+ * Every sending account also has its own limit.
  */
 final class PoolCapacity {
   static final int MAX_PER_SENDER = 1_000;

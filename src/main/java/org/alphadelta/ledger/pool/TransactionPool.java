@@ -36,7 +36,9 @@ import org.alphadelta.ledger.TransactionRules;
  */
 public final class TransactionPool {
   /**
-   * The peer or local HTTP port that delivered a transaction. If {@code member} is true, the source is not subject to the lower mempool limits for sources outside the committee (see {@link PoolCapacity}).
+   * The peer or local HTTP port that delivered a transaction. If {@code member} is true, the source
+   * is not subject to the lower mempool limits for sources outside the committee (see {@link
+   * PoolCapacity}).
    */
   public record Source(String name, boolean member) {}
 

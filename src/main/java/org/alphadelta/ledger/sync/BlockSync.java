@@ -230,7 +230,9 @@ public final class BlockSync<P> {
   }
 
   /**
-   * Buffers a block that this node's own consensus decided but that cannot be applied yet, such as a Delta block whose Alpha block has not been executed. It replaces any buffered blocks from peers.
+   * Buffers a block that this node's own consensus decided but that cannot be applied yet, such as
+   * a Delta block whose Alpha block has not been executed. It replaces any buffered blocks from
+   * peers.
    */
   public void keep(CertifiedBlock decided) {
     offers.clear();

@@ -14,9 +14,12 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
- * Describes a subtree of a {@link StateTree} whose entries are transferred as one {@link StateChunk}.
+ * Describes a subtree of a {@link StateTree} whose entries are transferred as one {@link
+ * StateChunk}.
+ *
  * @param prefix the path to the subtree; its bits from {@code depth} on are zero
- * @param entries the number of entries that the sender claims; until the chunk arrives, {@code hash} shows only whether the subtree is empty
+ * @param entries the number of entries that the sender claims; until the chunk arrives, {@code
+ *     hash} shows only whether the subtree is empty
  */
 public record StatePart(Hash prefix, int depth, int entries, Hash hash) implements Canonical {
   private static final int MAX_DEPTH = Hash.LENGTH * Byte.SIZE;

@@ -16,7 +16,9 @@ public interface StateReader {
   StateNode read(Stored node);
 
   /**
-   * A cached result of looking up a key in the state tree: the key, its value, and the ids of the stored tree nodes on the path from the root to its leaf. Tree nodes are immutable, so the result is valid for any version of the tree that contains one of those nodes.
+   * A cached result of looking up a key in the state tree: the key, its value, and the ids of the
+   * stored tree nodes on the path from the root to its leaf. Tree nodes are immutable, so the
+   * result is valid for any version of the tree that contains one of those nodes.
    */
   record Found(Bytes key, Bytes value, List<Long> above) {
     public Found {

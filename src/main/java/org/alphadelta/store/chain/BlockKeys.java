@@ -22,7 +22,8 @@ final class BlockKeys {
   static final byte[] PRUNED = {'m', 'p'};
 
   /**
-   * The LevelDB key that stores how far old state has been pruned: the height up to which obsolete state tree nodes have been deleted.
+   * The LevelDB key that stores how far old state has been pruned: the height up to which obsolete
+   * state tree nodes have been deleted.
    */
   static final byte[] DROPPED = {'m', 'd'};
 

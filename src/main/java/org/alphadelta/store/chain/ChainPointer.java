@@ -51,7 +51,9 @@ public final class ChainPointer {
   }
 
   /**
-   * Writes {@code pair} to {@code chains/current}, unless the file already names a chain pair for which {@code stays} returns true. The check and the write are atomic, so a caller can avoid overwriting a newer pair that another thread has just set.
+   * Writes {@code pair} to {@code chains/current}, unless the file already names a chain pair for
+   * which {@code stays} returns true. The check and the write are atomic, so a caller can avoid
+   * overwriting a newer pair that another thread has just set.
    */
   public void pointAtUnless(Predicate<GenesisPairId> stays, GenesisPairId pair) {
     synchronized (ONE_WRITER) {

@@ -31,7 +31,9 @@ final class LevelState {
   private static final int DROPPED_AT_ONCE = 2;
 
   /**
-   * A placeholder record number for a state tree node that is known only by its hash and is not in the database. A store that starts from a snapshot never holds the genesis state, so it gives this number to the roots of the genesis state trees.
+   * A placeholder record number for a state tree node that is known only by its hash and is not in
+   * the database. A store that starts from a snapshot never holds the genesis state, so it gives
+   * this number to the roots of the genesis state trees.
    */
   private static final long NEVER_HERE = Long.MAX_VALUE;
 
@@ -155,14 +157,16 @@ final class LevelState {
   }
 
   /**
-   * Writes one LevelDB batch to the database. It calls {@code filling}, which adds state tree nodes to the batch, and returns the node that {@code filling} returned.
+   * Writes one LevelDB batch to the database. It calls {@code filling}, which adds state tree nodes
+   * to the batch, and returns the node that {@code filling} returned.
    */
   interface To {
     StateNode write(Function<WriteBatch, StateNode> filling);
   }
 
   /**
-   * Adds the unsaved nodes of one state tree to LevelDB write batches, and gives the new records consecutive numbers.
+   * Adds the unsaved nodes of one state tree to LevelDB write batches, and gives the new records
+   * consecutive numbers.
    */
   private static final class Writing {
     private final int mapping;

@@ -22,7 +22,9 @@ public record Retention(long states, long blocks, long snapshots) {
   }
 
   /**
-   * Creates the history settings of a store, and caps the snapshot interval at half the number of kept blocks. A joining node may still be downloading the second newest snapshot. It then needs all blocks after that snapshot, which span up to two intervals.
+   * Creates the history settings of a store, and caps the snapshot interval at half the number of
+   * kept blocks. A joining node may still be downloading the second newest snapshot. It then needs
+   * all blocks after that snapshot, which span up to two intervals.
    */
   public static Retention of(long states, long blocks, long snapshots) {
     long often = blocks == 0 ? snapshots : Math.min(snapshots, Math.max(1, blocks / 2));

@@ -71,7 +71,8 @@ public final class SnapshotFiles {
   }
 
   /**
-   * Deletes the state trees of a snapshot that could not be completed, given their root hashes. Trees that the served or the downloaded snapshot also uses are kept.
+   * Deletes the state trees of a snapshot that could not be completed, given their root hashes.
+   * Trees that the served or the downloaded snapshot also uses are kept.
    */
   public void giveUp(GenesisPairId pair, Collection<Hash> unfinished) {
     Set<Hash> gone = new HashSet<>(unfinished);

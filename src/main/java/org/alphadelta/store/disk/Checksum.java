@@ -17,9 +17,7 @@ public final class Checksum {
     return of(Arrays.asList(parts).iterator());
   }
 
-  /**
-   * Returns the checksum of the concatenation of {@code parts}, reading one part at a time.
-   */
+  /** Returns the checksum of the concatenation of {@code parts}, reading one part at a time. */
   static int of(Iterator<Bytes> parts) {
     CRC32C crc = new CRC32C();
     parts.forEachRemaining(part -> crc.update(part.toArray()));

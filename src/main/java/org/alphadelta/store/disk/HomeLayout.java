@@ -106,7 +106,9 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the file of attestations collected from peers for a chain pair. An attestation is a signature over the pair's two genesis hashes by a governor, a validator whose votes approve upgrades.
+   * Returns the file of attestations collected from peers for a chain pair. An attestation is a
+   * signature over the pair's two genesis hashes by a governor, a validator whose votes approve
+   * upgrades.
    */
   public Path attestations(GenesisPairId pair) {
     return pair(pair).resolve("attestations");
@@ -174,7 +176,11 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the file to which a newly accepted genesis is written if {@link #genesisCache} already exists. Normally this is the same path, so the old genesis is overwritten. The path differs only on a standby machine of a validator that runs on several machines. That machine must keep the first genesis, because it replays the validator's upgrades from there if it takes over signing.
+   * Returns the file to which a newly accepted genesis is written if {@link #genesisCache} already
+   * exists. Normally this is the same path, so the old genesis is overwritten. The path differs
+   * only on a standby machine of a validator that runs on several machines. That machine must keep
+   * the first genesis, because it replays the validator's upgrades from there if it takes over
+   * signing.
    */
   public Path laterGenesisCache() {
     return records.resolve("genesis.cache");

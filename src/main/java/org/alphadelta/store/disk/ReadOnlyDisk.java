@@ -68,7 +68,8 @@ public final class ReadOnlyDisk implements Disk {
     private final DiskFile file;
 
     /**
-     * A copy of the file's content, taken when the file was opened. It is empty if the file is too large to copy; reads then go to the file itself.
+     * A copy of the file's content, taken when the file was opened. It is empty if the file is too
+     * large to copy; reads then go to the file itself.
      */
     private final Bytes whole;
 

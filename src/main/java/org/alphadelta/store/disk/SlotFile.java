@@ -148,7 +148,10 @@ public final class SlotFile implements AutoCloseable {
   }
 
   /**
-   * Keeps the file from silently falling back to its previous value when the latest value is corrupt. {@code newest} is the newest valid one of the file's two slots. Throws {@link StoreDamage} if {@code slot} has a higher sequence number than {@code newest}, and its trailing checksum shows that it was written completely.
+   * Keeps the file from silently falling back to its previous value when the latest value is
+   * corrupt. {@code newest} is the newest valid one of the file's two slots. Throws {@link
+   * StoreDamage} if {@code slot} has a higher sequence number than {@code newest}, and its trailing
+   * checksum shows that it was written completely.
    */
   private static void requireNoNewer(Path path, Bytes slot, Slot newest, int at) {
     ByteBuffer header = header(slot);

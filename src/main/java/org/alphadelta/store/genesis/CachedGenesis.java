@@ -26,7 +26,8 @@ public record CachedGenesis(GenesisPair pair, List<SignedAttestation> attestatio
   }
 
   /**
-   * Encodes this record for the file {@code genesis.cache}: first the genesis pair, then each signature over it (attestation). Each value is prefixed by its length (4 bytes, big endian).
+   * Encodes this record for the file {@code genesis.cache}: first the genesis pair, then each
+   * signature over it (attestation). Each value is prefixed by its length (4 bytes, big endian).
    */
   Bytes form() {
     List<Bytes> parts = new ArrayList<>(List.of(pair.canonical()));

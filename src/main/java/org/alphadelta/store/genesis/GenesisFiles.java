@@ -195,7 +195,8 @@ public final class GenesisFiles {
   }
 
   /**
-   * Returns whether this home has the chain pair {@code named}. If the pair's genesis is readable, its id must equal {@code named}. Otherwise it is enough that the pair's directory exists.
+   * Returns whether this home has the chain pair {@code named}. If the pair's genesis is readable,
+   * its id must equal {@code named}. Otherwise it is enough that the pair's directory exists.
    */
   private boolean isHere(GenesisPairId named) {
     return pairs().stream()

@@ -90,7 +90,9 @@ public final class ParameterStore {
   }
 
   /**
-   * Returns one {@link StoreDamage} for each stored parameter file that is unreadable, or whose hash differs from the content id in its file name. It changes no file, and never loads a whole file into memory.
+   * Returns one {@link StoreDamage} for each stored parameter file that is unreadable, or whose
+   * hash differs from the content id in its file name. It changes no file, and never loads a whole
+   * file into memory.
    */
   public static List<StoreDamage> damages(Disk disk, HomeLayout home) {
     List<StoreDamage> damages = new ArrayList<>();

@@ -16,9 +16,7 @@ record LevelBatch(long sequence, long count) {
   private static final int DELETION = 0;
   private static final int VALUE = 1;
 
-  /**
-   * Receives one put or deletion from a LevelDB write batch. The value is empty for a deletion.
-   */
+  /** Receives one put or deletion from a LevelDB write batch. The value is empty for a deletion. */
   interface Changes {
     void take(byte[] key, long sequence, Optional<byte[]> value);
   }

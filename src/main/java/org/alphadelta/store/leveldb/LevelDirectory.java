@@ -104,7 +104,8 @@ final class LevelDirectory {
   }
 
   /**
-   * Returns whether a file is a LevelDB table or a non-empty write-ahead log. An empty log does not count, because a crash during the creation of a database can leave one behind.
+   * Returns whether a file is a LevelDB table or a non-empty write-ahead log. An empty log does not
+   * count, because a crash during the creation of a database can leave one behind.
    */
   private boolean isUsed(String name) {
     return isTable(name)

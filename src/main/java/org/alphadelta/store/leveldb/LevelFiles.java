@@ -59,7 +59,8 @@ public final class LevelFiles {
   public record Torn(Path file, long offset) {}
 
   /**
-   * Receives every readable put and deletion in a LevelDB's files, in no particular order. A key can appear several times. The entry with the highest {@code sequence} is its current version.
+   * Receives every readable put and deletion in a LevelDB's files, in no particular order. A key
+   * can appear several times. The entry with the highest {@code sequence} is its current version.
    */
   public interface Entries {
     void take(Path file, long offset, long sequence, byte[] key, Optional<byte[]> value);

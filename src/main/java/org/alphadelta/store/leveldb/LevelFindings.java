@@ -32,7 +32,8 @@ final class LevelFindings {
   }
 
   /**
-   * Reads a LevelDB log and passes each valid record to {@code content}. Adds any corruption or incomplete write to the problems that this object collects.
+   * Reads a LevelDB log and passes each valid record to {@code content}. Adds any corruption or
+   * incomplete write to the problems that this object collects.
    */
   void readLog(Path path, LevelLog.Content whose, int wanted, Content content) {
     try (LevelInputFile file = LevelInputFile.open(path)) {
@@ -74,7 +75,8 @@ final class LevelFindings {
   }
 
   /**
-   * Forgets the damage that was reported for files that no longer exist. An open LevelDB deletes files that it no longer needs, so their disappearance during a check is not damage.
+   * Forgets the damage that was reported for files that no longer exist. An open LevelDB deletes
+   * files that it no longer needs, so their disappearance during a check is not damage.
    */
   void forgetDeleted() {
     damages.removeIf(damage -> !Files.exists(damage.file()));

@@ -51,7 +51,10 @@ public final class LevelLog {
   }
 
   /**
-   * Says whether a LevelDB log may contain bytes chosen by peers. A valid record after an invalid one normally proves corruption, because a crash affects only the last write. But a peer can craft a transaction whose bytes look like a valid log record, and these bytes reach the log when the chain's block is stored.
+   * Says whether a LevelDB log may contain bytes chosen by peers. A valid record after an invalid
+   * one normally proves corruption, because a crash affects only the last write. But a peer can
+   * craft a transaction whose bytes look like a valid log record, and these bytes reach the log
+   * when the chain's block is stored.
    */
   public enum Content {
     /**
@@ -185,7 +188,9 @@ public final class LevelLog {
   }
 
   /**
-   * Returns whether part of the invalid log record at offset {@code at} never reached the disk. That is the case if the file ends inside the record, or if the record's last bytes or one of its disk sectors are all zero.
+   * Returns whether part of the invalid log record at offset {@code at} never reached the disk.
+   * That is the case if the file ends inside the record, or if the record's last bytes or one of
+   * its disk sectors are all zero.
    */
   private boolean isPartlyUnwritten() {
     if (file.size() - at < HEADER || length(at) > file.size() - at - HEADER) {

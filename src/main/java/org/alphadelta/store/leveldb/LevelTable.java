@@ -35,7 +35,8 @@ final class LevelTable {
   record Fault(long offset, String what) {}
 
   /**
-   * Receives one entry of a LevelDB table file, with the file offset of the data block that holds it. {@code key} still ends with the sequence number and type that LevelDB appends to each key.
+   * Receives one entry of a LevelDB table file, with the file offset of the data block that holds
+   * it. {@code key} still ends with the sequence number and type that LevelDB appends to each key.
    */
   interface Entries {
     void take(long block, byte[] key, byte[] value);
@@ -66,7 +67,8 @@ final class LevelTable {
   }
 
   /**
-   * One entry of a LevelDB table file, from the data block at file offset {@code block}. {@code key} still ends with the sequence number and type that LevelDB appends to each key.
+   * One entry of a LevelDB table file, from the data block at file offset {@code block}. {@code
+   * key} still ends with the sequence number and type that LevelDB appends to each key.
    */
   record Entry(long block, byte[] key, byte[] value) {}
 
@@ -240,7 +242,9 @@ final class LevelTable {
   }
 
   /**
-   * Verifies the checksum of one block of a LevelDB table file. If {@code next} is true, the block must also start exactly where the previous one ended, so that no byte of the file goes unchecked.
+   * Verifies the checksum of one block of a LevelDB table file. If {@code next} is true, the block
+   * must also start exactly where the previous one ended, so that no byte of the file goes
+   * unchecked.
    */
   private Optional<Fault> block(Handle handle, boolean next) {
     if (handle.offset() < 0 || handle.size() < 0 || handle.end() > footer || handle.end() < 0) {

@@ -16,7 +16,11 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * The file that holds this validator's attestation: its signature over the Alpha and Delta genesis hashes. Only governors, the validators whose votes approve upgrades, sign one. A key may attest only one genesis per network and generation (the number of times that the network's genesis has been replaced). The attestation is therefore synced to disk before it is published, and is never replaced. The caller must check that the genesis is correct.
+ * The file that holds this validator's attestation: its signature over the Alpha and Delta genesis
+ * hashes. Only governors, the validators whose votes approve upgrades, sign one. A key may attest
+ * only one genesis per network and generation (the number of times that the network's genesis has
+ * been replaced). The attestation is therefore synced to disk before it is published, and is never
+ * replaced. The caller must check that the genesis is correct.
  */
 public final class AttestationSlot {
   private final Path path;
@@ -26,7 +30,8 @@ public final class AttestationSlot {
   public sealed interface Outcome {}
 
   /**
-   * The attestation (signature over the genesis hashes) is safely on disk and may be sent to peers. Either this call stored it, or the same one was already stored.
+   * The attestation (signature over the genesis hashes) is safely on disk and may be sent to peers.
+   * Either this call stored it, or the same one was already stored.
    */
   public record Recorded(SignedAttestation attestation) implements Outcome {}
 
@@ -45,6 +50,7 @@ public final class AttestationSlot {
 
   /**
    * Returns this key's stored signature over the genesis hashes, or empty if none is stored.
+   *
    * @throws StoreDamage if the file is damaged
    */
   public Optional<SignedAttestation> read() {

@@ -61,7 +61,9 @@ public final class CertificateStore {
   }
 
   /**
-   * Returns all stored upgrade certificates, sorted by the chain that was upgraded and then by the block that approved the upgrade.
+   * Returns all stored upgrade certificates, sorted by the chain that was upgraded and then by the
+   * block that approved the upgrade.
+   *
    * @throws StoreDamage if a file is damaged
    */
   public List<UpgradeCertificate> all() {

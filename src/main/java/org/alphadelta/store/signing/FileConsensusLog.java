@@ -40,7 +40,8 @@ public final class FileConsensusLog implements ConsensusLog {
   public static final long COMPACT_BYTES = 256L * 1024;
 
   /**
-   * The maximum number of bytes that the log may hold for one height (512 MiB). A write beyond this limit fails, and the validator stops signing.
+   * The maximum number of bytes that the log may hold for one height (512 MiB). A write beyond this
+   * limit fails, and the validator stops signing.
    */
   public static final long MAX_BYTES = 512L * 1024 * 1024;
 

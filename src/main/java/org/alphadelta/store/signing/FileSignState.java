@@ -95,7 +95,9 @@ public final class FileSignState implements SignState {
   }
 
   /**
-   * Applies {@code change} to the stored signing state and stores the result. Callers use this to forbid signing at or below a height, or to forbid it above a height. The node must not be signing with this file at the same time.
+   * Applies {@code change} to the stored signing state and stores the result. Callers use this to
+   * forbid signing at or below a height, or to forbid it above a height. The node must not be
+   * signing with this file at the same time.
    */
   public SignRecord change(UnaryOperator<SignRecord> change) throws IOException {
     SignRecord before =

@@ -119,8 +119,11 @@ final class LogRecords {
   }
 
   /**
-   * Cuts off a write that a crash interrupted, by truncating the log at the invalid record at offset {@code broken}.
-   * @throws StoreDamage if the record was corrupted rather than interrupted: it had been written completely, or a later record shows that it had already been synced to disk
+   * Cuts off a write that a crash interrupted, by truncating the log at the invalid record at
+   * offset {@code broken}.
+   *
+   * @throws StoreDamage if the record was corrupted rather than interrupted: it had been written
+   *     completely, or a later record shows that it had already been synced to disk
    */
   void cutTorn(long broken) {
     if (broken == 0 || wasWhole(broken)) { // the first record is written atomically

@@ -99,7 +99,9 @@ public final class SigningCheck {
   }
 
   /**
-   * Reports damage if this validator's attestation file (its signature over a chain pair's genesis hashes) is missing. Only a governor, a validator whose votes approve upgrades, has this file. It writes the file before it runs the chain pair, so a missing file must have been lost.
+   * Reports damage if this validator's attestation file (its signature over a chain pair's genesis
+   * hashes) is missing. Only a governor, a validator whose votes approve upgrades, has this file.
+   * It writes the file before it runs the chain pair, so a missing file must have been lost.
    */
   private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =
@@ -284,7 +286,9 @@ public final class SigningCheck {
   }
 
   /**
-   * Checks that the consensus log contains every message that the validator signed at its last signed height. The last message may be missing, because the node can crash between signing a message and logging it.
+   * Checks that the consensus log contains every message that the validator signed at its last
+   * signed height. The last message may be missing, because the node can crash between signing a
+   * message and logging it.
    */
   private static void requireAll(Path path, SignRecord record, long height, int own) {
     int found = record.watermark().height() == height ? own : 0;

@@ -24,7 +24,9 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Limits;
 
 /**
- * Reads the files in {@code signing/}: signing states, which prevent double signing, and attestations, which are this validator's signatures over genesis hashes. Reading is safe while the node is running.
+ * Reads the files in {@code signing/}: signing states, which prevent double signing, and
+ * attestations, which are this validator's signatures over genesis hashes. Reading is safe while
+ * the node is running.
  */
 public final class SigningFolder {
   private static final String STATE = ".state";

@@ -24,7 +24,8 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
   private static final int ALTERED_BYTES = 8;
 
   /**
-   * Returns a batch of these messages whose bytes are the same on every send. No signatures are forged.
+   * Returns a batch of these messages whose bytes are the same on every send. No signatures are
+   * forged.
    */
   static FloodBatch of(List<? extends PeerMessage> messages) {
     return new FloodBatch(encoded(messages), messages.size(), new int[0]);

@@ -29,7 +29,8 @@ record FloodFrames(
   }
 
   /**
-   * Returns an attack that sends {@code requests} over and over and reads the responses, which are frames of kind {@code answer}. It waits {@code pause} milliseconds after reading each frame.
+   * Returns an attack that sends {@code requests} over and over and reads the responses, which are
+   * frames of kind {@code answer}. It waits {@code pause} milliseconds after reading each frame.
    */
   static FloodFrames requests(List<? extends PeerMessage> requests, FrameKind answer, long pause) {
     return new FloodFrames(List.of(FloodBatch.of(requests)), answer, pause, new AtomicInteger());

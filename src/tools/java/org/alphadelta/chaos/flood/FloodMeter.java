@@ -49,7 +49,8 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   }
 
   /**
-   * Returns the height that consensus is currently deciding on this chain: one above the monitored node's latest block. The value is cached for up to 100 ms.
+   * Returns the height that consensus is currently deciding on this chain: one above the monitored
+   * node's latest block. The value is cached for up to 100 ms.
    */
   @Override
   public synchronized long applyAsLong(ChainKind kind) {

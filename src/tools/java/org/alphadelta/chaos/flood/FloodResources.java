@@ -98,6 +98,7 @@ final class FloodResources {
 
   /**
    * Creates the attack for a kind of flood. Its messages are signed in advance where possible.
+   *
    * @param working gives the height that consensus is currently deciding on each chain
    */
   FloodAttack attack(FloodKind kind, ToLongFunction<ChainKind> working) {

@@ -52,9 +52,7 @@ final class FloodSource {
     this.random = new Random(seed);
   }
 
-  /**
-   * Returns the next batch of encoded frames for the attacker to send in this kind of flood.
-   */
+  /** Returns the next batch of encoded frames for the attacker to send in this kind of flood. */
   byte[] next(FloodKind kind) {
     return switch (kind) {
       case FUTURE_HEIGHT -> futureHeights();

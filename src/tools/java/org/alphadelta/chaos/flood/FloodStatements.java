@@ -26,7 +26,8 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.SignedEndpoint;
 
 /**
- * Creates signed messages that attackers send without a request: announcements of node addresses, attestations (signatures over the genesis hashes) and block proposals.
+ * Creates signed messages that attackers send without a request: announcements of node addresses,
+ * attestations (signatures over the genesis hashes) and block proposals.
  */
 final class FloodStatements {
   private static final int PER_FRAME = 100;

@@ -171,7 +171,8 @@ final class FloodTrial implements AutoCloseable {
   }
 
   /**
-   * Checks that the flood did no lasting harm: no node exited, both chains advance, and no node holds too many items of double-signing evidence. Adds each failure to {@code problems}.
+   * Checks that the flood did no lasting harm: no node exited, both chains advance, and no node
+   * holds too many items of double-signing evidence. Adds each failure to {@code problems}.
    */
   private void inspect(FloodKind kind, double after, List<String> problems) {
     List<String> exited = meter.exited();

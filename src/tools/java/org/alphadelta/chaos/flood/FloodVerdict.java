@@ -34,7 +34,9 @@ public record FloodVerdict(
   static final long MOST_STATUS_MILLIS = 5_000;
 
   /**
-   * The block rates before, during and after one flood, in blocks per second on Alpha and Delta together.
+   * The block rates before, during and after one flood, in blocks per second on Alpha and Delta
+   * together.
+   *
    * @param initial the rate just after the test network started, before any flood
    * @param before the rate in the quiet periods that precede this flood's attacks
    */
@@ -89,7 +91,9 @@ public record FloodVerdict(
   }
 
   /**
-   * Returns whether the whole flood test passed. Every measurement must have passed the safety checks. If {@code paceRequired} is set, each flood kind also needs a high enough block rate in at least one measurement. A kind without any measurement fails.
+   * Returns whether the whole flood test passed. Every measurement must have passed the safety
+   * checks. If {@code paceRequired} is set, each flood kind also needs a high enough block rate in
+   * at least one measurement. A kind without any measurement fails.
    */
   static boolean passed(List<FloodKind> kinds, List<FloodVerdict> verdicts, boolean paceRequired) {
     return verdicts.stream().allMatch(v -> v.problems.isEmpty())

@@ -33,7 +33,8 @@ public interface BlockOracle {
   Optional<String> judge(StoredBlock block);
 
   /**
-   * Validates blocks in the Twins test, which runs two copies of a validator with one key. That test simulates only height 1, and uses {@link SimValue} stand-ins instead of real blocks.
+   * Validates blocks in the Twins test, which runs two copies of a validator with one key. That
+   * test simulates only height 1, and uses {@link SimValue} stand-ins instead of real blocks.
    */
   record OneHeight(ChainId chain, Committee members, SignatureVerifier verifier)
       implements BlockOracle {

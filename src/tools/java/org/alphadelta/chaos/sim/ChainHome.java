@@ -64,7 +64,9 @@ record ChainHome(HonestNode node, SimWorld world) {
   }
 
   /**
-   * Returns the number of blocks on {@code disk}, and creates an empty block file there if none exists. It is for a validator that runs on several machines; the disk belongs to a standby machine, which follows the chain without signing.
+   * Returns the number of blocks on {@code disk}, and creates an empty block file there if none
+   * exists. It is for a validator that runs on several machines; the disk belongs to a standby
+   * machine, which follows the chain without signing.
    */
   long follow(Disk disk) {
     disk.mkdirs(directory());

@@ -49,7 +49,8 @@ import org.alphadelta.core.chain.Committee;
  */
 final class ConductOracle {
   /**
-   * The oracle does not record votes and proposals that are more than this many heights above the highest block that any node has stored.
+   * The oracle does not record votes and proposals that are more than this many heights above the
+   * highest block that any node has stored.
    */
   private static final int AHEAD = 2;
 
@@ -134,6 +135,7 @@ final class ConductOracle {
 
   /**
    * Records that a validator's process has started or restarted.
+   *
    * @param blocks the number of blocks found on its disk
    * @param last the last signed message that is recorded on its disk
    */

@@ -40,7 +40,8 @@ record EventText(SimWorld world) {
   }
 
   /**
-   * Formats a chain status, a block request or a block response for the event log. Any other message is shown by its frame kind only.
+   * Formats a chain status, a block request or a block response for the event log. Any other
+   * message is shown by its frame kind only.
    */
   private static String message(PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus m) {

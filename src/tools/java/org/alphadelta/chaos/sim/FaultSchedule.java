@@ -37,7 +37,8 @@ final class FaultSchedule {
   private static final int RESTORE_POLLS = 8;
 
   /**
-   * How many blocks before an upgrade's activation height the Byzantine validators start the new chains. Starting them that early is a deliberate violation.
+   * How many blocks before an upgrade's activation height the Byzantine validators start the new
+   * chains. Starting them that early is a deliberate violation.
    */
   private static final int EARLY = 2;
 
@@ -93,7 +94,8 @@ final class FaultSchedule {
   }
 
   /**
-   * May start a period of faults, chosen at random. It is called at a chain's first or last block, when faults are most dangerous.
+   * May start a period of faults, chosen at random. It is called at a chain's first or last block,
+   * when faults are most dangerous.
    */
   void milestone() {
     if (restored && first.random.nextInt(3) == 0) {

@@ -52,7 +52,8 @@ public final class FaultyDisk implements Disk {
     }
 
     /**
-     * Returns true if the caller must simulate this crash as a power loss, which can lose unsynced data. If false, the caller may choose between a power loss and a killed process.
+     * Returns true if the caller must simulate this crash as a power loss, which can lose unsynced
+     * data. If false, the caller may choose between a power loss and a killed process.
      */
     boolean isPowerLoss() {
       return powerLoss;

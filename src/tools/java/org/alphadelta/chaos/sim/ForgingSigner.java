@@ -109,7 +109,8 @@ record ForgingSigner(SimWorld world, Signer signer, Random random) {
   }
 
   /**
-   * Returns the validators' public keys in index order, except that the last entry is the simulated key with index {@code last}. This lets a forged polka name a key outside the committee.
+   * Returns the validators' public keys in index order, except that the last entry is the simulated
+   * key with index {@code last}. This lets a forged polka name a key outside the committee.
    */
   private List<PublicKey> names(int last) {
     List<PublicKey> names = new ArrayList<>();

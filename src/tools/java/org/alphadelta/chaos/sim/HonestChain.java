@@ -184,7 +184,9 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Returns whether the Alpha block that a Delta block refers to is already stored. Always true if {@code block} is an Alpha block.
+   * Returns whether the Alpha block that a Delta block refers to is already stored. Always true if
+   * {@code block} is an Alpha block.
+   *
    * @param height returns the height up to which a chain is stored
    */
   boolean isAnchored(CertifiedBlock block, ToLongFunction<HonestChain> height) {
@@ -248,7 +250,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Called periodically. Retries the blocks that could not be processed yet, and lets block sync request missing blocks from peers.
+   * Called periodically. Retries the blocks that could not be processed yet, and lets block sync
+   * request missing blocks from peers.
    */
   void tick() {
     if (runs()) {
@@ -336,7 +339,8 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   }
 
   /**
-   * Tries to start consensus for the next height. Call it when something that the chain may be waiting for has happened, such as a new block on another chain of this node.
+   * Tries to start consensus for the next height. Call it when something that the chain may be
+   * waiting for has happened, such as a new block on another chain of this node.
    */
   void wake() {
     node.guarded(this::startNextHeight);

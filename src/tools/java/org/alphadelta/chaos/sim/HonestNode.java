@@ -107,7 +107,8 @@ final class HonestNode {
   }
 
   /**
-   * Starts the validator process. It opens each chain whose start condition, given to {@link #add}, is already met.
+   * Starts the validator process. It opens each chain whose start condition, given to {@link #add},
+   * is already met.
    */
   void run() {
     incarnation++;
@@ -184,7 +185,8 @@ final class HonestNode {
   }
 
   /**
-   * Code that runs inside the simulated process. An injected fault may crash the process while this code runs.
+   * Code that runs inside the simulated process. An injected fault may crash the process while this
+   * code runs.
    */
   interface Body {
     void run() throws IOException;

@@ -155,7 +155,9 @@ final class HonestSync {
   }
 
   /**
-   * Periodically announces this node's height again, as a real node does. This corrects peers that believe the height to be lower. That can happen when a validator moves to another machine and an announcement from its previous machine arrives late.
+   * Periodically announces this node's height again, as a real node does. This corrects peers that
+   * believe the height to be lower. That can happen when a validator moves to another machine and
+   * an announcement from its previous machine arrives late.
    */
   void repeatHeight() {
     if (world.time.now() - announcedMillis >= REPEAT_MILLIS) {

@@ -44,7 +44,9 @@ final class HonestVoter {
   }
 
   /**
-   * Passes this validator's own precommit to the consensus engine, if the commit certificate contains it. The engine can thus detect a signature of its key that it does not remember, as after a restore from an old backup.
+   * Passes this validator's own precommit to the consensus engine, if the commit certificate
+   * contains it. The engine can thus detect a signature of its key that it does not remember, as
+   * after a restore from an old backup.
    */
   void seeOwn(CommitCertificate certificate) {
     chain.own().in(certificate).forEach(vote -> handle(new EngineInput.SeeOwn(vote)));

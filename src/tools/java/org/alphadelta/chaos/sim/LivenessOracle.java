@@ -23,7 +23,9 @@ final class LivenessOracle {
   private static final int POLL_MILLIS = 50;
 
   /**
-   * For how many consecutive polls a validator may lag behind on Alpha before the lag excuses slow rounds on Delta. These polls together take less time than the propose timeout, so a shorter lag cannot make a Delta round fail.
+   * For how many consecutive polls a validator may lag behind on Alpha before the lag excuses slow
+   * rounds on Delta. These polls together take less time than the propose timeout, so a shorter lag
+   * cannot make a Delta round fail.
    */
   private static final int TOLERATED_POLLS = 3;
 

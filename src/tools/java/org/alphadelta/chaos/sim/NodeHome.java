@@ -17,12 +17,14 @@ final class NodeHome {
   static final HomeLayout LAYOUT = new HomeLayout(HOME);
 
   /**
-   * A disk fault is scheduled to hit a random one of the next disk operations. This is how many operations ahead it can be.
+   * A disk fault is scheduled to hit a random one of the next disk operations. This is how many
+   * operations ahead it can be.
    */
   private static final int SOON = 30;
 
   /**
-   * One kind of injected fault cuts the power right after the n-th fsync of a chosen file. This is the greatest n that is drawn.
+   * One kind of injected fault cuts the power right after the n-th fsync of a chosen file. This is
+   * the greatest n that is drawn.
    */
   private static final int SOON_SYNCED = 2;
 
@@ -74,7 +76,8 @@ final class NodeHome {
   }
 
   /**
-   * Returns whether an I/O error or a full disk was scheduled since the last call. It is called when a node stops, to tell whether an injected fault explains the stop.
+   * Returns whether an I/O error or a full disk was scheduled since the last call. It is called
+   * when a node stops, to tell whether an injected fault explains the stop.
    */
   boolean mayHaveFailed() {
     boolean asked = mayFail;

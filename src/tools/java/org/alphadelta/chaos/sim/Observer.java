@@ -126,7 +126,8 @@ public final class Observer {
   }
 
   /**
-   * Checks a signature of an honest validator, seen either on the network or on the validator's disk. Violations include double signing, and signing on a chain after leaving it in an upgrade.
+   * Checks a signature of an honest validator, seen either on the network or on the validator's
+   * disk. Violations include double signing, and signing on a chain after leaving it in an upgrade.
    */
   void onSignature(OwnMessage message) {
     Bytes bytes = message.signingBytes(oracle.chain());

@@ -34,7 +34,9 @@ final class SelectiveSender {
   }
 
   /**
-   * Sends message {@code one} to the Byzantine peers at once. One randomly chosen validator also gets {@code one}, but only just before its prevote timeout. All other peers get message {@code other}.
+   * Sends message {@code one} to the Byzantine peers at once. One randomly chosen validator also
+   * gets {@code one}, but only just before its prevote timeout. All other peers get message {@code
+   * other}.
    */
   void toOneVictim(ConsensusMessage one, ConsensusMessage other) {
     int victim = random.nextInt(world.plan.validators());
@@ -68,7 +70,8 @@ final class SelectiveSender {
   }
 
   /**
-   * Sends the message to just enough peers that they form a quorum together with this validator. Each copy is delayed by a random fraction of the prevote timeout.
+   * Sends the message to just enough peers that they form a quorum together with this validator.
+   * Each copy is delayed by a random fraction of the prevote timeout.
    */
   void toJustEnough(ConsensusMessage message) {
     int enough = 2 * world.plan.validators() / 3;

@@ -46,7 +46,9 @@ record SignatureClaim(
   }
 
   /**
-   * Returns whether these validators are more than a third of the committee, so that at least one of them is honest. The validator whose signature is being checked does not count, even if it is among them.
+   * Returns whether these validators are more than a third of the committee, so that at least one
+   * of them is honest. The validator whose signature is being checked does not count, even if it is
+   * among them.
    */
   boolean oneHonest(SortedSet<PublicKey> of) {
     return 3 * weight(of) > committee.size();

@@ -164,7 +164,8 @@ final class SimCluster {
   }
 
   /**
-   * Injects or schedules one random fault: a database restart, lost or failing database writes, a pause of the signing machine, or a disk fault on one machine.
+   * Injects or schedules one random fault: a database restart, lost or failing database writes, a
+   * pause of the signing machine, or a disk fault on one machine.
    */
   void strike() {
     switch (world.random.nextInt(8)) {

@@ -30,7 +30,8 @@ import org.alphadelta.ledger.CertifiedBlock;
  */
 final class SimDatabase {
   /**
-   * How long after a database restart the validator's machines wait for each other. A machine may take over signing within this time only if all machines have polled the restarted database.
+   * How long after a database restart the validator's machines wait for each other. A machine may
+   * take over signing within this time only if all machines have polled the restarted database.
    */
   private static final long GRACE_MILLIS = 3_000;
 
@@ -65,7 +66,9 @@ final class SimDatabase {
     }
 
     /**
-     * Assigns the right to sign to the machine {@code holder}, or to nobody if the name is empty. Also raises the epoch, a counter that identifies each such assignment. The database then rejects writes from the machine that signed before.
+     * Assigns the right to sign to the machine {@code holder}, or to nobody if the name is empty.
+     * Also raises the epoch, a counter that identifies each such assignment. The database then
+     * rejects writes from the machine that signed before.
      */
     void raise(String holder, String token, Seat.Doubt doubt) {
       seat = new Seat("", Math.max(seat.epoch() + 1, doubt.since()), token, holder, "", doubt, "");
@@ -146,7 +149,9 @@ final class SimDatabase {
   }
 
   /**
-   * Takes the database down for {@code millis} and undoes its last {@code forgotten} writes. If {@code failover} is set, the database also returns with a new timeline number, as a promoted PostgreSQL standby does.
+   * Takes the database down for {@code millis} and undoes its last {@code forgotten} writes. If
+   * {@code failover} is set, the database also returns with a new timeline number, as a promoted
+   * PostgreSQL standby does.
    */
   void restart(long millis, int forgotten, boolean failover) {
     for (int i = 0; i < forgotten && !history.isEmpty(); i++) {

@@ -93,7 +93,9 @@ final class SimLedger {
   }
 
   /**
-   * Builds an empty block for a Byzantine proposer. On Delta, the block refers to the newest Alpha block, even when the rules forbid that because the Alpha block is above an upgrade's activation height.
+   * Builds an empty block for a Byzantine proposer. On Delta, the block refers to the newest Alpha
+   * block, even when the rules forbid that because the Alpha block is above an upgrade's activation
+   * height.
    */
   Optional<Block> buildPassing(PublicKey self) {
     return buildOn(world.kind == ChainKind.ALPHA ? alpha : new Uncapped(alpha), self);

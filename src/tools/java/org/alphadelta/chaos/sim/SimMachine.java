@@ -127,7 +127,9 @@ final class SimMachine {
   }
 
   /**
-   * Carries out the action that {@link #look} chose after polling the validator's shared database, such as taking over signing. Returns a result only if this machine now has the right to sign and can start the validator.
+   * Carries out the action that {@link #look} chose after polling the validator's shared database,
+   * such as taking over signing. Returns a result only if this machine now has the right to sign
+   * and can start the validator.
    */
   Optional<Taken> answer(SeatWatch.Call call) throws IOException {
     Optional<Map<ChainId, Long>> last =
@@ -174,7 +176,9 @@ final class SimMachine {
   }
 
   /**
-   * Estimates the greatest height at which this validator may have signed, after its database has lost writes. The estimate is based on the heights of a random subset of the other validators. Returns one height for each chain, or empty until enough validators have responded.
+   * Estimates the greatest height at which this validator may have signed, after its database has
+   * lost writes. The estimate is based on the heights of a random subset of the other validators.
+   * Returns one height for each chain, or empty until enough validators have responded.
    */
   private Optional<Map<ChainId, Long>> askMembers(SeatWatch.Doubted doubted) {
     if (askedAt != doubted.sinceMillis()) {

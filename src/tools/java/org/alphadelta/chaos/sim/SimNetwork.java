@@ -171,7 +171,9 @@ final class SimNetwork {
   }
 
   /**
-   * Returns whether to drop a packet for the fault in which only one chosen node can decide a block. The precommits of round 0 are dropped on their way to any other node, so those nodes stay locked and undecided.
+   * Returns whether to drop a packet for the fault in which only one chosen node can decide a
+   * block. The precommits of round 0 are dropped on their way to any other node, so those nodes
+   * stay locked and undecided.
    */
   private boolean unfavoured(int to, Packet packet) {
     if (favourite == NOBODY || favourite == to || !(packet instanceof Packet.Consensus p)) {

@@ -220,7 +220,9 @@ public final class Simulation implements Listener {
   }
 
   /**
-   * Backs up one node's disk and restores the backup a moment later, so that the node forgets its latest signatures. The node can detect this only if its peers send those signatures back to it. The method therefore runs only in fault-free periods, when the peers are sure to receive them.
+   * Backs up one node's disk and restores the backup a moment later, so that the node forgets its
+   * latest signatures. The node can detect this only if its peers send those signatures back to it.
+   * The method therefore runs only in fault-free periods, when the peers are sure to receive them.
    */
   private void restore() {
     HonestNode node = honest.get(world.random.nextInt(honest.size()));

@@ -39,7 +39,9 @@ public record SimulationPlan(
   }
 
   /**
-   * Returns whether this scenario tries to make a validator forget its consensus lock. A Byzantine validator lets only that validator see a polka, so no other node knows of the lock. The validator then loses power between two fsync calls.
+   * Returns whether this scenario tries to make a validator forget its consensus lock. A Byzantine
+   * validator lets only that validator see a polka, so no other node knows of the lock. The
+   * validator then loses power between two fsync calls.
    */
   boolean hidesLocks() {
     return byzantine.contains(Misbehavior.LONE_POLKA);

@@ -51,7 +51,8 @@ final class SplitOperators {
   }
 
   /**
-   * Adds an inactive peer to each of the upgrade's new chains, in place of a validator that stays on the old chains. Every node thus has the same index on all chains.
+   * Adds an inactive peer to each of the upgrade's new chains, in place of a validator that stays
+   * on the old chains. Every node thus has the same index on all chains.
    */
   private void sitsOut() {
     worlds.nextAlpha.peers.add(new Bystander());

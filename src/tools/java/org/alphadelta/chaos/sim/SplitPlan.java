@@ -15,14 +15,22 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 
 /**
- * The upgrade scenario that a seed selects. Validators that vote Yes move to the new chains, and the others stay on the old chains. <p>Usually at most a third of the validators stay. In one seed of eight, half or more stay. Less than a third of all validators are faulty. In three seeds of four, that limit also holds separately for those that move and for those that stay.
+ * The upgrade scenario that a seed selects. Validators that vote Yes move to the new chains, and
+ * the others stay on the old chains.
+ *
+ * <p>Usually at most a third of the validators stay. In one seed of eight, half or more stay. Less
+ * than a third of all validators are faulty. In three seeds of four, that limit also holds
+ * separately for those that move and for those that stay.
+ *
  * @param deltaMin the lowest Alpha height that the old Delta chain's first block may refer to
  * @param nextMin the same limit for the new Delta chain
  * @param stayers the validators that stay on the old chains
- * @param publics the staying validators that are not governors (the validators whose votes decide an upgrade)
+ * @param publics the staying validators that are not governors (the validators whose votes decide
+ *     an upgrade)
  * @param voteHeights for each Yes vote, the height from which block proposers can include it
  * @param restored the validator that is restored from an old backup, or -1 for none
- * @param handover whether a different build of the node runs the new chains, which then start only after both old chains have ended
+ * @param handover whether a different build of the node runs the new chains, which then start only
+ *     after both old chains have ended
  * @param replays whether Byzantine nodes replay messages from one chain on the others
  */
 record SplitPlan(
@@ -135,7 +143,9 @@ record SplitPlan(
   }
 
   /**
-   * Picks the validators that are not governors. An upgrade needs Yes votes from 67% of the governors. This method therefore picks among the validators that do not vote Yes, and picks at least enough for the Yes voters to reach that share.
+   * Picks the validators that are not governors. An upgrade needs Yes votes from 67% of the
+   * governors. This method therefore picks among the validators that do not vote Yes, and picks at
+   * least enough for the Yes voters to reach that share.
    */
   private static SortedSet<Integer> publics(
       int validators, SortedSet<Integer> stayers, Random random) {

@@ -55,7 +55,9 @@ final class SuccessorOracle {
   }
 
   /**
-   * Checks the first vote or proposal that an honest validator signs on the upgrade's new chains. The validator must be in the new committee and must have left the old chains. All other messages are ignored.
+   * Checks the first vote or proposal that an honest validator signs on the upgrade's new chains.
+   * The validator must be in the new committee and must have left the old chains. All other
+   * messages are ignored.
    */
   void onWire(PublicKey author, ConsensusMessage message) {
     boolean signs =

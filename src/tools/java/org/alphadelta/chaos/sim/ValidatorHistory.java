@@ -124,7 +124,9 @@ final class ValidatorHistory {
   }
 
   /**
-   * Checks that the validator was allowed to sign a new message, given what it did before. For example, it must not sign at a height whose block it has already stored. Each violation is passed to {@code wrong}.
+   * Checks that the validator was allowed to sign a new message, given what it did before. For
+   * example, it must not sign at a height whose block it has already stored. Each violation is
+   * passed to {@code wrong}.
    */
   void checkOrder(SignatureClaim claim, Consumer<String> wrong) {
     Position at = claim.at();

@@ -14,7 +14,8 @@ public final class Trial {
   private Trial() {}
 
   /**
-   * Runs the simulation for one seed with the given consensus engines. Returns the first safety violation, or else the first liveness failure, or empty if there is neither.
+   * Runs the simulation for one seed with the given consensus engines. Returns the first safety
+   * violation, or else the first liveness failure, or empty if there is neither.
    */
   public static Optional<String> simulate(long seed, int heights, Engines engines) {
     Simulation.Outcome outcome = Simulation.run(SimulationPlan.of(seed, heights), true, engines);

@@ -110,7 +110,9 @@ final class FaultInjector {
   }
 
   /**
-   * Returns the name of the actor that is performing {@code operation}, found from the call stack. Returns empty if no fault should be injected into the operation, such as a routine write that occurs with every block.
+   * Returns the name of the actor that is performing {@code operation}, found from the call stack.
+   * Returns empty if no fault should be injected into the operation, such as a routine write that
+   * occurs with every block.
    */
   private static Optional<String> actor(String operation) {
     List<String> classes =

@@ -80,7 +80,9 @@ public final class FaultyNode {
   }
 
   /**
-   * Returns a codec that calls {@code before} whenever an event is about to be written to the journal. The call is added to the function {@link EventCodec#subject} only because the journal invokes that function just before each write.
+   * Returns a codec that calls {@code before} whenever an event is about to be written to the
+   * journal. The call is added to the function {@link EventCodec#subject} only because the journal
+   * invokes that function just before each write.
    */
   private static <E extends Canonical> EventCodec<E> announced(
       EventCodec<E> codec, Consumer<String> before) {

@@ -13,7 +13,9 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 
 /**
- * A test network whose only validator was killed while an upgrade proposal was open. A test can restore the validator's home directory from a backup any number of times. With peers this would fail: they would send the validator signatures that it made after the backup, and it would stop.
+ * A test network whose only validator was killed while an upgrade proposal was open. A test can
+ * restore the validator's home directory from a backup any number of times. With peers this would
+ * fail: they would send the validator signatures that it made after the backup, and it would stop.
  */
 record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements AutoCloseable {
   /**
@@ -63,7 +65,9 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
   }
 
   /**
-   * Starts the network's only validator, calls {@code life} to bring it into the state that the test needs, and kills it. {@code life} returns a supplier of the {@link TrialGoal}. The supplier is called only after the kill, because it reads the validator's files.
+   * Starts the network's only validator, calls {@code life} to bring it into the state that the
+   * test needs, and kills it. {@code life} returns a supplier of the {@link TrialGoal}. The
+   * supplier is called only after the kill, because it reads the validator's files.
    */
   private static SingleValidatorUpgrade killedAfter(
       LiveNetwork network, Function<LiveMember, Supplier<TrialGoal>> life) {

@@ -25,7 +25,9 @@ record StepHomes(Path folder) {
       """;
 
   /**
-   * The starting point of one fault test: a snapshot of the node's home directory, and the operation at which to inject the fault. {@link FaultPoint#occurrence} is renumbered to count only the operations that the node performs after it starts from this snapshot.
+   * The starting point of one fault test: a snapshot of the node's home directory, and the
+   * operation at which to inject the fault. {@link FaultPoint#occurrence} is renumbered to count
+   * only the operations that the node performs after it starts from this snapshot.
    */
   record Entry(Path home, FaultPoint point) {}
 
@@ -58,7 +60,10 @@ record StepHomes(Path folder) {
   }
 
   /**
-   * Chooses the snapshot from which to start a test that injects a fault at {@code point}. Each snapshot was taken when some actor began a series of file changes. The result is the latest snapshot before {@code point} that was taken for the same actor.
+   * Chooses the snapshot from which to start a test that injects a fault at {@code point}. Each
+   * snapshot was taken when some actor began a series of file changes. The result is the latest
+   * snapshot before {@code point} that was taken for the same actor.
+   *
    * @param passed the points that the node passed in the run without faults, in order
    */
   Entry before(FaultPoint point, List<FaultPoint> passed) {

@@ -183,7 +183,10 @@ final class UpgradeMatrix {
   }
 
   /**
-   * Checks that the runs without faults have together covered every {@link UpgradeStep}, and throws otherwise. Faults are injected only at points that those runs passed, so a missing step would go untested. The first step is exempt, because it writes no journal event by which it could be recognized.
+   * Checks that the runs without faults have together covered every {@link UpgradeStep}, and throws
+   * otherwise. Faults are injected only at points that those runs passed, so a missing step would
+   * go untested. The first step is exempt, because it writes no journal event by which it could be
+   * recognized.
    */
   static void requireEveryStep(List<FaultPoint> passed) {
     List<UpgradeStep> missing =

@@ -86,7 +86,9 @@ final class UpgradeNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the validator into which faults are injected. It is the validator whose turn to propose a block comes last on the new chains. The other validators can thus complete the upgrade without waiting for a block from it.
+   * Returns the validator into which faults are injected. It is the validator whose turn to propose
+   * a block comes last on the new chains. The other validators can thus complete the upgrade
+   * without waiting for a block from it.
    */
   private LiveMember victim() {
     return network.proposer(0);

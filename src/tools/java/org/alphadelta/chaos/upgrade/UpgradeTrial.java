@@ -205,7 +205,9 @@ final class UpgradeTrial {
   }
 
   /**
-   * Tests that retrying a blocked upgrade leaves the old chains untouched. Waits until the node has closed the old chains. Then retries the upgrade twice, first with the injected fault still active and then without it. Fails if a file of the old chains has changed.
+   * Tests that retrying a blocked upgrade leaves the old chains untouched. Waits until the node has
+   * closed the old chains. Then retries the upgrade twice, first with the injected fault still
+   * active and then without it. Fails if a file of the old chains has changed.
    */
   private void resumeBesideOldChains() {
     require("close of the source chains", () -> node.has("succession", "source-closed"));
@@ -230,7 +232,8 @@ final class UpgradeTrial {
   }
 
   /**
-   * Resumes an upgrade that a fault has blocked. Repeats {@code adn upgrade retry} until the node accepts the command or the upgrade is no longer blocked.
+   * Resumes an upgrade that a fault has blocked. Repeats {@code adn upgrade retry} until the node
+   * accepts the command or the upgrade is no longer blocked.
    */
   private void retry() {
     require("accepted retry", () -> isRetried() || !blocked());
