@@ -198,7 +198,8 @@ public final class GovernanceRejections {
     return Rejection.of(
         FROZEN,
         lenientFormat(
-            "Readiness was accepted until the freeze height %s, and the chain is now at height %s.",
+            "It is too late to report readiness for this upgrade. The deadline was height %s,"
+                + " and the chain is at height %s.",
             freeze, height));
   }
 

@@ -178,7 +178,7 @@ public final class SignerCommand extends CommandGroup {
         names = "--chain",
         required = true,
         paramLabel = "alpha|delta",
-        description = "Chain on which the validator must refuse to sign up to --height.")
+        description = "Chain on which the validator must not sign at or below --height.")
     private ChainKind chain = ChainKind.ALPHA;
 
     @Option(
@@ -191,7 +191,7 @@ public final class SignerCommand extends CommandGroup {
         names = "--height",
         required = true,
         paramLabel = "HEIGHT",
-        description = "Refuse to sign up to and including this height.")
+        description = "Never sign at or below this height.")
     private long height;
 
     @Option(
@@ -235,7 +235,7 @@ public final class SignerCommand extends CommandGroup {
         shell()
             .confirm(
                 lenientFormat(
-                    "The key %s will refuse to sign up to %s of %s. This cannot be undone. If the"
+                    "The key %s will never sign at or below %s of %s. This cannot be undone. If the"
                         + " chain needs this validator for a quorum before that point, it will"
                         + " stall.",
                     before.key().brief(), SigningReport.position(raised), before.chain()),
@@ -291,7 +291,15 @@ public final class SignerCommand extends CommandGroup {
                       record ->
                           wanted.filter(hash -> !hash.equals(record.chain().genesis())).isEmpty())
                   .toList();
-      if (found.size() != 1) {
+      if (found.isEmpty()) {
+        throw OperatorError.no(
+            lenientFormat(
+                "%s has no signing state for %s. 'adn signer status' lists those that exist; see"
+                    + " docs/damage.md if one was lost.",
+                layout.signing(),
+                wanted.map(hash -> chain + " " + hash.brief()).orElse(chain.label())));
+      }
+      if (found.size() > 1) {
         throw OperatorError.no(
             lenientFormat(
                 "%s has %s signing states for %s. Select one chain with --genesis; 'adn signer"

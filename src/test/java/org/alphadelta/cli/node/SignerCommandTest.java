@@ -218,7 +218,7 @@ class SignerCommandTest {
     several.exitsWith(ExitCode.NO);
     assertThat(several.err()).contains("2 signing states");
     none.exitsWith(ExitCode.NO);
-    assertThat(none.err()).contains("0 signing states for alpha " + DELTA.genesis().brief());
+    assertThat(none.err()).contains("no signing state for alpha " + DELTA.genesis().brief());
   }
 
   @ParameterizedTest(name = "{0}")
