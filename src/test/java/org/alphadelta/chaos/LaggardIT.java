@@ -78,6 +78,7 @@ class LaggardIT {
       beforeTheKill.accept(upgrade, laggard);
       network.kill(laggard);
       upgrade.activate();
+      awaitProgress(others.getFirst(), upgrade.activation());
       others.forEach(other -> ProposedUpgrade.await("upgrade", other::hasUpgraded));
       others.forEach(other -> everyOtherProposalHasLapsed(other, upgrade));
 
@@ -95,6 +96,15 @@ class LaggardIT {
       assertThat(others.getFirst().status().orElseThrow().evidence()).isZero();
       network.members().forEach(network::kill);
       assertThat(goal.wrongOnDisk()).isEmpty();
+    }
+  }
+
+  /** Waits in stages, so that the time limit applies to a stall and not to the whole distance. */
+  private static void awaitProgress(LiveMember member, long activation) {
+    for (long height = 50; height < activation; height += 50) {
+      long stage = height;
+      ProposedUpgrade.await(
+          "height " + stage, () -> member.hasUpgraded() || member.height(ChainKind.ALPHA) >= stage);
     }
   }
 
