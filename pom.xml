@@ -869,10 +869,10 @@
           <execution>
             <!--
               The command tests again, with Turkish letters, Arabic digits, the Buddhist calendar, the ASCII character set and
-              a time zone with an offset of 45 minutes.
+              a time zone with an offset of 45 minutes. .ci/run calls this execution.
             -->
             <id>foreign-locale</id>
-            <phase>integration-test</phase>
+            <phase>none</phase>
             <goals>
               <goal>test</goal>
             </goals>

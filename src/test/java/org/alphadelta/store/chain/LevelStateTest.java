@@ -22,12 +22,14 @@ import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.leveldb.LevelDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A state that grows and changes at random, in a real LevelDB beside the same state in memory. */
+@Tag("slow")
 class LevelStateTest {
   private static final Retention KEPT = new Retention(3, 0, 0);
   private static final int HEIGHTS = 30;
