@@ -52,6 +52,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.wire.ListenAddress;
 
@@ -172,6 +173,7 @@ final class NodeProcess {
     }
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     NativeLibrary.unpackInto(home.temporary(), config.journalNative());
+    LevelEngine.current().prepare(home.journal());
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), clock);
     ActorSystem<Node.Command> system =

@@ -49,9 +49,22 @@ public enum LevelEngine {
   }
 
   /**
+   * Makes a closed database safe for this engine to open. {@link #open} does this itself. Call it
+   * before Akka opens the journal.
+   *
+   * @throws DiskFailure if the directory is locked or cannot be written
+   */
+  public void prepare(Path directory) {
+    if (this == JAVA) {
+      FileNumbers.skipUsed(directory);
+    }
+  }
+
+  /**
    * Opens a database, and creates it if it does not exist. LevelDB rewrites files on every opening.
    */
   public DB open(Path directory) {
+    prepare(directory);
     // Paranoid checks stay off, because they treat the torn last batch of a killed process as
     // corruption. LevelFiles distinguishes the two.
     Options options =

@@ -21,6 +21,7 @@ final class LevelManifest {
   private final SortedMap<Long, Table> tables = new TreeMap<>();
   private long log;
   private long previousLog;
+  private long nextFile;
   private long lastSequence;
 
   /**
@@ -60,6 +61,11 @@ final class LevelManifest {
     return log;
   }
 
+  /** Returns the lowest file number that was unused when the manifest was last written. */
+  long nextFile() {
+    return nextFile;
+  }
+
   long lastSequence() {
     return lastSequence;
   }
@@ -72,7 +78,7 @@ final class LevelManifest {
     switch ((int) tag) {
       case 1 -> in.prefixed(); // comparator
       case 2 -> log = in.varint();
-      case 3 -> in.varint(); // next file
+      case 3 -> nextFile = in.varint();
       case 4 -> lastSequence = in.varint();
       case 5 -> {
         in.varint(); // level of a compaction pointer

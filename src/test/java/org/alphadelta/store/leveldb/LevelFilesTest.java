@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -285,6 +286,30 @@ class LevelFilesTest {
       assertThat(LevelFiles.checkTables(directory)).isEqualTo(SOUND);
     }
     assertThat(names(".sst")).hasSizeGreaterThan(2);
+  }
+
+  /**
+   * A writer that is killed during a compaction leaves a log whose number is ahead of the manifest.
+   * Renaming the log produces that state. Each distance gives a different later collision.
+   */
+  @ParameterizedTest
+  @EnumSource(LevelEngine.class)
+  void neverReadsALogAgainWhoseNumberWasAheadOfTheManifest(LevelEngine engine) throws IOException {
+    for (int ahead = 1; ahead <= 8; ahead++) {
+      write(engine, directory, 0, 40);
+      Path log = names(".log").get(0);
+      long number = Long.parseLong(log.getFileName().toString().replace(".log", ""));
+      Files.move(log, log.resolveSibling(String.format(Locale.ROOT, "%06d.log", number + ahead)));
+      Files.createFile(log);
+      byte[] newest = {(byte) ahead};
+      try (DB db = engine.open(directory)) {
+        db.put(key("key 0"), newest);
+        assertThat(LevelFiles.look(directory)).as(ahead + " ahead").isEqualTo(SOUND);
+      }
+      try (DB db = engine.open(directory)) {
+        assertThat(db.get(key("key 0"))).as(ahead + " ahead").isEqualTo(newest);
+      }
+    }
   }
 
   /** Simulates a power loss in which some sectors of the last write never reached the disk. */
