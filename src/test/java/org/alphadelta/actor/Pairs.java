@@ -52,7 +52,8 @@ import org.alphadelta.store.signing.FileSignState;
 /** Test fixtures for genesis pairs, attestations, homes and governance snapshots. */
 public final class Pairs {
   /** Voting 5, notice 20, freeze 2, horizon 100, pause 3, fee 1. */
-  private static final ChainParameters NUMBERS = new ChainParameters(400, 5, 20, 2, 100, 3, 1);
+  private static final ChainParameters NUMBERS =
+      new ChainParameters(400, 5, 20, 2, 100, 3, 1, 0, 0, 0);
 
   /** Unused accounts that make each genesis span several chunks. */
   private static final List<GenesisAccount> OTHERS =

@@ -56,7 +56,8 @@ import org.alphadelta.ledger.Transaction;
  */
 final class SmallWorld {
   static final NetworkId NETWORK = NetworkId.TESTNET;
-  static final ChainParameters PARAMETERS = new ChainParameters(400, 25, 12, 5, 1000, 0, 10);
+  static final ChainParameters PARAMETERS =
+      new ChainParameters(400, 25, 12, 5, 1000, 0, 10, 0, 0, 0);
 
   final Committee committee;
   final GenesisPair pair;

@@ -78,7 +78,7 @@ class JoinIT {
   }
 
   private static GenesisParameters parameters(ChainKind kind, List<GenesisAccount> accounts) {
-    ChainParameters numbers = new ChainParameters(1_000, 80, 10, 2, 1_000, 3, 1);
+    ChainParameters numbers = new ChainParameters(1_000, 80, 10, 2, 1_000, 3, 1, 0, 0, 0);
     return GenesisParameters.of(NetworkId.DEVNET, 0, kind, numbers, 3, GOVERNORS, accounts);
   }
 

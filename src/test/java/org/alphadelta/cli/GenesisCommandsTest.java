@@ -109,6 +109,8 @@ class GenesisCommandsTest {
           --governor GOVERNOR --account GOVERNOR=1 --account GOVERNOR=2 | account
           --governor GOVERNOR --notice 10 --freeze 10 --horizon 100000 | notice
           --governor GOVERNOR --freeze 0               | freeze
+          --governor GOVERNOR --min-block-interval-ms 2001 | 2001
+          --governor GOVERNOR --new-account-fee -1     | fees
           --governor GOVERNOR --generation -1          | generation
           """)
   void createRefusesInvalidParameters(String options, String says) {
@@ -121,6 +123,20 @@ class GenesisCommandsTest {
             directory.resolve("bad"))
         .isRefused(2, says);
     assertThat(directory.resolve("bad")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--generation 0, 1900",
+    "--generation 0 --block-interval-ms 19, 19",
+    "--generation 0 --min-block-interval-ms 0, 0"
+  })
+  void theMinimumBlockIntervalFollowsTheBlockIntervalByDefault(String options, long millis)
+      throws Exception {
+    createWith("paced", options).exitsWith(0);
+
+    GenesisPair read = InputFile.read(directory.resolve("paced/genesis.pair"), GenesisPair.CODEC);
+    assertThat(read.alpha().parameters().chain().minBlockIntervalMillis()).isEqualTo(millis);
   }
 
   @Test

@@ -66,7 +66,7 @@ class GenesisGeneratorTest {
         List.of(
             with(p, "network", NetworkId.DEVNET),
             with(p, "generation", 1),
-            with(p, "chain", new ChainParameters(401, 5, 8, 2, 100, 3, 1)),
+            with(p, "chain", new ChainParameters(401, 5, 8, 2, 100, 3, 1, 0, 0, 0)),
             with(p, "deltaMinAlphaBlocks", 4L),
             with(p, "committee", committee(5, 0)),
             with(p, "accounts", p.accounts().subList(1, 5)));

@@ -159,7 +159,7 @@ class GoldenGenesisTest {
         NetworkId.TESTNET,
         1,
         kind,
-        new ChainParameters(400, 25, 17, 5, 1000, 10, 1),
+        new ChainParameters(400, 25, 17, 5, 1000, 10, 1, 380, 2, 100),
         3,
         committee,
         accounts);

@@ -24,7 +24,7 @@ import org.alphadelta.ledger.TestChains;
  * validators.
  */
 final class TestGenesis {
-  static final ChainParameters NUMBERS = new ChainParameters(400, 5, 8, 2, 100, 3, 1);
+  static final ChainParameters NUMBERS = new ChainParameters(400, 5, 8, 2, 100, 3, 1, 0, 0, 0);
 
   /** Generation 0 of the testnet, with four governors and one public validator. */
   static final GenesisPair SOURCE = testnet(0, Actors.committee(4, 1));

@@ -24,7 +24,8 @@ final class Polls {
    * Voting 25, notice 16, freeze 5, horizon 1000, pause 10. A proposal created at height 10 can
    * activate at height 100.
    */
-  static final ChainParameters PARAMETERS = new ChainParameters(400, 25, 16, 5, 1000, 10, 1);
+  static final ChainParameters PARAMETERS =
+      new ChainParameters(400, 25, 16, 5, 1000, 10, 1, 0, 0, 0);
 
   static final long DELTA_MIN = 3;
   static final String OK = "ok";

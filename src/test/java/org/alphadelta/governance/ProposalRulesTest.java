@@ -129,7 +129,8 @@ class ProposalRulesTest {
 
   @Test
   void heightsThatDoNotFitAreRefusedNotWrapped() {
-    ChainParameters endless = new ChainParameters(400, 25, 16, 5, Long.MAX_VALUE - 1, 10, 1);
+    ChainParameters endless =
+        new ChainParameters(400, 25, 16, 5, Long.MAX_VALUE - 1, 10, 1, 0, 0, 0);
     assertThat(heights(100, 10, endless)).contains("63 bits");
     for (long belowTheEnd : List.of(1L, 25L, 26L, 40L, 41L, 999L)) {
       assertThat(heights(Long.MAX_VALUE, Long.MAX_VALUE - belowTheEnd, Polls.PARAMETERS))

@@ -44,7 +44,8 @@ public final class TestChains {
   public static final SignatureVerifier VERIFIER = new VerifiedSignatures(Ed25519.verifier());
 
   /** Voting 5, notice 8, freeze 2, horizon 100, pause 3, fee 1. */
-  public static final ChainParameters PARAMETERS = new ChainParameters(400, 5, 8, 2, 100, 3, 1);
+  public static final ChainParameters PARAMETERS =
+      new ChainParameters(400, 5, 8, 2, 100, 3, 1, 0, 0, 0);
 
   public static final long START_BALANCE = 1000;
 

@@ -145,6 +145,9 @@ public final class Samples {
         freeze,
         voting + notice + random.nextInt(1000),
         random.nextInt(3),
+        random.nextInt(3),
+        random.nextInt(2),
+        random.nextInt(3),
         random.nextInt(3));
   }
 

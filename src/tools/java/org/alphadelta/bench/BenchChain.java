@@ -41,7 +41,8 @@ final class BenchChain {
   static final SignatureVerifier TRUSTING = (key, message, signature) -> true;
 
   static final Signature NONE = new Signature(Bytes.of(new byte[Signature.LENGTH]));
-  private static final ChainParameters PARAMETERS = new ChainParameters(400, 5, 8, 2, 100, 3, 1);
+  private static final ChainParameters PARAMETERS =
+      new ChainParameters(400, 5, 8, 2, 100, 3, 1, 0, 0, 0);
   private static final long BALANCE = 1_000_000;
 
   private BenchChain() {}

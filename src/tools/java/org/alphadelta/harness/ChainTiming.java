@@ -45,11 +45,13 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
 
   /**
    * Returns the {@code adn genesis create} options for this timing, including the account that the
-   * {@link Pacemaker} needs.
+   * {@link Pacemaker} needs. There is no minimum block interval, so that a transfer makes a block
+   * at once.
    */
   public List<String> options(NetworkId network) {
     return List.of(
         "--block-interval-ms", String.valueOf(blockIntervalMillis),
+        "--min-block-interval-ms", "0",
         "--delta-min-alpha-blocks", String.valueOf(DELTA_GATE),
         "--voting-period", String.valueOf(votingPeriod),
         "--notice", String.valueOf(NOTICE),

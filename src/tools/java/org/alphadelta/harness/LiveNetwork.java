@@ -58,8 +58,8 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /**
-   * Creates a devnet whose genesis funds the given accounts as well as the validators. Does not
-   * start any node.
+   * Creates a devnet whose genesis funds the given accounts as well as the validators. It has no
+   * minimum block interval, so a transaction makes a block at once. Does not start any node.
    */
   public static LiveNetwork found(
       Path directory, int validators, long blockIntervalMillis, List<PublicKey> accounts)
@@ -71,6 +71,8 @@ public final class LiveNetwork implements AutoCloseable {
         List.of(
             "--block-interval-ms",
             String.valueOf(blockIntervalMillis),
+            "--min-block-interval-ms",
+            "0",
             "--delta-min-alpha-blocks",
             String.valueOf(ChainTiming.DELTA_GATE)));
   }

@@ -3,6 +3,7 @@ package org.alphadelta.testnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.chain.ChainParameters;
 import picocli.CommandLine.Option;
 
 /**
@@ -31,6 +32,14 @@ final class ChainParameterFlags {
               + "this option nor --keep is given, the chains slow down while the validators "
               + "vote on the upgrade.")
   private Optional<Long> blockInterval = Optional.empty();
+
+  @Option(
+      names = "--min-block-interval-ms",
+      paramLabel = "MS",
+      description =
+          "Minimum time between two Alpha blocks (default: 95 percent of the block interval, or 0 "
+              + "if the chains slow down while the validators vote).")
+  private Optional<Long> minBlockInterval = Optional.empty();
 
   @Option(
       names = "--voting-period",
@@ -118,11 +127,14 @@ final class ChainParameterFlags {
   /**
    * Returns the chain parameters as options for {@code adn genesis create}. If {@code paced} is
    * set, the test triggers each block itself by sending a transfer. The block interval is then set
-   * to its maximum, so that few blocks appear otherwise.
+   * to its maximum, so that few blocks appear otherwise, and there is no minimum by default.
    */
   List<String> arguments(int validators, boolean paced) {
+    long minimum =
+        paced ? 0 : ChainParameters.defaultMinBlockIntervalMillis(blockInterval(validators));
     return List.of(
         "--block-interval-ms", String.valueOf(paced ? MOST_INTERVAL_MS : blockInterval(validators)),
+        "--min-block-interval-ms", String.valueOf(minBlockInterval.orElse(minimum)),
         "--voting-period", String.valueOf(votingPeriod(validators)),
         "--notice", String.valueOf(notice(validators)),
         "--freeze", String.valueOf(freeze),
@@ -136,6 +148,7 @@ final class ChainParameterFlags {
     long interval = blockInterval(validators);
     long least = leastNotice(validators);
     within(lines, "--block-interval-ms", interval, LEAST_INTERVAL_MS, MOST_INTERVAL_MS);
+    minBlockInterval.ifPresent(ms -> within(lines, "--min-block-interval-ms", ms, 0, interval));
     within(lines, "--voting-period", votingPeriod(validators), LEAST_VOTING, MOST_BLOCKS);
     within(lines, "--freeze", freeze, 1, MOST_BLOCKS);
     within(lines, "--delta-min-alpha-blocks", deltaMinAlphaBlocks, 0, MOST_BLOCKS);

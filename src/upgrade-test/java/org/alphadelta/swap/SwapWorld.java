@@ -64,7 +64,8 @@ final class SwapWorld {
   static final long HEIGHT = 40;
   static final long MIN_ALPHA_BLOCKS = 3;
 
-  private static final ChainParameters CHAIN = new ChainParameters(400, 25, 12, 5, 1000, 0, 10);
+  private static final ChainParameters CHAIN =
+      new ChainParameters(400, 25, 12, 5, 1000, 0, 10, 0, 0, 0);
 
   private final List<KeyPair> keys = new ArrayList<>();
   private final Map<Question, Boolean> verdicts = new ConcurrentHashMap<>();

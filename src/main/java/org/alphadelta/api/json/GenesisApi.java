@@ -117,25 +117,33 @@ public interface GenesisApi {
 
   /**
    * A chain's parameters. Most of them are periods in the life of an upgrade proposal, measured in
-   * Alpha blocks. The transfer fee is in credits, the chain's currency.
+   * Alpha blocks. Fees are in credits, the chain's currency. A transfer pays {@code transfer_fee},
+   * plus {@code memo_byte_fee} for each byte of its memo, plus {@code new_account_fee} if its
+   * recipient has no account yet. The minimum block interval binds only Alpha.
    */
   record ParametersJson(
       @Numeric long blockIntervalMillis,
+      @Numeric long minBlockIntervalMillis,
       @Numeric long votingPeriod,
       @Numeric long notice,
       @Numeric long freeze,
       @Numeric long horizon,
       @Numeric long resubmissionPause,
-      long transferFee) {
+      long transferFee,
+      long memoByteFee,
+      long newAccountFee) {
     static ParametersJson of(ChainParameters p) {
       return new ParametersJson(
           p.blockIntervalMillis(),
+          p.minBlockIntervalMillis(),
           p.votingPeriod(),
           p.notice(),
           p.freeze(),
           p.horizon(),
           p.resubmissionPause(),
-          p.transferFee());
+          p.transferFee(),
+          p.memoByteFee(),
+          p.newAccountFee());
     }
   }
 

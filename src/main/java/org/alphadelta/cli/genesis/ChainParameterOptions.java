@@ -1,5 +1,6 @@
 package org.alphadelta.cli.genesis;
 
+import java.util.Optional;
 import org.alphadelta.core.chain.ChainParameters;
 import picocli.CommandLine.Option;
 
@@ -12,6 +13,15 @@ final class ChainParameterOptions {
           "Time to wait before proposing an empty block (default: ${DEFAULT-VALUE}). The "
               + "Delta chain waits at least one second.")
   private long blockInterval = 2_000;
+
+  @Option(
+      names = "--min-block-interval-ms",
+      paramLabel = "MS",
+      description =
+          "Minimum time between two Alpha blocks, at most --block-interval-ms (default: 95 "
+              + "percent of it). With 0, traffic can shorten every period that is counted in "
+              + "blocks; use that only for tests and benchmarks.")
+  private Optional<Long> minBlockInterval = Optional.empty();
 
   @Option(
       names = "--voting-period",
@@ -55,8 +65,23 @@ final class ChainParameterOptions {
   @Option(
       names = "--transfer-fee",
       paramLabel = "CREDITS",
-      description = "Flat fee per transfer (default: ${DEFAULT-VALUE}).")
+      description = "Fee that every transfer pays (default: ${DEFAULT-VALUE}).")
   private long transferFee = 1;
+
+  @Option(
+      names = "--memo-byte-fee",
+      paramLabel = "CREDITS",
+      description =
+          "Additional fee for each byte of a transfer's memo (default: ${DEFAULT-VALUE}).")
+  private long memoByteFee = 1;
+
+  @Option(
+      names = "--new-account-fee",
+      paramLabel = "CREDITS",
+      description =
+          "Additional fee of a transfer whose recipient has no account yet (default: "
+              + "${DEFAULT-VALUE}).")
+  private long newAccountFee = 100;
 
   @Option(
       names = "--delta-min-alpha-blocks",
@@ -68,7 +93,16 @@ final class ChainParameterOptions {
 
   ChainParameters parameters() {
     return new ChainParameters(
-        blockInterval, votingPeriod, notice, freeze, horizon, resubmissionPause, transferFee);
+        blockInterval,
+        votingPeriod,
+        notice,
+        freeze,
+        horizon,
+        resubmissionPause,
+        transferFee,
+        minBlockInterval.orElse(ChainParameters.defaultMinBlockIntervalMillis(blockInterval)),
+        memoByteFee,
+        newAccountFee);
   }
 
   long deltaMinAlphaBlocks() {

@@ -1,5 +1,7 @@
 package org.alphadelta.core.chain;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -17,7 +19,13 @@ import org.alphadelta.core.codec.FieldType;
  * @param horizon the maximum number of blocks between a proposal's inclusion and its activation
  * @param resubmissionPause the number of blocks that a proposer must wait after its last proposal
  *     closed
- * @param transferFee the flat fee of a transfer, in credits
+ * @param transferFee the fee that every transfer pays, in credits
+ * @param minBlockIntervalMillis the least time between two Alpha blocks, from 0 (no minimum) to
+ *     {@code blockIntervalMillis}. It keeps traffic from shortening the periods. Validators enforce
+ *     it by delaying their prevotes, so it is not a rule of block validity. Delta ignores it.
+ * @param memoByteFee the additional fee for each byte of a transfer's memo, in credits
+ * @param newAccountFee the additional fee of a transfer that creates its recipient's account, in
+ *     credits
  */
 public record ChainParameters(
     long blockIntervalMillis,
@@ -26,7 +34,10 @@ public record ChainParameters(
     long freeze,
     long horizon,
     long resubmissionPause,
-    long transferFee)
+    long transferFee,
+    long minBlockIntervalMillis,
+    long memoByteFee,
+    long newAccountFee)
     implements Canonical {
   public static final Codec<ChainParameters> CODEC =
       Codec.of(
@@ -40,6 +51,13 @@ public record ChainParameters(
           Field.of(5, "horizon", FieldType.UINT64, ChainParameters::horizon),
           Field.of(6, "resubmission_pause", FieldType.UINT64, ChainParameters::resubmissionPause),
           Field.of(7, "transfer_fee", FieldType.UINT64, ChainParameters::transferFee),
+          Field.of(
+              8,
+              "min_block_interval_millis",
+              FieldType.UINT64,
+              ChainParameters::minBlockIntervalMillis),
+          Field.of(9, "memo_byte_fee", FieldType.UINT64, ChainParameters::memoByteFee),
+          Field.of(10, "new_account_fee", FieldType.UINT64, ChainParameters::newAccountFee),
           ChainParameters::new);
 
   public ChainParameters {
@@ -62,13 +80,30 @@ public record ChainParameters(
               + ", horizon "
               + horizon);
     }
-    if (resubmissionPause < 0 || transferFee < 0) {
-      throw new IllegalArgumentException(
-          "resubmission pause and transfer fee must not be negative, found "
-              + resubmissionPause
-              + ", "
-              + transferFee);
-    }
+    checkArgument(
+        minBlockIntervalMillis >= 0 && minBlockIntervalMillis <= blockIntervalMillis,
+        "the minimum block interval must be from 0 to the block interval of %s ms, found %s ms",
+        blockIntervalMillis,
+        minBlockIntervalMillis);
+    checkArgument(
+        resubmissionPause >= 0,
+        "the resubmission pause must not be negative, found %s",
+        resubmissionPause);
+    checkArgument(
+        transferFee >= 0 && memoByteFee >= 0 && newAccountFee >= 0,
+        "fees must not be negative, found %s per transfer, %s per memo byte and %s per new account",
+        transferFee,
+        memoByteFee,
+        newAccountFee);
+  }
+
+  /**
+   * Returns the default minimum block interval for a block interval, both in milliseconds. It is 95
+   * % of the block interval, rounded up. No period may pass in less than 90 % of its stated time,
+   * and the rest is a margin for clocks that run at different rates.
+   */
+  public static long defaultMinBlockIntervalMillis(long blockIntervalMillis) {
+    return blockIntervalMillis - blockIntervalMillis / 20;
   }
 
   @Override

@@ -239,6 +239,31 @@ public abstract class Codec<T> {
         List.of(a, b, c, d, e, f, g, h, i));
   }
 
+  /** Creates a codec for a type with 10 fields. */
+  public static <T, A, B, C, D, E, F, G, H, I, J> Codec<T> of(
+      String type,
+      int cap,
+      Field<T, A> a,
+      Field<T, B> b,
+      Field<T, C> c,
+      Field<T, D> d,
+      Field<T, E> e,
+      Field<T, F> f,
+      Field<T, G> g,
+      Field<T, H> h,
+      Field<T, I> i,
+      Field<T, J> j,
+      Constructors.Of10<T, A, B, C, D, E, F, G, H, I, J> make) {
+    return made(
+        type,
+        cap,
+        r ->
+            make.of(
+                r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i),
+                r.of(j)),
+        List.of(a, b, c, d, e, f, g, h, i, j));
+  }
+
   /** Creates a codec for a type with 11 fields. */
   public static <T, A, B, C, D, E, F, G, H, I, J, K> Codec<T> of(
       String type,

@@ -67,6 +67,12 @@ public final class Constructors {
     T of(A a, B b, C c, D d, E e, F f, G g, H h, I i);
   }
 
+  /** A constructor with 10 arguments. */
+  @FunctionalInterface
+  public interface Of10<T, A, B, C, D, E, F, G, H, I, J> {
+    T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j);
+  }
+
   /** A constructor with 11 arguments. */
   @FunctionalInterface
   public interface Of11<T, A, B, C, D, E, F, G, H, I, J, K> {

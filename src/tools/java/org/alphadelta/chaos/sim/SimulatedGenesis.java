@@ -160,7 +160,8 @@ record SimulatedGenesis(
 
   private static GenesisParameters parameters(
       int generation, ChainKind kind, Committee members, long deltaMin) {
-    var chain = new ChainParameters(100, VOTING, FREEZE + members.size(), FREEZE, 10_000, 1, 1);
+    var chain =
+        new ChainParameters(100, VOTING, FREEZE + members.size(), FREEZE, 10_000, 1, 1, 0, 0, 0);
     List<GenesisAccount> accounts =
         members.keys().stream().map(k -> new GenesisAccount(k, BALANCE)).toList();
     return GenesisParameters.of(NETWORK, generation, kind, chain, deltaMin, members, accounts);
