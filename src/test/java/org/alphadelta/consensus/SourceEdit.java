@@ -16,12 +16,14 @@ import java.util.stream.Stream;
  * breaks are ignored.
  */
 public record SourceEdit(Class<?> in, String found, String instead) {
-  private static final Path SOURCES = Path.of("src", "main", "java");
+  private static final Path MAIN = Path.of("src", "main", "java");
+  private static final Path UPGRADE = Path.of("src", "upgrade", "java");
 
   /** Returns the unedited source of a class. */
   public static String source(Class<?> of) {
+    String file = of.getName().replace('.', '/') + ".java";
     try {
-      return Files.readString(SOURCES.resolve(of.getName().replace('.', '/') + ".java"));
+      return Files.readString((Files.exists(MAIN.resolve(file)) ? MAIN : UPGRADE).resolve(file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -7,8 +7,6 @@ import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +51,7 @@ public final class EditedProduct extends ClassLoader {
       String before = sources.computeIfAbsent(edit.in(), SourceEdit::source);
       sources.put(edit.in(), edit.applied(before));
     }
-    return new EditedProduct(compiled(sources));
+    return new EditedProduct(sources.isEmpty() ? Map.of() : compiled(sources));
   }
 
   @Override
@@ -92,26 +90,14 @@ public final class EditedProduct extends ClassLoader {
     sources.forEach((in, text) -> units.add(new Source(in, text)));
     StringWriter errors = new StringWriter();
     try (Memory memory = new Memory(compiler.getStandardFileManager(null, null, null))) {
-      List<String> options = List.of("-proc:none", "-nowarn", "-cp", classPath());
+      List<String> options =
+          List.of("-proc:none", "-nowarn", "-cp", System.getProperty("java.class.path"));
       if (!compiler.getTask(errors, memory, null, options, null, units).call()) {
         throw new IllegalStateException("an edited source does not compile: " + errors);
       }
       return memory.classes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  /**
-   * The class path holds only the real production classes, because no edited class refers to a
-   * library.
-   */
-  private static String classPath() {
-    try {
-      return Path.of(Engine.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-          .toString();
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
     }
   }
 
