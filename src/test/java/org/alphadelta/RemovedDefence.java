@@ -13,17 +13,162 @@ import org.alphadelta.consensus.SourceEdit;
 enum RemovedDefence {
   // Genesis downloads
 
+  GENESIS_QUORUM(
+      "genesis.AttestationTallyTest",
+      edit(
+          "genesis.AttestationTally",
+          "Quorum.governance(answer.by().size(), total)",
+          "2 * answer.by().size() > total")),
+  GENESIS_SIGNATURE(
+      "genesis.AttestationTallyTest",
+      edit("genesis.AttestationTally", "if (!signed.verify(verifier))", "if (false)")),
+  GENESIS_PINNED_GOVERNORS(
+      "genesis.AttestationTallyTest",
+      edit(
+          "genesis.AttestationTally",
+          "if (!pins.governors().contains(attestation.governor()))",
+          "if (false)")),
+  GENESIS_SYBILS_COST_NO_SIGNATURE_CHECK(
+      "genesis.AttestationTallyTest",
+      edit(
+          "genesis.AttestationTally",
+          "return pins.governors().contains(attestation.governor()) &&",
+          "return")),
+  GENESIS_GENERATION(
+      "genesis.AttestationTallyTest",
+      edit(
+          "genesis.AttestationTally",
+          "if (pair.network() != pins.network() || pair.generation() != pins.generation())",
+          "if (false)")),
+  GENESIS_DOUBLE_SIGNER(
+      "genesis.AttestationTallyTest",
+      edit("genesis.AttestationTally", ".filter(e -> !conflicts.containsKey(e.getKey()))", "")),
   GENESIS_CHUNK_HASH(
       "genesis.DownloadTest",
       edit("genesis.Download", "if (!found.equals(attested))", "if (false)")),
+  GENESIS_UNASKED_CHUNK(
+      "genesis.DownloadTest", edit("genesis.Download", "!requests.expects(from, piece) ||", "")),
+  GENESIS_LIAR_BANNED(
+      "actor.genesis.GenesisFetcherTest#aPeerThatSendsAWrongChunkIsLeftAndNotAskedAgainWhenItComesBack",
+      edit("actor.genesis.GenesisSearch", "badPeers.put(from.nodeKey(), why);", "")),
+  GENESIS_SEVERAL_PEERS_AT_ONCE(
+      "genesis.DownloadTest",
+      edit(
+          "genesis.ChunkRequests", "int room = width - fetching();", "int room = 1 - fetching();")),
+  GENESIS_MORE_PEERS_AFTER_TIMEOUT(
+      "genesis.DownloadTest",
+      edit("genesis.ChunkRequests", "width = Math.min(MAX_WIDTH, WIDENING * width);", "")),
+  GENESIS_FITS_THE_HEAP(
+      "actor.genesis.GenesisSearchTest",
+      edit("actor.genesis.GenesisSearch", "if (shortage.isPresent())", "if (false)")),
+  GENESIS_ONE_ANSWER_AT_A_TIME(
+      "actor.genesis.GenesisStoreTest#aPeerGetsItsNextAnswerWhenTheLastOneHasLeftAndOthersDoNotWaitForIt",
+      edit("actor.genesis.GenesisServer", "if (waiting.size() == 1)", "if (true)")),
+  GENESIS_DELTA_NAMES_ALPHA(
+      "genesis.GenesisGeneratorTest",
+      edit(
+          "genesis.GenesisGenerator",
+          ".or(() -> same(kind, \"anchor\", is.anchor(), wanted.anchor()))",
+          "")),
+  GENESIS_STORED_CHUNK_HASH(
+      "actor.genesis.GenesisFetcherTest#afterARestartOnlyWhatIsMissingOrDamagedIsAskedFor",
+      edit("store.genesis.ChunkFiles", "Manifest.chunkHash(content).equals(chunk)", "true")),
+  GENESIS_CACHE_ATTESTED(
+      "actor.genesis.GenesisFetcherTest#rejectsACacheWithTooFewAttestations",
+      edit("genesis.CachedGenesisCheck", "return agreed ?", "return true ?")),
+  GENESIS_CACHE_PINNED(
+      "actor.genesis.GenesisFetcherTest#rejectsACacheOlderThanThePinnedGeneration",
+      edit(
+          "genesis.CachedGenesisCheck",
+          "if (unsound.isPresent() || attestations.isEmpty()) { return unsound;",
+          "if (true) { return Optional.empty();")),
+  GENESIS_PARAMETERS_FROM_PEERS(
+      "actor.genesis.GenesisStoreTest#aLyingPeersParametersAreNotStoredAndAnHonestPeersAre",
+      edit("actor.genesis.ParameterFetches", "answer.cid().names(answer.content())", "true")),
+  GENESIS_PARAMETERS_FROM_DISK(
+      "store.disk.CachesTest#parametersAreFoundByTheirContentIdAndCheckedOnEveryRead",
+      edit("store.genesis.ParameterStore", "if (cid.names(content))", "if (true)")),
 
   // State chunks
 
   CHUNK_HASH(
-      "ledger.tree.StatePartitionerTest",
+      "ledger.tree.StatePartitionerTest#aPartRefusesEveryOtherChunk",
       edit("ledger.tree.StatePart", "return node.hash().equals(hash)", "return true")),
+  CHUNK_HASH_OVER_SOCKETS(
+      "chaos.AccountsJoinIT#aPeerThatSendsForgedAccountsIsNotAskedAgainAndOthersSendTheRightOnes",
+      edit("ledger.tree.StatePart", "return node.hash().equals(hash)", "return true")),
+  CHUNK_ORDER(
+      "ledger.tree.StatePartitionerTest#aPartRefusesEveryOtherChunk",
+      edit("ledger.tree.StatePart", "|| !StateChunk.ascend(leaves)", "")),
+  CHUNK_PLACE(
+      "actor.genesis.DishonestStatePeerTest#aTreeThatMisplacesRealChunksIsUnusableAndItsHonestServerStays",
+      edit("ledger.tree.StatePart", "astray.isPresent() ||", "")),
+  CHUNK_CHECKED_ON_ARRIVAL(
+      "actor.genesis.DishonestStatePeerTest#aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack",
+      edit("actor.genesis.StateDownload", "&& !chunk.hashesTo(hash)", "&& false")),
+  CHUNK_MISPLACED_IS_NOT_THE_PEERS_FAULT(
+      "actor.genesis.DishonestStatePeerTest#aTreeThatMisplacesRealChunksIsUnusableAndItsHonestServerStays",
+      edit("actor.genesis.StateDownload", "&& !chunk.hashesTo(hash)", "")),
+  CHUNK_CHECKED_ON_DISK(
+      "actor.genesis.DishonestStatePeerTest#aStoredChunkWithOtherContentIsFetchedAgainForAGenesis",
+      edit("actor.genesis.StateDownload", "one.hashesTo(part.hash())", "true")),
+  CHUNK_UNASKED(
+      "actor.genesis.DishonestStatePeerTest#aChunkThatNobodyAskedForIsNotRead",
+      edit("actor.genesis.StateDownload", "if (!requests.expects(from, piece))", "if (false)")),
+  CHUNK_LIAR_BANNED(
+      "actor.genesis.DishonestStatePeerTest#aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack",
+      edit("actor.genesis.StateFetcher", "badPeers.add(from.nodeKey());", "")),
+  CHUNK_OUTLINE_ROOT(
+      "actor.genesis.DishonestStatePeerTest#aPeerThatSendsTheOutlineOfAnotherTreeIsDropped",
+      edit("actor.genesis.StateDownload", "|| !all.isOf(tree)", "")),
+  CHUNK_SLOW_OUTLINE_REPLACED(
+      "actor.genesis.DishonestStatePeerTest#anOutlineWhoseChunksNobodySendsIsReplaced",
+      edit("actor.genesis.StateDownload", "askForAnother(peers);", "")),
+  ACCOUNTS_COUNT(
+      "actor.genesis.DishonestStatePeerTest#accountsBeyondTheCountOfTheGenesisAreUnusable",
+      edit("genesis.AccountsCheck", "return count == expected.count()", "return true")),
+  ACCOUNTS_ADDRESS(
+      "actor.genesis.DishonestStatePeerTest#aKeyThatIsNoAddressIsUnusable",
+      edit("genesis.AccountsCheck", "Address.parse(network, entry.key().utf8());", "")),
+  ACCOUNTS_SEQUENCE(
+      "actor.genesis.DishonestStatePeerTest#anAccountThatHasAlreadySentATransactionIsUnusable",
+      edit("genesis.AccountsCheck", "|| account.nextSequence() != 0", "")),
+  ACCOUNTS_SUPPLY(
+      "actor.genesis.DishonestStatePeerTest#balancesThatOverflowTogetherAreUnusable",
+      edit("genesis.AccountsCheck", "supply += account.balance();", "")),
 
-// Snapshots
+  // Snapshots
+
+  SNAPSHOT_CHECKED(
+      "actor.genesis.DishonestStatePeerTest#aForgedSnapshotIsRefusedThoughItsPeerServesItsState",
+      edit(
+          "actor.genesis.SnapshotSearch",
+          "Offer offer = new Offer(",
+          "wrong = Optional.empty(); Offer offer = new Offer(")),
+  SNAPSHOT_CHECKED_OVER_SOCKETS(
+      "chaos.SnapshotJoinIT#aSnapshotThatTheCommitteeDidNotCertifyIsNotBegunWith",
+      edit(
+          "actor.genesis.SnapshotSearch",
+          "Offer offer = new Offer(",
+          "wrong = Optional.empty(); Offer offer = new Offer(")),
+  SNAPSHOT_ANCHOR(
+      "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+      edit("ledger.sync.PairSnapshot", "anchor >= alpha.header().height()", "true")),
+  SNAPSHOT_ONE_OFFER_PER_REQUEST(
+      "actor.genesis.DishonestStatePeerTest#onlyOneOfferIsReadPerRequest",
+      edit(
+          "actor.genesis.SnapshotSearch",
+          "!unanswered.remove(from) ||",
+          "(unanswered.remove(from) && false) ||")),
+  SNAPSHOT_WITHHOLDER_RANKS_LOWER(
+      "actor.genesis.DishonestStatePeerTest#aSnapshotWhoseStateIsWithheldGivesWayToALowerOne",
+      edit("actor.genesis.SnapshotSearch", "+ givenUp.getOrDefault(from.nodeKey(), 0)", "")),
+  SNAPSHOT_NEW_KEY_RANKS_LOWER(
+      "actor.genesis.DishonestStatePeerTest#aPeerThatWithholdsItsStateUnderEverNewKeysGivesWayToo",
+      edit("actor.genesis.SnapshotSearch", "abandoned++;", "")),
+  SNAPSHOT_CHUNKS_IN_PLACE(
+      "actor.genesis.DishonestStatePeerTest#aCertifiedSnapshotThatMisplacesChunksGivesWayToALowerOne",
+      edit("actor.genesis.SnapshotSearch", "download.mismatch(part, chunk)", "Optional.empty()")),
 
 // Proofs and certificates
 

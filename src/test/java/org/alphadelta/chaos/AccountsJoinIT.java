@@ -30,6 +30,7 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateNode;
@@ -137,33 +138,41 @@ class AccountsJoinIT {
   }
 
   @Test
-  void theAccountsComeFromSeveralPeersAndOneThatSendsWrongOnesIsNotAskedAgain() throws IOException {
+  void aPeerThatSendsForgedAccountsIsNotAskedAgainAndOthersSendTheRightOnes() throws IOException {
     GenesisPair pair = pair(NetworkId.TESTNET);
-    List<GenesisPeer> honest = List.of(peer(pair, honest()), peer(pair, honest()));
+    Set<WireClient> liedTo = ConcurrentHashMap.newKeySet();
     GenesisPeer.Conduct right = honest();
     GenesisPeer liar =
         peer(
             pair,
             (message, joiner) -> {
               if (message instanceof StateMessage.ChunkRequest ask) {
-                StateOutline outline = served().outline(ask.tree()).orElseThrow();
-                Bytes other =
-                    outline.parts().stream()
-                        .filter(part -> !part.hash().equals(ask.part()))
-                        .findFirst()
-                        .flatMap(part -> served().encodedChunk(part.hash()))
-                        .orElseThrow();
-                joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), other));
+                liedTo.add(joiner);
+                Bytes forged = withOneRichAccount(served().encodedChunk(ask.part()).orElseThrow());
+                joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), forged));
               } else {
                 right.answer(message, joiner);
               }
             });
+    peer(pair, honest()).after(liar);
+    peer(pair, honest()).after(liar);
+
     join(pair);
+
+    assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
     assertThat(joined().has(NetworkId.TESTNET, accounts(pair))).isTrue();
-    assertThat(joined().missing(served().outline(accounts(pair).root()).orElseThrow())).isEmpty();
-    assertThat(honest)
-        .anySatisfy(p -> assertThat(p.heard(StateMessage.ChunkRequest.class)).isNotEmpty());
-    assertThat(liar.heard(StateMessage.ChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
+    for (StatePart part : served().outline(accounts(pair).root()).orElseThrow().parts()) {
+      assertThat(joined().encodedChunk(part.hash())).isEqualTo(served().encodedChunk(part.hash()));
+    }
+  }
+
+  /** Forges a chunk that only its hash gives away: the keys and their order stay right. */
+  private static Bytes withOneRichAccount(Bytes chunk) {
+    List<StateChunk.Entry> entries =
+        new ArrayList<>(StateChunk.CODEC.decode(chunk).toOptional().orElseThrow().entries());
+    entries.set(
+        0, new StateChunk.Entry(entries.getFirst().key(), new Account(1_000_000, 0).canonical()));
+    return new StateChunk(entries).canonical();
   }
 
   @Test
@@ -211,23 +220,31 @@ class AccountsJoinIT {
           part.check(served().chunk(part).orElseThrow()).node().orElseThrow(), part.depth(), small);
     }
     joined().write(new StateOutline(List.copyOf(small.keySet())));
+    GenesisPeer slow =
+        peer(
+            pair,
+            (message, joiner) -> {
+              if (message instanceof StateMessage.ChunkRequest ask) {
+                LockSupport.parkNanos(Duration.ofMillis(500).toNanos()); // The delay is the attack.
+                Bytes content =
+                    small.entrySet().stream()
+                        .filter(one -> one.getKey().hash().equals(ask.part()))
+                        .map(one -> one.getValue().canonical())
+                        .findAny()
+                        .orElse(Bytes.EMPTY);
+                joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), content));
+              }
+            });
     peer(
         pair,
-        (message, joiner) -> {
-          if (message instanceof StateMessage.ChunkRequest ask) {
-            LockSupport.parkNanos(Duration.ofMillis(500).toNanos()); // The delay is the attack.
-            Bytes content =
-                small.entrySet().stream()
-                    .filter(one -> one.getKey().hash().equals(ask.part()))
-                    .map(one -> one.getValue().canonical())
-                    .findAny()
-                    .orElse(Bytes.EMPTY);
-            joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), content));
-          }
-        });
-    peer(pair, honest());
+        GenesisPeer.holding(
+            StateMessage.OutlineRequest.class,
+            () -> !slow.heard(StateMessage.ChunkRequest.class).isEmpty(),
+            honest()));
 
     join(pair);
+
+    assertThat(slow.heard(StateMessage.ChunkRequest.class)).isNotEmpty();
   }
 
   /** Splits a part until the tree has 256 parts, which is finer than any honest peer's outline. */
@@ -258,18 +275,6 @@ class AccountsJoinIT {
           .contains("genesis-impossible-accounts");
     }
     assertThat(joined().has(NetworkId.TESTNET, accounts(pair))).isFalse();
-  }
-
-  @Test
-  void aChunkThatWasHereBeforeTheDownloadIsProvenToo() throws IOException {
-    GenesisPair pair = pair(NetworkId.TESTNET);
-    List<StatePart> parts = served().outline(accounts(pair).root()).orElseThrow().parts();
-    joined().write(parts.getFirst(), served().chunk(parts.getLast()).orElseThrow());
-    peer(pair, honest());
-    try (SocketJoiner joiner = joiner(pair)) {
-      assertThat(joiner.awaits(GenesisFetcher.Contradicted.class, PATIENCE).reason())
-          .contains("state-wrong-chunk");
-    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,7 +12,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisSource;
@@ -94,9 +99,14 @@ class ByzantineGenesisIT {
 
   /** Returns a peer that sends all attestations and leaves chunk requests to {@code chunks}. */
   private static GenesisPeer.Conduct attesting(GenesisPeer.Conduct chunks) {
+    return attesting(ALL, chunks);
+  }
+
+  private static GenesisPeer.Conduct attesting(
+      List<SignedAttestation> attestations, GenesisPeer.Conduct chunks) {
     return (message, joiner) -> {
       if (message instanceof GenesisMessage.AttestationsRequest) {
-        joiner.send(new GenesisMessage.Attestations(ALL));
+        joiner.send(new GenesisMessage.Attestations(attestations));
       } else if (message instanceof GenesisMessage.GenesisChunkRequest) {
         chunks.answer(message, joiner);
       }
@@ -160,6 +170,9 @@ class ByzantineGenesisIT {
       peer(GenesisPeer.honest(WRONG, ownGovernors()));
     }
     try (SocketJoiner joiner = joiner()) {
+      await()
+          .atMost(PATIENCE)
+          .until(() -> peers.stream().allMatch(ByzantineGenesisIT::wasAskedToAttest));
       joiner.awaits(GenesisFetcher.Progress.class, PATIENCE);
       assertThat(joiner.staysUnverified(Duration.ofSeconds(5))).isTrue();
       assertThat(joiner.awaitsProgress("", PATIENCE)).isEqualTo("0 of 5 needed");
@@ -187,8 +200,28 @@ class ByzantineGenesisIT {
       mute.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
       peer(attesting(SILENT));
     }
-    peer(GenesisPeer.honest(RIGHT, ALL));
+    List<GenesisPeer> silent = List.copyOf(peers);
+    peer(
+        honestOnce(
+            () -> silent.stream().filter(ByzantineGenesisIT::wasAskedForAChunk).count() > 8, ALL));
     joins(AMONG_HUNDREDS);
+  }
+
+  /** Returns an honest peer that sends no chunk before the attackers have had their turn. */
+  private static GenesisPeer.Conduct honestOnce(
+      BooleanSupplier attacked, List<SignedAttestation> attestations) {
+    return GenesisPeer.holding(
+        GenesisMessage.GenesisChunkRequest.class,
+        attacked,
+        GenesisPeer.honest(RIGHT, attestations));
+  }
+
+  private static boolean wasAskedForAChunk(GenesisPeer peer) {
+    return !peer.heard(GenesisMessage.GenesisChunkRequest.class).isEmpty();
+  }
+
+  private static boolean wasAskedToAttest(GenesisPeer peer) {
+    return !peer.heard(GenesisMessage.AttestationsRequest.class).isEmpty();
   }
 
   /** Two of the seven governors may lie; their nodes do everything that a server can do wrong. */
@@ -197,18 +230,33 @@ class ByzantineGenesisIT {
     List<SignedAttestation> two = Pairs.attestations(WRONG, 6, 7);
     GenesisPair next =
         Pairs.pair(1, Actors.committee(7, 0), 1000, java.util.Optional.of(RIGHT.id().alpha()));
-    peer(attesting(GenesisPeer.honest(WRONG, ALL)));
-    GenesisPeer wrong = peer(attesting(ByzantineGenesisIT::neverRight));
-    peer(GenesisPeer.honest(WRONG, two));
-    peer(GenesisPeer.honest(RIGHT, Pairs.attestations(next, 1, 7)));
+    Set<WireClient> liedTo = ConcurrentHashMap.newKeySet();
+    GenesisPeer other = peer(attesting(GenesisPeer.honest(WRONG, ALL)));
+    GenesisPeer wrong =
+        peer(
+            attesting(
+                (ask, joiner) -> {
+                  liedTo.add(joiner);
+                  neverRight(ask, joiner);
+                }));
+    GenesisPeer split = peer(GenesisPeer.honest(WRONG, two));
+    GenesisPeer replaying = peer(attesting(Pairs.attestations(next, 1, 7), SILENT));
     GenesisPeer huge = peer(attesting(ByzantineGenesisIT::endless));
-    peer(attesting(ByzantineGenesisIT::slow));
-    peer(attesting(SILENT));
+    GenesisPeer slow = peer(attesting(ByzantineGenesisIT::slow));
+    GenesisPeer silent = peer(attesting(SILENT));
     peer(SILENT);
-    peer(GenesisPeer.honest(RIGHT, Pairs.attestations(RIGHT, 1, 5)));
+    BooleanSupplier allHaveActed =
+        () ->
+            Stream.of(split, replaying).allMatch(ByzantineGenesisIT::wasAskedToAttest)
+                && Stream.of(other, wrong, huge, slow, silent)
+                    .allMatch(ByzantineGenesisIT::wasAskedForAChunk)
+                && Stream.of(wrong, huge).allMatch(GenesisPeer::wasDropped);
+    peer(honestOnce(allHaveActed, Pairs.attestations(RIGHT, 1, 5)));
+
     joins(PATIENCE);
-    assertThat(wrong.heard(GenesisMessage.GenesisChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
-    assertThat(huge.heard(GenesisMessage.GenesisChunkRequest.class)).hasSizeLessThanOrEqualTo(1);
+
+    assertThat(allHaveActed.getAsBoolean()).isTrue();
+    assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
   }
 
   /**

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -7,11 +9,14 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
@@ -46,6 +51,9 @@ public final class GenesisPeer implements AutoCloseable {
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final Queue<PeerMessage> heard = new ConcurrentLinkedQueue<>();
 
+  private final CompletableFuture<Void> dropped = new CompletableFuture<>();
+  private volatile CompletableFuture<Void> admission = CompletableFuture.completedFuture(null);
+
   /** Listens on a free port of an address of this machine. */
   public GenesisPeer(InetAddress address, GenesisPairId pair, Conduct conduct) throws IOException {
     this.server = new ServerSocket();
@@ -77,6 +85,35 @@ public final class GenesisPeer implements AutoCloseable {
     };
   }
 
+  /** Delays the answers to one type of request, so that attackers get their turn first. */
+  static Conduct holding(Class<? extends PeerMessage> type, BooleanSupplier until, Conduct then) {
+    return (message, joiner) -> {
+      if (type.isInstance(message)) {
+        await()
+            .dontCatchUncaughtExceptions()
+            .pollInSameThread()
+            .pollDelay(Duration.ZERO)
+            .atMost(Duration.ofMinutes(3))
+            .until(until::getAsBoolean);
+      }
+      then.answer(message, joiner);
+    };
+  }
+
+  /**
+   * Completes no handshake until the joiner has dropped an attacker. The joiner thus has nobody
+   * else to ask.
+   */
+  GenesisPeer after(GenesisPeer attacker) {
+    admission = attacker.dropped;
+    return this;
+  }
+
+  /** Returns whether a connection has ended after its handshake. */
+  boolean wasDropped() {
+    return dropped.isDone();
+  }
+
   private void accept() {
     while (!server.isClosed()) {
       try {
@@ -90,11 +127,16 @@ public final class GenesisPeer implements AutoCloseable {
   }
 
   private void serve(Socket socket) {
+    admission.join();
     try (WireClient joiner = WireClient.accept(socket, network, nodeKey, tls)) {
-      while (true) {
-        PeerMessage message = joiner.next();
-        heard.add(message);
-        conduct.answer(message, joiner);
+      try {
+        while (true) {
+          PeerMessage message = joiner.next();
+          heard.add(message);
+          conduct.answer(message, joiner);
+        }
+      } finally {
+        dropped.complete(null);
       }
     } catch (IOException hungUp) {
       // A joiner leaves when it has what it wants, or does not like what it got.
@@ -118,6 +160,7 @@ public final class GenesisPeer implements AutoCloseable {
 
   @Override
   public void close() {
+    dropped.complete(null);
     try {
       server.close();
       for (Socket socket : open) {

@@ -268,38 +268,23 @@ class SnapshotJoinIT {
     return TestChains.certify(chains.alpha.chain(), block, signers);
   }
 
-  /** The forged snapshot is the highest, so the joiner would prefer it. */
+  /** The liar serves the forged state, and is the only peer until the joiner drops it. */
   @Test
   void aSnapshotThatTheCommitteeDidNotCertifyIsNotBegunWith() throws IOException {
     more(10);
     PairSnapshot right = snapshot();
     ChainHead then = chains.alpha;
     more(1);
-    StateSnapshot later =
-        StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty());
-    CertifiedBlock forged =
-        new CertifiedBlock(later.block().block(), right.alpha().block().certificate());
-    peer(
-        new PairSnapshot(
-            new StateSnapshot(forged, later.trees(), Optional.empty()), right.delta()));
-    peer(right);
-    assertJoinsAt(then);
-  }
+    PairSnapshot later = snapshot();
+    CertifiedBlock alone = certified(later.alpha().header(), List.of(Actors.v(1)));
+    GenesisPeer liar =
+        peer(new PairSnapshot(Records.with(later.alpha(), "block", alone), later.delta()));
+    peer(right).after(liar);
 
-  /** The unavailable snapshot is certified and the highest, so the joiner tries it first. */
-  @Test
-  void aSnapshotWhoseStateNobodySendsIsGivenUpForALowerOne() throws IOException {
-    more(10);
-    PairSnapshot right = snapshot();
-    ChainHead then = chains.alpha;
-    more(1);
-    peer(
-        new PairSnapshot(
-            StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty()),
-            StateSnapshot.of(
-                chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty())));
-    peer(right);
     assertJoinsAt(then);
+
+    assertThat(liar.heard(StateMessage.SnapshotRequest.class)).hasSize(1);
+    assertThat(liar.heard(StateMessage.OutlineRequest.class)).isEmpty();
   }
 
   /**

@@ -18,6 +18,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.wire.StateMessage;
 
@@ -27,7 +28,8 @@ import org.alphadelta.wire.StateMessage;
  *
  * <p>If the download stalls, for example because peers have moved on to a newer snapshot, the
  * search restarts and reuses unchanged chunks. A peer whose snapshot stalled gets a lower priority,
- * because anyone can offer a snapshot and then withhold its data.
+ * because anyone can offer a snapshot and then withhold its data. So does a peer that connected
+ * after a stall, because it may be the same peer with a new key.
  */
 final class SnapshotSearch {
   /**
@@ -55,6 +57,11 @@ final class SnapshotSearch {
   private final boolean needsPeers;
   private final Set<PeerConnection> unanswered = new HashSet<>();
   private final Map<PublicKey, Integer> givenUp = new HashMap<>();
+
+  /** For each connection, the number of snapshots that were abandoned before it opened. */
+  private final Map<PeerConnection, Integer> openedAfter = new HashMap<>();
+
+  private int abandoned;
   private Optional<Offer> best = Optional.empty();
   private List<StateDownload> downloads = List.of();
 
@@ -73,7 +80,7 @@ final class SnapshotSearch {
   private int ticks;
   private long arrived;
 
-  private record Offer(PairSnapshot snapshot, PublicKey from) {
+  private record Offer(PairSnapshot snapshot, PublicKey from, int distrust) {
     long height() {
       return snapshot.alpha().header().height();
     }
@@ -92,16 +99,16 @@ final class SnapshotSearch {
 
   void ask(Collection<PeerConnection> peers) {
     unanswered.addAll(peers);
+    peers.forEach(peer -> openedAfter.putIfAbsent(peer, abandoned));
     peers.forEach(peer -> peer.send(new StateMessage.SnapshotRequest(pair.id())));
   }
 
   /**
    * Handles a peer's reply that describes the state snapshot that it can serve. Returns the reason
-   * if the reply is invalid and the peer should be dropped.
+   * if the reply is invalid and the peer should be dropped. Only one reply is read per request.
    */
   Optional<Rejection> offered(PeerConnection from, Bytes content) {
-    unanswered.remove(from);
-    if (content.isEmpty() || chosen) {
+    if (!unanswered.remove(from) || content.isEmpty() || chosen) {
       return Optional.empty();
     }
     return switch (PairSnapshot.CODEC.decode(content)) {
@@ -109,7 +116,8 @@ final class SnapshotSearch {
       case Decoded.Ok<PairSnapshot>(PairSnapshot snapshot) -> {
         Optional<Rejection> wrong =
             snapshot.check(pair.id(), pair.committee(), environment.verifier());
-        Offer offer = new Offer(snapshot, from.nodeKey());
+        int distrust = openedAfter.getOrDefault(from, 0) + givenUp.getOrDefault(from.nodeKey(), 0);
+        Offer offer = new Offer(snapshot, from.nodeKey(), distrust);
         if (wrong.isEmpty() && best.filter(other -> !isBetter(offer, other)).isEmpty()) {
           best = Optional.of(offer);
           ticks = Math.clamp(ticks, OFFER_TIMEOUT_TICKS - CHOICE_TICKS, OFFER_TIMEOUT_TICKS);
@@ -119,8 +127,8 @@ final class SnapshotSearch {
     };
   }
 
-  private boolean isBetter(Offer one, Offer other) {
-    return Comparator.comparingInt((Offer offer) -> -givenUp.getOrDefault(offer.from(), 0))
+  private static boolean isBetter(Offer one, Offer other) {
+    return Comparator.comparingInt((Offer offer) -> -offer.distrust())
             .thenComparingLong(Offer::height)
             .compare(one, other)
         > 0;
@@ -145,15 +153,20 @@ final class SnapshotSearch {
       arrived = now;
       ticks = 0;
     } else if (ticks >= stallTimeout(now > arrived) && !hasAll()) {
-      earlier = downloads;
-      best.ifPresent(offer -> givenUp.merge(offer.from(), 1, Integer::sum));
-      best = Optional.empty();
-      downloads = List.of();
-      chosen = false;
-      ticks = 0;
-      ask(peers);
+      abandon(peers);
     }
-    return isComplete();
+    return isComplete(peers);
+  }
+
+  private void abandon(Collection<PeerConnection> peers) {
+    earlier = downloads;
+    abandoned++;
+    best.ifPresent(offer -> givenUp.merge(offer.from(), 1, Integer::sum));
+    best = Optional.empty();
+    downloads = List.of();
+    chosen = false;
+    ticks = 0;
+    ask(peers);
   }
 
   /**
@@ -193,13 +206,19 @@ final class SnapshotSearch {
         .findFirst();
   }
 
-  private boolean isComplete() {
+  private boolean isComplete(Collection<PeerConnection> peers) {
     if (!hasAll()) {
       return false;
     }
     // Chunks from an earlier download were only checked by file name, so read them now.
-    downloads.forEach(
-        one -> files.trees().unreadable(one.complete().orElseThrow()).forEach(one::lost));
+    for (StateDownload download : downloads) {
+      for (StatePart part : download.complete().orElseThrow().parts()) {
+        if (download.stored(part).flatMap(chunk -> download.mismatch(part, chunk)).isPresent()) {
+          abandon(peers);
+          return false;
+        }
+      }
+    }
     boolean complete = hasAll();
     if (complete) {
       files.beginWith(pair.id(), best.orElseThrow().snapshot());
@@ -222,6 +241,7 @@ final class SnapshotSearch {
 
   void closed(PeerConnection connection) {
     unanswered.remove(connection);
+    openedAfter.remove(connection);
     Stream.concat(downloads.stream(), earlier.stream()).forEach(one -> one.closed(connection));
   }
 }

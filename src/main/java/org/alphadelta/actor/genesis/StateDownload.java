@@ -165,24 +165,34 @@ final class StateDownload {
   }
 
   /**
-   * Checks that a chunk on disk is valid for the given part of the state tree, and returns the
-   * reason if it is not. The check is skipped only if this download has already verified the same
-   * part. Having verified the same hash is not enough, because a forged tree can use one hash at
-   * two positions.
+   * Reads the stored chunk of a part. If its file is damaged or holds other content, deletes the
+   * file, requests the chunk again and returns empty.
    */
-  Optional<Rejection> mismatch(StatePart part, StateChunk stored) {
-    return !proven.contains(part)
-            && part.check(stored) instanceof StatePart.Content.Wrong(Rejection why)
-        ? Optional.of(why)
-        : Optional.empty();
+  Optional<StateChunk> stored(StatePart part) {
+    Optional<StateChunk> chunk =
+        files.chunk(part).filter(one -> mismatch(part, one).isEmpty() || one.hashesTo(part.hash()));
+    if (chunk.isEmpty()) {
+      files.remove(part);
+      proven.remove(part);
+      parts.put(part.hash(), part);
+      requests.lost(part.hash());
+    }
+    return chunk;
   }
 
-  /** Deletes a damaged chunk and requests it again. */
-  void lost(StatePart part) {
-    files.remove(part);
-    proven.remove(part);
-    parts.put(part.hash(), part);
-    requests.lost(part.hash());
+  /**
+   * Checks that a {@link #stored} chunk belongs where the tree has it, and returns the reason if it
+   * does not. The tree is then invalid. The check is skipped only if this download has already
+   * verified the same part. Having verified the same hash is not enough, because a forged tree can
+   * use one hash at two positions.
+   */
+  Optional<Rejection> mismatch(StatePart part, StateChunk stored) {
+    if (!proven.contains(part)
+        && part.check(stored) instanceof StatePart.Content.Wrong(Rejection why)) {
+      return Optional.of(why);
+    }
+    proven.add(part);
+    return Optional.empty();
   }
 
   /**
@@ -253,18 +263,19 @@ final class StateDownload {
     StatePart part = Objects.requireNonNull(parts.get(hash));
     return switch (StateChunk.CODEC.decode(content)) {
       case Decoded.Malformed<StateChunk>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<StateChunk>(StateChunk chunk) ->
-          switch (part.check(chunk)) {
-            case StatePart.Content.Wrong(Rejection why) -> Optional.of(why);
-            case StatePart.Content.Right right -> {
-              if (requests.delivered(from, hash)) {
-                files.write(part, chunk);
-                proven.add(part);
-                arrived += content.length();
-              }
-              yield Optional.empty();
-            }
-          };
+      case Decoded.Ok<StateChunk>(StateChunk chunk) -> {
+        StatePart.Content checked = part.check(chunk);
+        // Peers serve chunks by hash. If the tree misplaces a chunk, the tree's author is at fault.
+        if (checked instanceof StatePart.Content.Wrong(Rejection why) && !chunk.hashesTo(hash)) {
+          yield Optional.of(why);
+        }
+        if (requests.delivered(from, hash)) {
+          files.write(part, chunk);
+          checked.node().ifPresent(right -> proven.add(part));
+          arrived += content.length();
+        }
+        yield Optional.empty();
+      }
     };
   }
 }

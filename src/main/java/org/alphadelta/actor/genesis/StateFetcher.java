@@ -255,9 +255,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       finish(tree, work.check.end());
       return;
     }
-    Optional<StateChunk> chunk = files.chunk(parts.getFirst());
+    Optional<StateChunk> chunk = work.download.stored(parts.getFirst());
     if (chunk.isEmpty()) {
-      work.download.lost(parts.getFirst());
       work.unchecked = Optional.empty();
       work.check = new AccountsCheck(work.wanted.network(), work.wanted.accounts());
       return;

@@ -1,11 +1,16 @@
 package org.alphadelta.ledger.tree;
 
+import com.google.common.collect.Comparators;
+import java.util.Comparator;
 import java.util.List;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.ledger.tree.StateNode.Branch;
+import org.alphadelta.ledger.tree.StateNode.Empty;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 
 /**
@@ -62,6 +67,34 @@ public record StateChunk(List<Entry> entries) implements Canonical {
 
   List<Leaf> leaves() {
     return entries.stream().map(entry -> Leaf.of(entry.key(), entry.value())).toList();
+  }
+
+  /**
+   * Returns whether the entries form a subtree with this hash at any depth. Such a chunk is the
+   * right answer to a request for that hash, even if the requester's tree has it in a wrong place.
+   */
+  public boolean hashesTo(Hash hash) {
+    List<Leaf> leaves = leaves();
+    if (leaves.size() < 2) {
+      return StateTree.subtree(0, leaves).hash().equals(hash);
+    }
+    if (!ascend(leaves)) {
+      return false;
+    }
+    Hash path = leaves.getFirst().path();
+    int depth = StateTree.common(path, leaves.getLast().path());
+    StateNode node = StateTree.subtree(depth, leaves);
+    while (depth > 0 && !node.hash().equals(hash)) {
+      depth--;
+      node =
+          StateTree.bit(path, depth) ? Branch.of(new Empty(), node) : Branch.of(node, new Empty());
+    }
+    return node.hash().equals(hash);
+  }
+
+  /** Returns whether the paths of the leaves are strictly ascending. */
+  static boolean ascend(List<Leaf> leaves) {
+    return Comparators.isInStrictOrder(leaves, Comparator.comparing(Leaf::path));
   }
 
   @Override

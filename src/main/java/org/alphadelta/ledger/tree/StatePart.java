@@ -65,11 +65,7 @@ public record StatePart(Hash prefix, int depth, int entries, Hash hash) implemen
   public Content check(StateChunk chunk) {
     List<Leaf> leaves = chunk.leaves();
     Optional<Leaf> astray = leaves.stream().filter(leaf -> !isAbove(leaf.path())).findAny();
-    boolean ascending = true;
-    for (int i = 1; i < leaves.size(); i++) {
-      ascending &= leaves.get(i - 1).path().compareTo(leaves.get(i).path()) < 0;
-    }
-    if (astray.isPresent() || !ascending) {
+    if (astray.isPresent() || !StateChunk.ascend(leaves)) {
       return wrong(
           "a chunk of "
               + leaves.size()

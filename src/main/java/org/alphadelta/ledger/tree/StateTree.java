@@ -268,7 +268,8 @@ public final class StateTree {
     return common(one, other) >= depth;
   }
 
-  private static int common(Hash one, Hash other) {
+  /** Returns the number of leading bits that two paths share. */
+  static int common(Hash one, Hash other) {
     for (int i = 0; i < Hash.LENGTH; i++) {
       int differing = (one.bytes().at(i) ^ other.bytes().at(i)) & 0xFF;
       if (differing != 0) {

@@ -101,6 +101,19 @@ class StatePartitionerTest {
             chunks.get(outline.parts().get(4)).entries(),
             List.<StateChunk.Entry>of())) {
       assertThat(part.check(new StateChunk(wrong))).isInstanceOf(StatePart.Content.Wrong.class);
+      assertThat(new StateChunk(wrong).hashesTo(part.hash())).isFalse();
+    }
+  }
+
+  @Test
+  void aChunkHashesToItsSubtreeAtEveryDepthAboveIt() {
+    List<Leaf> close =
+        leaves(2_000).stream().filter(one -> one.path().bytes().at(0) == 90).toList();
+    for (List<Leaf> leaves : List.of(close, close.subList(0, 1))) {
+      for (int depth = 0; depth <= Byte.SIZE; depth++) {
+        assertThat(StateChunk.of(leaves).hashesTo(StateTree.subtree(depth, leaves).hash()))
+            .isTrue();
+      }
     }
   }
 

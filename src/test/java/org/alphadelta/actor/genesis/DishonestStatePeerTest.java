@@ -1,0 +1,496 @@
+package org.alphadelta.actor.genesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.Effect;
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.alphadelta.Records;
+import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StateChunk;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.StateMessage;
+import org.alphadelta.wire.StateMessage.ChunkRequest;
+import org.alphadelta.wire.StateMessage.ChunkResponse;
+import org.alphadelta.wire.StateMessage.OutlineRequest;
+import org.alphadelta.wire.StateMessage.OutlineResponse;
+import org.alphadelta.wire.StateMessage.SnapshotRequest;
+import org.alphadelta.wire.StateMessage.SnapshotResponse;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs {@link StateFetcher} against dishonest peers, on the test's thread and in simulated time. An
+ * honest peer connects only after the attacker has acted, so no test passes by avoiding the attack.
+ */
+@Tag("slow")
+class DishonestStatePeerTest {
+  private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 0), 1_000);
+  private static final int MAX_TICKS = 1_000;
+
+  @TempDir private Path home;
+  private final TestChains chains = Pairs.chains(PAIR);
+  private final Map<Hash, StateOutline> outlines = new HashMap<>();
+  private final Map<Hash, StateChunk> chunks = new HashMap<>();
+  private final List<Server> servers = new ArrayList<>();
+  private final TestInbox<StateFetcher.Fetched> results = TestInbox.create();
+  private BehaviorTestKit<StateFetcher.Command> fetcher;
+  private Optional<StateFetcher.Command> tick = Optional.empty();
+
+  /** A connected peer that has all of {@link #outlines} and {@link #chunks}. */
+  private final class Server {
+    final TestInbox<Peer.Command> inbox = TestInbox.create();
+    final PeerConnection connection;
+    final List<StateMessage> asked = new ArrayList<>();
+    Bytes offer = Bytes.EMPTY;
+    UnaryOperator<StateMessage> lie = UnaryOperator.identity();
+    boolean dropped;
+
+    Server(String name) {
+      connection = FakePeer.connection(inbox.getRef(), name, PeerClass.STRANGER);
+      servers.add(this);
+      tell(new StateFetcher.Opened(connection));
+    }
+
+    Server offering(PairSnapshot snapshot) {
+      offer = snapshot.canonical();
+      return this;
+    }
+
+    Server lying(UnaryOperator<StateMessage> how) {
+      lie = how;
+      return this;
+    }
+
+    boolean wasAsked(Class<? extends StateMessage> type) {
+      return asked.stream().anyMatch(type::isInstance);
+    }
+
+    void says(StateMessage answer) {
+      tell(new StateFetcher.Answered(new PeerConnection.Received(connection, answer, 0), answer));
+    }
+
+    void hangsUp() {
+      servers.remove(this);
+      tell(new StateFetcher.Closed(connection));
+    }
+
+    void serve() {
+      for (Peer.Command command : inbox.getAllReceived()) {
+        dropped |= command instanceof Peer.Close;
+        if (command instanceof Peer.Send send
+            && send.frame().message() instanceof StateMessage request) {
+          asked.add(request);
+          says(lie.apply(answer(request)));
+        }
+      }
+    }
+
+    private StateMessage answer(StateMessage request) {
+      return switch (request) {
+        case OutlineRequest ask ->
+            new OutlineResponse(ask.tree(), outlines.get(ask.tree()).canonical());
+        case ChunkRequest ask ->
+            new ChunkResponse(ask.tree(), ask.part(), chunks.get(ask.part()).canonical());
+        default -> new SnapshotResponse(offer);
+      };
+    }
+  }
+
+  @BeforeEach
+  void start() {
+    fetcher = BehaviorTestKit.create(StateFetcher.create(Pairs.observer(home, PAIR)));
+  }
+
+  private void tell(StateFetcher.Command command) {
+    fetcher.run(command);
+    while (fetcher.selfInbox().hasMessages()) {
+      fetcher.runOne();
+    }
+    for (Effect effect : fetcher.getAllEffects()) {
+      if (effect instanceof Effect.TimerScheduled<?> timer) {
+        tick = Optional.of((StateFetcher.Command) timer.msg());
+      }
+    }
+  }
+
+  private void runUntil(BooleanSupplier done) {
+    for (int i = 0; i < MAX_TICKS && !done.getAsBoolean(); i++) {
+      servers.forEach(Server::serve);
+      tell(tick.orElseThrow());
+    }
+    assertThat(done.getAsBoolean()).as("reached within %s ticks", MAX_TICKS).isTrue();
+  }
+
+  private Optional<String> result() {
+    runUntil(results::hasMessages);
+    return results.receiveMessage().unusable().map(Rejection::code);
+  }
+
+  private SnapshotFiles files() {
+    return new SnapshotFiles(new FileDisk(), new HomeLayout(home));
+  }
+
+  private StateOutline serve(StateOutline outline) {
+    outlines.put(outline.root(), outline);
+    return outline;
+  }
+
+  private StateOutline serve(List<Leaf> leaves) {
+    return serve(
+        StatePartitioner.divide(
+            leaves.stream().sorted(Comparator.comparing(Leaf::path)).iterator(),
+            (part, chunk) -> chunks.put(part.hash(), chunk)));
+  }
+
+  private static Leaf account(int owner, Account account) {
+    Address address = new Address(NetworkId.TESTNET, Actors.v(owner));
+    return Leaf.of(Bytes.utf8(address.toString()), account.canonical());
+  }
+
+  private StateOutline accounts(long balance) {
+    return serve(
+        IntStream.rangeClosed(1, 8).mapToObj(i -> account(i, new Account(balance, 0))).toList());
+  }
+
+  private void fetch(StateOutline accounts, long count) {
+    AccountsRoot root = new AccountsRoot(accounts.root(), count);
+    tell(new StateFetcher.Fetch(NetworkId.TESTNET, root, results.getRef()));
+  }
+
+  private void assertFetched(StateOutline accounts) {
+    assertThat(result()).isEmpty();
+    assertThat(accounts.parts())
+        .allSatisfy(part -> assertThat(files().trees().chunk(part)).hasValue(chunkOf(part)));
+  }
+
+  private StateChunk chunkOf(StatePart part) {
+    return chunks.get(part.hash());
+  }
+
+  /** Returns another outline of a tree of one chunk, with a part for each half of the tree. */
+  private StateOutline halves(StateOutline whole) {
+    StatePart all = whole.parts().getFirst();
+    StateNode.Branch root = (StateNode.Branch) all.check(chunkOf(all)).node().orElseThrow();
+    List<StatePart> parts = new ArrayList<>();
+    for (StateNode half : List.of(root.zero(), root.one())) {
+      byte[] prefix = new byte[Hash.LENGTH];
+      prefix[0] = (byte) (parts.size() << 7);
+      List<StateChunk.Entry> entries =
+          chunkOf(all).entries().stream()
+              .filter(
+                  one -> Leaf.of(one.key(), one.value()).path().bytes().at(0) < 0 == prefix[0] < 0)
+              .toList();
+      parts.add(new StatePart(Hash.of(prefix), 1, entries.size(), half.hash()));
+      chunks.put(half.hash(), new StateChunk(entries));
+    }
+    return new StateOutline(parts);
+  }
+
+  private static UnaryOperator<StateMessage> withChunk(Bytes content) {
+    return answer ->
+        answer instanceof ChunkResponse right ? Records.with(right, "content", content) : answer;
+  }
+
+  private static UnaryOperator<StateMessage> withOutline(Bytes content) {
+    return answer ->
+        answer instanceof OutlineResponse right ? Records.with(right, "content", content) : answer;
+  }
+
+  /** Adds a block to both chains, and returns a snapshot whose state every server has. */
+  private PairSnapshot nextSnapshot() {
+    chains.alphaBlock(
+        TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
+    chains.deltaBlock();
+    for (ChainHead head : List.of(chains.alpha, chains.delta)) {
+      head.state()
+          .trees()
+          .forEach(
+              tree -> {
+                List<Leaf> leaves = new ArrayList<>();
+                tree.leaves().forEachRemaining(leaves::add);
+                serve(leaves);
+              });
+    }
+    return new PairSnapshot(
+        StateSnapshot.of(chains.alphaBlocks.getLast(), chains.alpha.state(), Optional.empty()),
+        StateSnapshot.of(chains.deltaBlocks.getLast(), chains.delta.state(), Optional.empty()));
+  }
+
+  private void search() {
+    tell(new StateFetcher.Search(PAIR, true, results.getRef()));
+  }
+
+  private void assertBeginsWith(PairSnapshot snapshot) {
+    assertThat(result()).isEmpty();
+    assertThat(files().begin(PAIR.id())).hasValue(snapshot);
+  }
+
+  @Test
+  void aForgedSnapshotIsRefusedThoughItsPeerServesItsState() {
+    PairSnapshot right = nextSnapshot();
+    List<Hash> rich = new ArrayList<>(right.alpha().trees());
+    rich.set(0, accounts(1_000_000).root());
+    Server liar =
+        new Server("liar")
+            .offering(new PairSnapshot(Records.with(right.alpha(), "trees", rich), right.delta()));
+    search();
+    runUntil(() -> liar.wasAsked(SnapshotRequest.class));
+    new Server("honest").offering(right);
+
+    assertBeginsWith(right);
+    assertThat(liar.dropped).isTrue();
+  }
+
+  /** Each offer costs the signature checks of up to four certificates. */
+  @Test
+  void onlyOneOfferIsReadPerRequest() {
+    PairSnapshot first = nextSnapshot();
+    Server peer = new Server("peer").offering(first);
+    search();
+    runUntil(() -> peer.wasAsked(SnapshotRequest.class));
+    peer.says(new SnapshotResponse(nextSnapshot().canonical()));
+
+    assertBeginsWith(first);
+  }
+
+  @Test
+  void aSnapshotWhoseStateIsWithheldGivesWayToALowerOne() {
+    PairSnapshot lower = nextSnapshot();
+    Server liar = withholding("liar", nextSnapshot());
+    search();
+    runUntil(() -> liar.wasAsked(OutlineRequest.class));
+    new Server("honest").offering(lower);
+
+    assertBeginsWith(lower);
+  }
+
+  /** Node keys cost nothing, so remembering the keys of withholding peers is not enough. */
+  @Test
+  void aPeerThatWithholdsItsStateUnderEverNewKeysGivesWayToo() {
+    PairSnapshot lower = nextSnapshot();
+    PairSnapshot higher = nextSnapshot();
+    Server liar = withholding("liar", higher);
+    Server honest = new Server("honest").offering(lower);
+    search();
+    for (int key = 0; key < 5 && !results.hasMessages(); key++) {
+      Server current = liar;
+      runUntil(() -> current.wasAsked(OutlineRequest.class) || results.hasMessages());
+      current.hangsUp();
+      honest.asked.clear();
+      runUntil(() -> honest.wasAsked(SnapshotRequest.class) || results.hasMessages());
+      liar = withholding("liar " + key, higher);
+    }
+
+    assertThat(files().begin(PAIR.id())).hasValue(lower);
+  }
+
+  /** Returns a peer that offers a snapshot whose Alpha accounts nobody serves. */
+  private Server withholding(String name, PairSnapshot snapshot) {
+    outlines.put(snapshot.alpha().trees().getFirst(), new StateOutline(List.of()));
+    return new Server(name).offering(snapshot);
+  }
+
+  @Test
+  void aStoredChunkWithOtherContentIsFetchedAgainForASnapshot() {
+    PairSnapshot snapshot = nextSnapshot();
+    StatePart part = outlines.get(snapshot.alpha().trees().getFirst()).parts().getFirst();
+    files().trees().write(part, chunkOf(accounts(7).parts().getFirst()));
+    new Server("honest").offering(snapshot);
+    search();
+
+    assertBeginsWith(snapshot);
+    assertThat(files().trees().chunk(part)).hasValue(chunkOf(part));
+  }
+
+  @Test
+  void aStoredChunkWithOtherContentIsFetchedAgainForAGenesis() {
+    StateOutline right = accounts(5);
+    files().trees().write(right.parts().getFirst(), chunkOf(accounts(7).parts().getFirst()));
+    new Server("honest");
+    fetch(right, 8);
+
+    assertFetched(right);
+  }
+
+  @Test
+  void aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack() {
+    StateOutline right = accounts(5);
+    Server liar =
+        new Server("liar").lying(withChunk(chunkOf(accounts(7).parts().getFirst()).canonical()));
+    fetch(right, 8);
+    runUntil(() -> liar.dropped);
+    assertThat(liar.wasAsked(ChunkRequest.class)).isTrue();
+    liar.hangsUp();
+    Server back = new Server("liar");
+    Server honest = new Server("honest");
+
+    assertFetched(right);
+    assertThat(back.asked).isEmpty();
+    assertThat(honest.dropped).isFalse();
+  }
+
+  @Test
+  void aPeerThatSendsTheOutlineOfAnotherTreeIsDropped() {
+    StateOutline right = accounts(5);
+    Server liar = new Server("liar").lying(withOutline(accounts(7).canonical()));
+    fetch(right, 8);
+    runUntil(() -> liar.wasAsked(OutlineRequest.class));
+    new Server("honest");
+
+    assertFetched(right);
+    assertThat(liar.dropped).isTrue();
+  }
+
+  @Test
+  void aChunkThatNobodyAskedForIsNotRead() {
+    StateOutline right = accounts(5);
+    files().trees().write(right);
+    fetch(right, 8);
+    StatePart part = right.parts().getFirst();
+    new Server("pushy")
+        .says(new ChunkResponse(right.root(), part.hash(), chunkOf(part).canonical()));
+
+    assertThat(files().trees().missing(right)).containsExactly(part);
+  }
+
+  @Test
+  void anOutlineWhoseChunksNobodySendsIsReplaced() {
+    StateOutline right = accounts(5);
+    StateOutline own = halves(right);
+    own.parts().forEach(part -> chunks.put(part.hash(), new StateChunk(List.of())));
+    Server liar = new Server("liar").lying(withOutline(own.canonical()));
+    fetch(right, 8);
+    runUntil(() -> liar.wasAsked(ChunkRequest.class));
+    new Server("honest");
+
+    assertFetched(right);
+  }
+
+  /**
+   * A proposer can build a tree that puts real chunks in the wrong places. Honest peers serve
+   * chunks by hash, so blaming them would let one member set the others against each other.
+   */
+  @Test
+  void aTreeThatMisplacesRealChunksIsUnusableAndItsHonestServerStays() {
+    Server honest = new Server("honest");
+    fetch(swappedHalves(), 8);
+
+    assertThat(result()).hasValue("state-wrong-chunk");
+    honest.serve();
+    assertThat(honest.dropped).isFalse();
+  }
+
+  private StateOutline swappedHalves() {
+    List<StatePart> real = halves(accounts(5)).parts();
+    return serve(
+        new StateOutline(
+            List.of(
+                Records.with(real.getLast(), "prefix", real.getFirst().prefix()),
+                Records.with(real.getFirst(), "prefix", real.getLast().prefix()))));
+  }
+
+  /** A node that began with this snapshot could never load it. */
+  @Test
+  void aCertifiedSnapshotThatMisplacesChunksGivesWayToALowerOne() {
+    PairSnapshot lower = nextSnapshot();
+    PairSnapshot higher = nextSnapshot();
+    List<Hash> trees = new ArrayList<>(higher.alpha().trees());
+    trees.set(0, swappedHalves().root());
+    Block block = higher.alpha().block().block();
+    List<StateTree> stored =
+        trees.stream()
+            .map(
+                tree ->
+                    StateTree.stored(new StateNode.Stored(1, tree), node -> new StateNode.Empty()))
+            .toList();
+    Hash root = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, stored).root();
+    CertifiedBlock certified =
+        TestChains.certify(
+            chains.alpha.chain(),
+            new Block(Records.with(block.header(), "stateRoot", root), block.transactions()),
+            PAIR.committee().keys());
+    Server liar =
+        new Server("liar")
+            .offering(
+                new PairSnapshot(
+                    new StateSnapshot(certified, trees, Optional.empty()), higher.delta()));
+    search();
+    runUntil(() -> liar.wasAsked(ChunkRequest.class));
+    new Server("honest").offering(lower);
+
+    assertBeginsWith(lower);
+  }
+
+  @Test
+  void accountsBeyondTheCountOfTheGenesisAreUnusable() {
+    assertImpossible(accounts(5), 7);
+  }
+
+  @Test
+  void fewerAccountsThanTheCountOfTheGenesisAreUnusable() {
+    assertImpossible(accounts(5), 9);
+  }
+
+  @Test
+  void balancesThatOverflowTogetherAreUnusable() {
+    assertImpossible(accounts(Long.MAX_VALUE / 4), 8);
+  }
+
+  @Test
+  void anAccountThatHasAlreadySentATransactionIsUnusable() {
+    assertImpossible(serve(List.of(account(1, new Account(5, 1)))), 1);
+  }
+
+  @Test
+  void aKeyThatIsNoAddressIsUnusable() {
+    assertImpossible(serve(List.of(Leaf.of(Bytes.utf8("x"), new Account(5, 0).canonical()))), 1);
+  }
+
+  private void assertImpossible(StateOutline accounts, long count) {
+    new Server("honest");
+    fetch(accounts, count);
+    assertThat(result()).hasValue("genesis-impossible-accounts");
+  }
+}
