@@ -28,6 +28,15 @@ public record Pins(NetworkId network, int generation, SortedSet<PublicKey> gover
   }
 
   /**
+   * Returns whether chains come before the pinned generation in the order of upgrades. The operator
+   * has then withdrawn all trust from their keys: nothing that they sign may stop this node or
+   * change its course.
+   */
+  public boolean retires(GenesisPairId pair) {
+    return new GenesisPairId(network, generation, pair.alpha(), pair.delta()).isLaterThan(pair);
+  }
+
+  /**
    * Returns how many of the trusted governors (67 %) must attest the same genesis before a node
    * accepts it.
    */

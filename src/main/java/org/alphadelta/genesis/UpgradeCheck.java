@@ -4,7 +4,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
@@ -18,6 +17,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalRules;
+import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -165,11 +165,8 @@ final class UpgradeCheck {
 
   private Optional<Rejection> checkActivation() {
     Header block = certificate.activation();
-    return same("activation chain", block.chain(), chain)
-        .or(() -> same("activation height", block.height(), certificate.terms().activationHeight()))
+    return same("activation height", block.height(), certificate.terms().activationHeight())
         .or(() -> same("upgrade", block.upgrade(), Optional.of(certificate.proposal())))
-        .or(() -> same("activation committee", block.committee(), certificate.source().committee()))
-        .or(() -> same("next committee", block.nextCommittee(), certificate.stayers().hash()))
         .or(
             () ->
                 same(
@@ -179,15 +176,9 @@ final class UpgradeCheck {
   }
 
   private Optional<Rejection> checkCommit() {
-    Header block = certificate.activation();
-    return same("commit height", certificate.commit().height(), block.height())
-        .or(() -> same("committed block", certificate.commit().value(), block.hash()))
-        .or(
-            () ->
-                Certificates.verify(certificate.commit(), chain, certificate.committee(), verifier)
-                    .map(
-                        why ->
-                            GenesisRejections.certificatePartRefused("commit certificate", why)));
+    return new ChainTrust(chain, certificate.committee(), verifier)
+        .checkSplit(certificate.activation(), certificate.commit(), certificate.stayers())
+        .map(why -> GenesisRejections.certificatePartRefused("activation block", why));
   }
 
   private SortedSet<PublicKey> voters() {

@@ -117,8 +117,27 @@ public final class Mappings {
     return new StateKey(program(kind), READINESS, text(network, key));
   }
 
-  /** Parses a key of the form {@code proposal-id:address}. */
-  static VoteKey voteKey(NetworkId network, String text) {
+  /**
+   * Returns a key in the only spelling that its mapping uses. A proof of absence for any other
+   * spelling is valid but misleading.
+   *
+   * @throws IllegalArgumentException if the mapping cannot have this key on this network
+   */
+  public static String normalKey(NetworkId network, StateKey at) {
+    return switch (at.mapping()) {
+      case ACCOUNT -> Address.parse(network, at.key()).toString();
+      case PROPOSALS, CLOSURES -> Hash.ofHex(at.key()).hex();
+      case VOTES, READINESS -> text(network, voteKey(network, at.key()));
+      default -> throw new IllegalArgumentException("there is no mapping " + at.mapping());
+    };
+  }
+
+  /**
+   * Parses a key of the form {@code proposal-id:address}.
+   *
+   * @throws IllegalArgumentException if the text has another form
+   */
+  public static VoteKey voteKey(NetworkId network, String text) {
     int colon = text.indexOf(':');
     checkArgument(colon >= 0, "found '%s', expected <proposal>:<address>", text);
     return new VoteKey(

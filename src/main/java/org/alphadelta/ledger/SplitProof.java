@@ -6,9 +6,6 @@ import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Rejection;
-import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
@@ -17,9 +14,10 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * Proves that an upgrade changed a chain's committee, for nodes that start from a later state
- * snapshot. The proof holds the header and commit certificate of the last block before the change,
- * the state tree roots after that block, and the validators that remain.
+ * Proves that an upgrade changed a chain's committee, for verifiers of a later state snapshot or
+ * state proof; see {@link ChainTrust}. The proof holds the header and commit certificate of the
+ * last block before the change, the state tree roots after that block, and the validators that
+ * remain.
  */
 public record SplitProof(
     Header header, CommitCertificate certificate, Committee stayers, List<Hash> trees)
@@ -47,29 +45,6 @@ public record SplitProof(
     return header.committee().equals(header.nextCommittee())
         ? Optional.empty()
         : Optional.of(new SplitProof(header, block.certificate(), next, after.roots()));
-  }
-
-  /**
-   * Verifies that the genesis committee ({@code founders}) certified the proof's block, and that
-   * the block names the remaining validators ({@code stayers}) as the next committee. Returns empty
-   * on success.
-   */
-  Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
-    return header.nextCommittee().equals(stayers.hash()) && !stayers.equals(founders)
-        ? StateSnapshot.checkCertified(
-            new StateSnapshot.Claim(header, certificate, trees), chain, founders, verifier)
-        : StateSnapshot.wrong(
-            "block " + header.height() + " does not pass the chain to the claimed committee");
-  }
-
-  /**
-   * Returns whether a later state, given by its tree roots, has the same governance data as the
-   * state in this proof. Proposals and votes cannot change after an upgrade. Without this check,
-   * the validators that stay on the chain could certify a snapshot with forged proposals or votes.
-   */
-  boolean hasGovernanceOf(List<Hash> later) {
-    return later.size() == trees.size()
-        && later.subList(1, later.size()).equals(trees.subList(1, trees.size()));
   }
 
   @Override

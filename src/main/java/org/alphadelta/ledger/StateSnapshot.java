@@ -1,11 +1,7 @@
 package org.alphadelta.ledger;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.consensus.message.Certificates;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -53,65 +49,25 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
   }
 
   /**
-   * Verifies the snapshot, and returns empty if a node may start from it. No earlier blocks are
-   * needed, because a chain's committee changes at most once, in an upgrade. The block was thus
-   * signed either by the genesis committee ({@code founders}) or by the later committee that the
-   * snapshot's {@link SplitProof} proves.
+   * Verifies the snapshot with {@link ChainTrust}, and returns empty if a node may start from it.
+   * {@code founders} is the genesis committee. The snapshot must also name the committee of the
+   * next block, and hold the transactions of its own block.
    */
   public Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
     Header header = header();
     Committee next = split.map(SplitProof::stayers).orElse(founders);
-    boolean afterSplit = split.filter(at -> at.header().height() < header.height()).isPresent();
-    boolean belongs =
-        header.nextCommittee().equals(next.hash())
-            && split.stream().allMatch(at -> afterSplit || at.header().equals(header))
-            && Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot());
-    if (!belongs) {
-      return wrong(
-          lenientFormat(
-              "block %s has the wrong next committee or transactions for %s",
-              header.height(), header.chain()));
+    if (!header.nextCommittee().equals(next.hash())
+        || !Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot())) {
+      return Optional.of(
+          wrong("Block " + header.height() + " has the wrong next committee or transactions."));
     }
-    Claim claim = new Claim(header, block.certificate(), trees);
-    return split
-        .flatMap(at -> at.check(chain, founders, verifier))
-        .or(() -> checkCertified(claim, chain, afterSplit ? next : founders, verifier))
-        .or(
-            () ->
-                split.stream().allMatch(at -> at.hasGovernanceOf(trees))
-                    ? Optional.empty()
-                    : wrong("its proposals or votes differ from those at the committee split"));
+    return new ChainTrust(chain, founders, verifier)
+        .checkState(header, block.certificate(), trees, split)
+        .map(why -> wrong(why.sentence()));
   }
 
-  /** A header with its claimed certificate and state tree roots, not yet verified. */
-  record Claim(Header header, CommitCertificate certificate, List<Hash> trees) {}
-
-  static Optional<Rejection> checkCertified(
-      Claim claim, ChainId chain, Committee committee, SignatureVerifier verifier) {
-    Header header = claim.header();
-    boolean belongs =
-        header.chain().equals(chain)
-            && header.committee().equals(committee.hash())
-            && claim.certificate().height() == header.height()
-            && claim.certificate().value().equals(header.hash());
-    if (!belongs) {
-      return wrong(
-          lenientFormat(
-              "block %s does not match the expected chain, committee or certificate; it claims to"
-                  + " be on %s",
-              header.height(), header.chain()));
-    }
-    boolean led =
-        claim.trees().size() == Mappings.of(chain.kind()).size()
-            && Mappings.root(Mappings.program(chain.kind()), claim.trees())
-                .equals(header.stateRoot());
-    return led
-        ? Certificates.verify(claim.certificate(), chain, committee, verifier)
-        : wrong("its trees do not match the state root of block " + header.height());
-  }
-
-  static Optional<Rejection> wrong(String reason) {
-    return Optional.of(Rejection.of("snapshot-wrong", "The snapshot is invalid: " + reason + "."));
+  private static Rejection wrong(String reason) {
+    return Rejection.of("snapshot-wrong", "The snapshot is invalid. " + reason);
   }
 
   @Override

@@ -184,7 +184,9 @@ class UpgradeCertificatesTest {
     ProposalTerms later = with(GOOD.terms(), "activationHeight", 31L);
     List<VoteSignature> precommits = GOOD.commit().signatures();
     String badAttestation = "invalid attestation in the upgrade certificate: attestation-";
-    String badCommit = "invalid commit certificate in the upgrade certificate: certificate-";
+    String badBlock = "invalid activation block in the upgrade certificate: ";
+    String badCommit = badBlock + "certificate-";
+    String otherBlock = badBlock + "other-block-certified";
     return Stream.of(
         part("attested alpha genesis", "source", with(GOOD.source(), "stateRoot", OTHER)),
         part("source kind", "source", SOURCE.delta().header()),
@@ -216,20 +218,21 @@ class UpgradeCertificatesTest {
         header("activation height", "height", 31L),
         header("upgrade", "upgrade", Optional.empty()),
         header("upgrade", "upgrade", Optional.of(OTHER)),
-        header("activation committee", "committee", OTHER),
-        header("next committee", "nextCommittee", OTHER),
+        header(badBlock + "other-chain", "chain", with(GOOD.activation().chain(), "generation", 1)),
+        header(badBlock + "wrong-committee", "committee", OTHER),
+        header(badBlock + "split-wrong", "nextCommittee", OTHER),
         header("activation proposer", "proposer", v(9)),
-        header("committed block", "timeMillis", GOOD.activation().timeMillis() + 1),
-        header("committed block", "stateRoot", OTHER),
-        header("committed block", "transactionRoot", OTHER),
-        header("committed block", "previous", OTHER),
+        header(otherBlock, "timeMillis", GOOD.activation().timeMillis() + 1),
+        header(otherBlock, "stateRoot", OTHER),
+        header(otherBlock, "transactionRoot", OTHER),
+        header(otherBlock, "previous", OTHER),
         commit(
             badCommit + "bad-signature",
             "signatures",
             forged(precommits, 1, precommits.get(1).signature())),
         commit(badCommit + "bad-signature", "round", 1),
-        commit("commit height", "height", 29L),
-        commit("committed block", "value", OTHER),
+        commit(otherBlock, "height", 29L),
+        commit(otherBlock, "value", OTHER),
         commit(badCommit + "too-little-weight", "signatures", precommits.subList(0, 3)));
   }
 

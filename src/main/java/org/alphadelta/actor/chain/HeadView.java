@@ -9,6 +9,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TransactionLocation;
 
 /** A {@link LedgerView} that is backed by a chain head and its block store. */
@@ -42,6 +43,11 @@ public interface HeadView extends LedgerView {
     return height < height()
         ? store().header(height).map(Header::hash)
         : LedgerView.super.hash(height);
+  }
+
+  @Override
+  default Optional<SplitProof> split() {
+    return head().split().isPresent() ? store().split() : Optional.empty();
   }
 
   @Override

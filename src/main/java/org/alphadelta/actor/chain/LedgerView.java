@@ -8,6 +8,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SplitProof;
 
 /**
  * A read-only snapshot of a chain. It is immutable, except that lookups by hash may find blocks
@@ -44,6 +45,11 @@ public interface LedgerView {
 
   /** Returns the committee of the next height, which is empty if the chain has ended. */
   Committee nextCommittee();
+
+  /** Returns the proof that an upgrade has changed the committee, or empty if none has. */
+  default Optional<SplitProof> split() {
+    return Optional.empty();
+  }
 
   Optional<CertifiedBlock> block(long height);
 

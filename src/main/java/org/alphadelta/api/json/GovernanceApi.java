@@ -130,8 +130,7 @@ public interface GovernanceApi {
    * The genesis hashes that a voter computed for the new chains of an upgrade. {@code matches} is
    * true if they equal the hashes in the upgrade proposal.
    */
-  record ReadinessJson(Hash alpha, Hash delta, long height, boolean matches)
-      implements StateValueJson {
+  record ReadinessJson(Hash alpha, Hash delta, long height, boolean matches) {
     public static ReadinessJson of(ProposalTerms terms, Readiness r) {
       boolean matches =
           r.alpha().equals(terms.alphaExpectedHash())

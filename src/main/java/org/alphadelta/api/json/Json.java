@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -26,6 +27,7 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,10 @@ import org.alphadelta.governance.Ballot;
  */
 public final class Json {
   private static final int MAX_DEPTH = 16;
+
+  /** Bounds the memory of {@link #parseAll}. A full block has about 350,000 tokens. */
+  private static final int MAX_SAVED_TOKENS = 1_000_000;
+
   private static final ObjectMapper MAPPER = mapper();
   private static final Map<Class<?>, String> FORMS =
       Map.of(
@@ -124,6 +130,37 @@ public final class Json {
       throw new MalformedException("");
     }
     throw new MalformedException("");
+  }
+
+  /**
+   * Parses a series of JSON objects from an untrusted source, such as saved responses.
+   *
+   * @throws MalformedException if there are more than {@code most} objects, or anything else, or if
+   *     an object repeats a key
+   */
+  public static List<JsonNode> parseAll(Bytes content, int most) {
+    List<JsonNode> objects = new ArrayList<>();
+    JsonFactory strict =
+        JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .streamReadConstraints(
+                StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_DEPTH)
+                    .maxTokenCount(MAX_SAVED_TOKENS)
+                    .build())
+            .build();
+    JsonMapper mapper = new JsonMapper(strict);
+    try (JsonParser in = mapper.createParser(content.toArray())) {
+      while (in.nextToken() != null) {
+        if (!in.hasToken(JsonToken.START_OBJECT) || objects.size() == most) {
+          throw new MalformedException("");
+        }
+        objects.add(mapper.readTree(in));
+      }
+    } catch (IOException e) {
+      throw new MalformedException("");
+    }
+    return objects;
   }
 
   /**

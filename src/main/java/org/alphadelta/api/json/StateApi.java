@@ -1,6 +1,7 @@
 package org.alphadelta.api.json;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
+import static com.google.common.base.Preconditions.checkArgument;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
@@ -8,9 +9,19 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
-import org.alphadelta.api.json.GovernanceApi.ReadinessJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.Closure;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.Readiness;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.tree.StateKey;
 
 /** Entries of the chain state and their Merkle proofs. */
 public interface StateApi {
@@ -33,16 +44,22 @@ public interface StateApi {
    * that holds the entry.
    */
   sealed interface StateValueJson
-      permits AccountJson, ClosureJson, ProposalJson, BallotJson, ReadinessJson {}
+      permits AccountJson, ClosureJson, ProposalJson, BallotJson, ReadinessReportJson {}
 
   record AccountJson(long balance, long nextSequence) implements StateValueJson {}
 
   /** The height at which a proposal was closed. */
   record ClosureJson(long height) implements StateValueJson {}
 
+  /** The genesis hashes that a Yes voter computed, and the height at which it reported them. */
+  record ReadinessReportJson(Hash alpha, Hash delta, long height) implements StateValueJson {}
+
   /**
    * A Merkle proof that a key in the chain state has a given value, or has none. Verify it against
    * the state root of a block header that has a valid commit certificate.
+   *
+   * @param split the canonical {@link SplitProof}; present only if an upgrade has changed the
+   *     committee before this height
    */
   record ProofJson(
       ChainIdJson chain,
@@ -52,5 +69,64 @@ public interface StateApi {
       Optional<Bytes> value,
       List<Hash> siblings,
       List<Hash> mappings,
-      Bytes canonical) {}
+      Bytes canonical,
+      @JsonInclude(NON_ABSENT) Optional<Bytes> split) {}
+
+  /**
+   * A chain's state after the block at {@code height}. The node and the verifier of its proofs both
+   * build their JSON here, so an entry shows nothing that its proof does not cover.
+   */
+  record Version(ChainId chain, long height, Hash block, Hash root, Optional<SplitProof> split) {
+    /**
+     * Returns the entry that a proof is about, with or without the proof itself.
+     *
+     * @throws IllegalArgumentException if the key or the value is malformed
+     */
+    public StateEntryJson<StateValueJson> entry(StateProof proof, boolean withProof) {
+      StateKey at = proof.at();
+      checkArgument(
+          Mappings.normalKey(chain.network(), at).equals(at.key()),
+          "the key is not spelled as the chain spells it");
+      return new StateEntryJson<>(
+          at.program(),
+          at.mapping(),
+          at.key(),
+          height,
+          proof.value().map(value -> decode(at, value)),
+          withProof ? Optional.of(json(proof)) : Optional.empty());
+    }
+
+    private ProofJson json(StateProof proof) {
+      return new ProofJson(
+          ChainIdJson.of(chain),
+          height,
+          block,
+          root,
+          proof.value(),
+          proof.siblings(),
+          proof.mappings(),
+          proof.canonical(),
+          split.map(SplitProof::canonical));
+    }
+
+    private StateValueJson decode(StateKey at, Bytes value) {
+      return switch (at.mapping()) {
+        case Mappings.ACCOUNT -> {
+          Account account = Account.CODEC.decode(value).orThrow();
+          yield new AccountJson(account.balance(), account.nextSequence());
+        }
+        case Mappings.PROPOSALS -> ProposalJson.of(Proposal.CODEC.decode(value).orThrow());
+        case Mappings.CLOSURES -> new ClosureJson(Closure.CODEC.decode(value).orThrow().height());
+        case Mappings.VOTES ->
+            BallotJson.of(
+                new Address(chain.network(), Mappings.voteKey(chain.network(), at.key()).voter()),
+                CastBallot.CODEC.decode(value).orThrow());
+        case Mappings.READINESS -> {
+          Readiness report = Readiness.CODEC.decode(value).orThrow();
+          yield new ReadinessReportJson(report.alpha(), report.delta(), report.height());
+        }
+        default -> throw new IllegalArgumentException("there is no mapping " + at.mapping());
+      };
+    }
+  }
 }

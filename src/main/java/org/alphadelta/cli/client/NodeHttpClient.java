@@ -187,7 +187,8 @@ public final class NodeHttpClient {
     }
   }
 
-  private <T> T read(JsonNode json, Class<T> type) {
+  /** Converts a response of this node. Fails with exit code 3 if it is not a {@code type}. */
+  <T> T read(JsonNode json, Class<T> type) {
     try {
       return Json.read(json, type);
     } catch (Json.MalformedException e) {

@@ -18,6 +18,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -25,12 +26,16 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
  * Fetches the genesis blocks of Alpha and Delta from a node's public port. The blocks are decoded
  * from the canonical bytes in the response.
  */
 public final class RemoteGenesis {
+  private static final String CERTIFICATE_PATH = "/network/genesis/certificate";
+
   private RemoteGenesis() {}
 
   /**
@@ -50,15 +55,17 @@ public final class RemoteGenesis {
   /**
    * Fetches the genesis blocks of the Alpha and Delta chains that the node runs. {@code pins}
    * optionally names a file that lists trusted governors. If it is given, fails with exit code 3
-   * unless enough of those governors have signed the genesis hashes.
+   * unless enough of those governors have signed the genesis hashes. If the file is of an earlier
+   * generation, the node's upgrade certificates must lead from it to this genesis.
    */
   public static GenesisPair pair(NodeHttpClient node, Optional<Path> pins, Shell shell)
       throws IOException, ConfigException {
     GenesisPair pair = pair(node);
     if (pins.isPresent()) {
       Pins pinned = PinFile.read(pins.get());
-      Failures.requireValid(node, GenesisGenerator.check(pair, pinned));
-      requireAttested(node, pair, pinned);
+      Pins governors = pinned.areOf(pair.id()) ? pinned : successors(node, pair, pinned);
+      Failures.requireValid(node, GenesisGenerator.check(pair, governors));
+      requireAttested(node, pair, governors);
     } else {
       shell.say(
           "note: the genesis from this node is not verified. Add --pins FILE to require "
@@ -67,10 +74,37 @@ public final class RemoteGenesis {
     return pair;
   }
 
+  /** Follows the node's upgrade certificates from the pinned governors to those of {@code pair}. */
+  private static Pins successors(NodeHttpClient node, GenesisPair pair, Pins pinned) {
+    List<UpgradeCertificate> certificates =
+        node.find(CERTIFICATE_PATH, GenesisCertificateJson.class).stream()
+            .flatMap(json -> json.upgrades().stream())
+            .limit(2L * Succession.MAX_UPGRADES)
+            .map(json -> decoded(json.canonical(), UpgradeCertificate.CODEC))
+            .toList();
+    return switch (Succession.longest(
+        pinned, Optional.empty(), certificates, new VerifiedSignatures(Ed25519.verifier()))) {
+      case Succession.Contradiction both ->
+          throw OperatorError.no(node + ": " + both.sentence() + ". Use a newer pin file.");
+      case Succession.Line all ->
+          all.until(pair.id())
+              .filter(line -> line.newest().equals(Optional.of(pair.id())))
+              .map(Succession.Line::pins)
+              .orElseThrow(
+                  () ->
+                      OperatorError.no(
+                          lenientFormat(
+                              "%s: the node runs %s, and its upgrade certificates do not lead there"
+                                  + " from the pinned governors of %s g%s. Check the pin file, or"
+                                  + " try another node.",
+                              node, pair.id(), pinned.network(), pinned.generation())));
+    };
+  }
+
   private static void requireAttested(NodeHttpClient node, GenesisPair pair, Pins pins) {
     List<SignedAttestation> attestations =
         Json.list(
-            node.get("/network/genesis/certificate", GenesisCertificateJson.class).attestations(),
+            node.get(CERTIFICATE_PATH, GenesisCertificateJson.class).attestations(),
             json -> decoded(json.canonical(), SignedAttestation.CODEC));
     AttestationTally tally = AttestationTally.of(pins).withAll(attestations, Ed25519.verifier());
     String found =

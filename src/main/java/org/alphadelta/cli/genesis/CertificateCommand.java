@@ -12,12 +12,14 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.client.MinHeightOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
@@ -30,6 +32,7 @@ import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.store.signing.CertificateStore;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -127,6 +130,14 @@ public final class CertificateCommand extends CommandGroup {
                 + "you trust.")
     private Path pins = Path.of("");
 
+    @Option(
+        names = "--proposal",
+        paramLabel = "ID",
+        description = "Exit with 3 unless the last upgrade is the one with this proposal id.")
+    private Optional<Hash> proposal = Optional.empty();
+
+    @Mixin private final MinHeightOption minHeight = new MinHeightOption();
+
     VerifyCertificate(Shell shell) {
       super(shell);
     }
@@ -140,7 +151,7 @@ public final class CertificateCommand extends CommandGroup {
       }
       return switch (Succession.longest(
           pinned, Optional.empty(), certificates, new VerifiedSignatures(Ed25519.verifier()))) {
-        case Succession.Line line -> follow(pinned, certificates, line);
+        case Succession.Line line -> follow(certificates, line);
         case Succession.Contradiction both ->
             throw new OperatorError(
                 ExitCode.SAFETY_STOP,
@@ -152,16 +163,24 @@ public final class CertificateCommand extends CommandGroup {
       };
     }
 
-    private int follow(Pins pinned, List<UpgradeCertificate> all, Succession.Line line) {
+    private int follow(List<UpgradeCertificate> all, Succession.Line line) {
       for (int i = 0; i < all.size(); i++) {
         if (!line.certificates().contains(all.get(i))) {
           throw OperatorError.no(
               files.get(i)
                   + " is not part of the verified sequence of upgrades: "
-                  + why(all.get(i), pinned));
+                  + why(all.get(i), line));
         }
       }
-      record Upgrade(Hash proposalId, String target) {}
+      UpgradeCertificate last = line.certificates().getLast();
+      Path file = files.get(all.indexOf(last));
+      if (proposal.filter(id -> !id.equals(last.proposal())).isPresent()) {
+        throw OperatorError.no(
+            lenientFormat(
+                "%s: found proposal %s, expected %s.", file, last.proposal(), proposal.get()));
+      }
+      minHeight.require(last.activation().height(), file);
+      record Upgrade(Hash proposalId, String source, long activationHeight, String target) {}
       record Report(boolean verified, List<Upgrade> upgrades) {}
       List<Upgrade> upgrades = new ArrayList<>();
       List<String> lines = new ArrayList<>();
@@ -169,17 +188,36 @@ public final class CertificateCommand extends CommandGroup {
         GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
         lines.add(
             lenientFormat(
-                "verified: the upgrade at height %s of %s led to %s",
-                certificate.activation().height(), certificate.source().chain(), target));
-        upgrades.add(new Upgrade(certificate.proposal(), target.toString()));
+                "verified: the upgrade at height %s of %s led to %s by proposal %s",
+                certificate.activation().height(),
+                certificate.source().chain(),
+                target,
+                certificate.proposal()));
+        upgrades.add(
+            new Upgrade(
+                certificate.proposal(),
+                certificate.source().chain().toString(),
+                certificate.activation().height(),
+                target.toString()));
       }
       print(lines, new Report(true, upgrades));
       return ExitCode.DONE;
     }
 
-    private static String why(UpgradeCertificate certificate, Pins pinned) {
+    /** Judges a certificate by the governors of its own generation, if the line reaches it. */
+    private static String why(UpgradeCertificate certificate, Succession.Line line) {
+      GenesisHeader source = certificate.source();
+      GenesisPairId slot =
+          new GenesisPairId(source.network(), source.generation(), source.hash(), source.hash());
+      if (line.pinned().retires(slot)) {
+        return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
+      }
+      Succession.Line before = line.until(slot).orElse(line);
       return switch (UpgradeCertificates.verify(
-          certificate, pinned, new VerifiedSignatures(Ed25519.verifier()))) {
+          certificate,
+          before.pins(),
+          before.newest(),
+          new VerifiedSignatures(Ed25519.verifier()))) {
         case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
         case UpgradeVerdict.Verified twice -> "the same upgrade was given twice";
       };

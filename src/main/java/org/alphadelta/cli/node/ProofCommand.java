@@ -2,42 +2,37 @@ package org.alphadelta.cli.node;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi.ProofJson;
+import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.cli.client.CertifiedHeader;
-import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.MinHeightOption;
+import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,8 +42,6 @@ import picocli.CommandLine.Parameters;
     description = "Verify Merkle proofs of a chain's state offline.",
     footer = "  adn proof verify answers.json --genesis genesis.pair")
 public final class ProofCommand extends CommandGroup {
-  private static final int MAX_BYTES = 16 << 20;
-
   private ProofCommand() {}
 
   public static CommandLine tree(CliContext context) {
@@ -63,11 +56,10 @@ public final class ProofCommand extends CommandGroup {
       name = "verify",
       description =
           "Verify a Merkle proof that a state key has a given value, or is absent, at a "
-              + "finalized block. FILE contains two JSON responses from any node: the key, "
-              + "requested with ?proof=true, and the block at the proof's height. If an upgrade "
-              + "has changed the validator set, add two more responses: the last block that the "
-              + "genesis validator set signed, and the current validator set.",
-      footer = "  adn proof verify answers.json --genesis genesis.pair")
+              + "finalized block, and print the value and its height. FILE contains two JSON "
+              + "responses from any node: the key, requested with ?proof=true, and the block at "
+              + "the proof's height. Exits with 3 if any field in FILE is not proven.",
+      footer = "  adn proof verify answers.json --genesis genesis.pair --min-height 1200")
   static final class Verify extends AdnCommand {
     @Parameters(
         paramLabel = "FILE",
@@ -81,164 +73,107 @@ public final class ProofCommand extends CommandGroup {
         description = "Genesis file that you trust. It names the chain's first validator set.")
     private Path genesis = Path.of("");
 
+    @Option(
+        names = "--key",
+        paramLabel = "PROGRAM/MAPPING/KEY",
+        description =
+            "Exit with 3 if the proof is for another key. Example: "
+                + "credits.alpha/account/ADDRESS.")
+    private Optional<String> key = Optional.empty();
+
+    @Mixin private final MinHeightOption minHeight = new MinHeightOption();
+
     Verify(Shell shell) {
       super(shell);
     }
 
     @Override
     protected int run() throws IOException {
+      Optional<StateKey> expected = key.map(Verify::stateKey);
       GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
       Failures.requireValid(genesis, GenesisGenerator.check(pair));
-      List<JsonNode> responses = responses();
-      JsonNode proven = one(responses, response -> response.has("proof"), "a proof");
-
-      StateProof proof = RemoteGenesis.decoded(canonical(proven.path("proof")), StateProof.CODEC);
-      ChainKind kind =
-          proof.at().program().equals(Mappings.program(ChainKind.DELTA))
-              ? ChainKind.DELTA
-              : ChainKind.ALPHA;
-      boolean hasNoBlock = proven.path("height").asText().equals("0");
-      Trusted at =
-          hasNoBlock ? Trusted.genesis(pair.of(kind)) : Trusted.of(header(pair, kind, responses));
-      if (!proof.verify(at.stateRoot())) {
-        throw no(
-            lenientFormat(
-                "the proof does not match the state root of block %s (%s).",
-                at.height(), at.stateRoot()));
-      }
-      Optional<String> other = ShownProof.difference(proven, proof, at.stateRoot());
-      if (other.isPresent()) {
-        throw no(other.get());
-      }
-      printResult(proof, at);
+      ProvenEntry proven = SavedResponses.read(file).verify(pair);
+      expected.ifPresent(at -> proven.requireKey(at, file));
+      minHeight.require(proven.height(), file);
+      printResult(proven);
       return ExitCode.DONE;
     }
 
-    /**
-     * The block against whose state root a Merkle proof is checked. It is either the genesis or a
-     * block with a verified commit certificate.
-     */
-    private record Trusted(long height, Hash block, Hash stateRoot) {
-      static Trusted of(Header header) {
-        return new Trusted(header.height(), header.hash(), header.stateRoot());
+    private static StateKey stateKey(String text) {
+      String[] parts = text.split("/", -1);
+      if (parts.length != 3) {
+        throw OperatorError.usage(
+            "--key needs the program, the mapping and the key, as in"
+                + " credits.alpha/account/ADDRESS.");
       }
-
-      static Trusted genesis(Genesis genesis) {
-        return new Trusted(0, genesis.hash(), genesis.header().stateRoot());
-      }
+      return new StateKey(parts[0], parts[1], parts[2]);
     }
 
-    private Header header(GenesisPair pair, ChainKind kind, List<JsonNode> responses) {
-      ChainId chain = pair.id().chain(kind);
-      List<CertifiedHeader> blocks =
-          responses.stream()
-              .filter(response -> response.has("certificate"))
-              .map(
-                  block ->
-                      CertifiedHeader.decode(
-                          canonical(block.path("header")), canonical(block.path("certificate"))))
-              .sorted(Comparator.comparingLong(block -> block.claimed().height()))
-              .toList();
-      if (blocks.isEmpty()) {
-        throw no("none of the responses contains a certified block. See --help.");
-      }
-      Header claimed = blocks.getLast().claimed();
-      if (claimed.committee().equals(pair.committee().hash())) {
-        return certified(blocks.getLast(), chain, pair.committee());
-      }
-      if (blocks.size() == 1) {
-        throw new OperatorError(
-            ExitCode.CANNOT_TELL,
-            lenientFormat(
-                "%s: block %s is certified by committee %s, which is not the genesis committee."
-                    + " Add that committee and the last block of the genesis committee to the"
-                    + " file.",
-                file, claimed.height(), claimed.committee().brief()));
-      }
-      Header last = certified(blocks.getFirst(), chain, pair.committee());
-      return certified(blocks.getLast(), chain, remaining(last, claimed, responses));
-    }
-
-    private Committee remaining(Header last, Header later, List<JsonNode> responses) {
-      JsonNode named = one(responses, response -> response.has("members"), "a committee");
-      Committee remaining = RemoteGenesis.decoded(canonical(named), Committee.CODEC);
-      if (!CertifiedHeader.handsOver(last, remaining, later)) {
-        throw no(
-            lenientFormat(
-                "committee %s is not the committee that blocks %s and %s name.",
-                remaining.hash().brief(), last.height(), later.height()));
-      }
-      return remaining;
-    }
-
-    private Header certified(CertifiedHeader block, ChainId chain, Committee committee) {
-      return block.verified(block.claimed().height(), chain, committee, file);
-    }
-
-    /**
-     * Returns the binary encoding of a saved node response, which the JSON holds as hex in its
-     * {@code canonical} field. No other field is read, because a saved response may omit all
-     * others.
-     */
-    private Bytes canonical(JsonNode json) {
-      try {
-        return Bytes.ofHex(json.path("canonical").asText(""));
-      } catch (IllegalArgumentException e) {
-        throw no("a 'canonical' field is not hexadecimal.");
-      }
-    }
-
-    private List<JsonNode> responses() throws IOException {
-      Bytes content = InputFile.bytes(file, MAX_BYTES);
-      try (MappingIterator<JsonNode> values =
-          new JsonMapper().readerFor(JsonNode.class).readValues(content.toArray())) {
-        List<JsonNode> responses = new ArrayList<>();
-        while (values.hasNextValue()) {
-          responses.add(values.nextValue());
-        }
-        return responses;
-      } catch (JsonProcessingException e) {
-        throw no(
-            "the content is not JSON. See --help for the responses that the file must "
-                + "contain.");
-      }
-    }
-
-    private JsonNode one(List<JsonNode> responses, Predicate<JsonNode> is, String expected) {
-      return responses.stream()
-          .filter(is)
-          .findFirst()
-          .orElseThrow(() -> no("none of the responses contains " + expected + ". See --help."));
-    }
-
-    private OperatorError no(String message) {
-      return OperatorError.no(file + ": " + message);
-    }
-
-    private void printResult(StateProof proof, Trusted at) {
+    private void printResult(ProvenEntry proven) {
       record Report(
           boolean verified,
+          ChainIdJson chain,
           String program,
           String mapping,
           String key,
-          Optional<Bytes> value,
+          Optional<StateValueJson> value,
+          Optional<Bytes> canonical,
           @Json.Numeric long height,
-          Hash block) {}
-      StateKey key = proof.at();
-      Report json =
+          Hash block,
+          Optional<Long> timeMillis,
+          Optional<Long> splitHeight) {}
+      StateKey at = proven.proof().at();
+      ProofJson proof = proven.json().proof().orElseThrow();
+      Optional<StateValueJson> value = proven.json().value();
+      Optional<Long> time = proven.header().map(Header::timeMillis);
+      Optional<Long> split =
+          proven.split().map(one -> one.header().height()).filter(last -> last < proven.height());
+      List<String> lines = new ArrayList<>();
+      lines.add(
+          lenientFormat(
+              "verified: %s is %s at height %s of %s",
+              at,
+              value.isPresent() ? "present" : "absent",
+              proven.height(),
+              proven.trust().chain()));
+      value.ifPresent(decoded -> fields("value", Json.tree(decoded)).forEach(lines::add));
+      lines.add(
+          time.map(millis -> "block " + proof.block() + " of " + Instant.ofEpochMilli(millis))
+              .orElse("this is the genesis state, before the first block"));
+      split.ifPresent(
+          last ->
+              lines.add(
+                  lenientFormat(
+                      "certified by the %s of %s validators that remained after the upgrade at"
+                          + " height %s",
+                      proven.split().orElseThrow().stayers().size(),
+                      proven.trust().founders().size(),
+                      last)));
+      print(
+          lines,
           new Report(
               true,
-              key.program(),
-              key.mapping(),
-              key.key(),
+              proof.chain(),
+              at.program(),
+              at.mapping(),
+              at.key(),
+              value,
               proof.value(),
-              at.height(),
-              at.block());
-      print(
-          lenientFormat(
-              "verified: %s is %s after block %s",
-              proof.at(), proof.value().map(Bytes::hex).orElse("absent"), at.height()),
-          json);
+              proven.height(),
+              proof.block(),
+              time,
+              split));
+    }
+
+    /** Returns one line for each scalar in a JSON tree: its dotted path and its value. */
+    private static Stream<String> fields(String path, JsonNode json) {
+      if (json.isArray()) {
+        return Stream.iterate(0, i -> i < json.size(), i -> i + 1)
+            .flatMap(i -> fields(path + "." + i, json.path(i)));
+      }
+      return json.isObject()
+          ? json.properties().stream().flatMap(f -> fields(path + "." + f.getKey(), f.getValue()))
+          : Stream.of(path + " " + json.asText());
     }
   }
 }

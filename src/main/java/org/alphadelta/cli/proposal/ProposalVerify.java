@@ -7,13 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.client.CertifiedState;
+import org.alphadelta.cli.client.MinHeightOption;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.cli.genesis.ParameterFiles;
@@ -23,11 +25,13 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Mappings;
 import picocli.CommandLine.Command;
@@ -39,8 +43,8 @@ import picocli.CommandLine.Parameters;
  * {@code adn proposal verify}: rebuilds both genesis blocks from the parameter files and compares
  * them with the proposal.
  *
- * <p>The proposal itself is read with a Merkle proof ({@link CertifiedState}), so the node need not
- * be trusted.
+ * <p>The proposal itself is read with a Merkle proof ({@link ProvenEntry}), so the node need not be
+ * trusted.
  */
 @Command(
     name = "verify",
@@ -79,6 +83,8 @@ final class ProposalVerify extends ContextCommand {
               + "--home, the genesis stored in the home directory is used.")
   private Optional<Path> pins = Optional.empty();
 
+  @Mixin private final MinHeightOption minHeight = new MinHeightOption();
+
   ProposalVerify(CliContext context) {
     super(context);
   }
@@ -94,7 +100,10 @@ final class ProposalVerify extends ContextCommand {
                     OperatorError.usage(
                         "With --node, also give --params with the directory of the parameter files."));
     GenesisPair source = source(client);
-    ProposalTerms terms = proposal(client, source).terms();
+    ProvenEntry proven = ProvenEntry.fetch(client, source, Mappings.proposal(ChainKind.ALPHA, id));
+    minHeight.require(proven.height(), client);
+    Proposal proposal = proposal(proven, client);
+    ProposalTerms terms = proposal.terms();
     GenesisParameters alpha = ParameterFiles.parameters(directory, terms.alphaParams());
     GenesisParameters delta = ParameterFiles.parameters(directory, terms.deltaParams());
     GenesisPair rebuilt = rebuilt(alpha, delta, source);
@@ -107,7 +116,7 @@ final class ProposalVerify extends ContextCommand {
     requireHash("alpha", rebuilt.alpha().hash(), terms.alphaExpectedHash());
     requireHash("delta", rebuilt.delta().hash(), terms.deltaExpectedHash());
     Failures.requireValid("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
-    printResult(terms);
+    printResult(proposal, proven);
     return ExitCode.DONE;
   }
 
@@ -143,28 +152,54 @@ final class ProposalVerify extends ContextCommand {
     }
   }
 
-  private void printResult(ProposalTerms terms) {
-    record Report(Hash proposalId, boolean verified, Hash alphaHash, Hash deltaHash) {}
-    Report json = new Report(id, true, terms.alphaExpectedHash(), terms.deltaExpectedHash());
+  private void printResult(Proposal proposal, ProvenEntry proven) {
+    record Report(
+        Hash proposalId,
+        boolean verified,
+        Hash alphaHash,
+        Hash deltaHash,
+        ChainIdJson chain,
+        long height,
+        ProposalStatus status,
+        long activationHeight) {}
+    ProposalTerms terms = proposal.terms();
+    ChainId chain = proven.trust().chain();
+    Report json =
+        new Report(
+            id,
+            true,
+            terms.alphaExpectedHash(),
+            terms.deltaExpectedHash(),
+            ChainIdJson.of(chain),
+            proven.height(),
+            proposal.status(),
+            terms.activationHeight());
     print(
         List.of(
             "verified: both rebuilt genesis blocks match the proposal",
             "alpha " + terms.alphaExpectedHash(),
-            "delta " + terms.deltaExpectedHash()),
+            "delta " + terms.deltaExpectedHash(),
+            lenientFormat(
+                "the proposal is %s at height %s of %s; its activation height is %s",
+                proposal.status(), proven.height(), chain, terms.activationHeight())),
         json);
   }
 
-  /**
-   * Fetches the proposal from the node with a Merkle proof, and verifies that its content hashes to
-   * the requested id.
-   */
-  private Proposal proposal(NodeHttpClient client, GenesisPair source) {
-    Bytes value = new CertifiedState(client, source).value(Mappings.proposal(ChainKind.ALPHA, id));
+  /** Decodes the proven proposal, and verifies that its content hashes to the requested id. */
+  private Proposal proposal(ProvenEntry proven, NodeHttpClient client) {
+    Bytes value =
+        proven
+            .proof()
+            .value()
+            .orElseThrow(
+                () ->
+                    OperatorError.no(
+                        lenientFormat(
+                            "%s: there is no proposal %s at height %s of %s. Check the id.",
+                            client, id.hex(), proven.height(), proven.trust().chain())));
     Proposal proposal = RemoteGenesis.decoded(value, Proposal.CODEC);
     Hash computed =
-        proposal
-            .terms()
-            .id(source.id().chain(ChainKind.ALPHA), proposal.proposer(), proposal.sequence());
+        proposal.terms().id(proven.trust().chain(), proposal.proposer(), proposal.sequence());
     if (!computed.equals(id)) {
       throw OperatorError.no(
           lenientFormat(

@@ -3,6 +3,7 @@ package org.alphadelta.cli.genesis;
 import static org.alphadelta.actor.genesis.Generations.FIRST;
 import static org.alphadelta.actor.genesis.Generations.ONE;
 import static org.alphadelta.actor.genesis.Generations.RIVAL;
+import static org.alphadelta.actor.genesis.Generations.SECOND;
 import static org.alphadelta.actor.genesis.Generations.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,9 +44,14 @@ class CertificateCommandTest {
   }
 
   private Cli.Outcome verify(String... files) {
+    return verify(List.of(), files);
+  }
+
+  private Cli.Outcome verify(List<String> options, String... files) {
     List<Object> words = new ArrayList<>(List.of("certificate", "verify"));
     Stream.of(files).map(directory::resolve).forEach(words::add);
     words.addAll(List.of("--pins", directory.resolve("pins.json")));
+    words.addAll(options);
     return cli.run(words.toArray());
   }
 
@@ -60,6 +66,20 @@ class CertificateCommandTest {
   void aCertificateThatDoesNotFollowIsNamedWithItsReason() {
     Cli.Outcome alone = verify("two").exitsWith(3);
     assertThat(alone.err()).contains("two").contains("generation");
+  }
+
+  @Test
+  void theLastUpgradeMustHaveTheExpectedProposalAndHeight() {
+    verify(List.of("--proposal", TWO.proposal().hex(), "--min-height", "40"), "one", "two")
+        .exitsWith(0);
+    verify(List.of("--proposal", TWO.proposal().hex()), "one").exitsWith(3);
+    verify(List.of("--min-height", "41"), "one").exitsWith(3);
+  }
+
+  @Test
+  void certificatesBelowThePinnedGenerationProveNothingNotEvenAFork() throws IOException {
+    Files.writeString(directory.resolve("pins.json"), PinFile.text(Pairs.pins(SECOND)));
+    verify("one", "other", "two").exitsWith(3);
   }
 
   @Test

@@ -1,188 +1,336 @@
 package org.alphadelta.cli.node;
 
+import static org.alphadelta.ledger.SplitChains.ACTIVATION;
+import static org.alphadelta.ledger.SplitChains.ALPHA_SPLIT;
+import static org.alphadelta.ledger.SplitChains.CHAINS;
+import static org.alphadelta.ledger.SplitChains.CLOSED_DELTA;
+import static org.alphadelta.ledger.SplitChains.DELTA_SPLIT;
+import static org.alphadelta.ledger.SplitChains.PAIR;
+import static org.alphadelta.ledger.SplitChains.PROPOSAL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateKey;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Responses about a chain pair on which one validator has remained after an upgrade. */
 class ProofCommandTest {
-  private static final GenesisPair PAIR = Pairs.testnet(4);
+  private static final StateKey ACCOUNT = TestChains.accountKey(ChainKind.ALPHA, Actors.v(1));
+  private static final StateKey NOBODY = TestChains.accountKey(ChainKind.ALPHA, Actors.v(9));
+  private static final StateKey APPROVED = Mappings.proposal(ChainKind.ALPHA, PROPOSAL);
+  private static final String VOTER = PROPOSAL.hex() + ":" + ACCOUNT.key();
+  private static final int LATEST = ACTIVATION + 1;
 
   @TempDir private Path directory;
-  private final TestChains chains = Pairs.chains(PAIR);
 
-  @BeforeEach
-  void writesTheGenesis() throws IOException {
-    Files.write(directory.resolve("genesis.pair"), PAIR.canonical().toArray());
+  /** Returns a node's response to a state query with a proof. */
+  private static ObjectNode entry(ChainHead head, StateKey at) {
+    Optional<SplitProof> split =
+        Optional.of(head.kind() == ChainKind.ALPHA ? ALPHA_SPLIT : DELTA_SPLIT)
+            .filter(one -> one.header().height() < head.height());
+    return json(
+        new StateApi.Version(head.chain(), head.height(), head.hash(), head.state().root(), split)
+            .entry(head.state().prove(at).orElseThrow(), true));
   }
 
-  private static StateKey account(int validator) {
-    return TestChains.accountKey(ChainKind.ALPHA, Actors.v(validator));
+  private static ObjectNode entry(int height, StateKey at) {
+    return entry(CHAINS.alphaHeads.get(height), at);
   }
 
-  private StateProof proof(int validator) {
-    return chains.alpha.state().prove(account(validator)).orElseThrow();
+  /** Returns a response without readable fields. */
+  private static ObjectNode bare(StateProof proof) {
+    return Json.parse("{\"proof\":{\"canonical\":\"" + proof.canonical().hex() + "\"}}");
   }
 
-  private CertifiedBlock newest() {
-    return chains.alphaBlocks.getLast();
+  private static ObjectNode block(int height) {
+    return json(BlockJson.of(CHAINS.alphaBlocks.get(height - 1)));
   }
 
-  /** Returns a node's responses, with only the fields that the command reads. */
-  private static String answers(StateProof proof, CertifiedBlock block) {
-    return "{\"proof\":{\"canonical\":\"" + proof.canonical().hex() + "\"}}\n" + answer(block);
+  private static ObjectNode committee(long height, Committee committee) {
+    return json(
+        new CommitteeAtJson(
+            ChainIdJson.of(CHAINS.alpha.chain()),
+            height,
+            CommitteeJson.of(NetworkId.TESTNET, committee),
+            committee.canonical()));
   }
 
-  private static String answer(CertifiedBlock block) {
-    return "{\"header\":{\"canonical\":\""
-        + block.block().header().canonical().hex()
-        + "\"},\"certificate\":{\"canonical\":\""
-        + block.certificate().canonical().hex()
-        + "\"}}";
+  private static ObjectNode json(Record response) {
+    return Json.parse(Json.write(response).utf8());
   }
 
-  private Cli.Outcome verify(String answers) throws IOException {
-    Path file = Files.writeString(directory.resolve("answers.json"), answers);
-    return verify(file);
+  private static int exitCode(JsonNode... responses) {
+    return exitCode(PAIR, responses);
   }
 
-  private Cli.Outcome verify(Path file) {
-    Path genesis = directory.resolve("genesis.pair");
-    return new Cli().run("proof", "verify", file, "--genesis", genesis);
-  }
-
-  @Test
-  void aValueAndAnAbsenceAreVerifiedWithoutANode() throws IOException {
-    assertThat(verify(answers(proof(1), newest())).out())
-        .startsWith("verified: " + account(1) + " is ")
-        .contains(" after block " + newest().block().height());
-    assertThat(verify(answers(proof(9), newest())).out()).contains(account(9) + " is absent");
-  }
-
-  @Test
-  void theAnswersMayComeFromStandardInput() {
-    InputStream before = System.in;
-    byte[] answers = answers(proof(1), newest()).getBytes(StandardCharsets.UTF_8);
-    System.setIn(new ByteArrayInputStream(answers));
+  private static int exitCode(GenesisPair pair, JsonNode... responses) {
     try {
-      assertThat(verify(Path.of("-")).exitCode()).isZero();
+      new SavedResponses(Path.of("answers"), List.of(responses)).verify(pair);
+      return 0;
+    } catch (OperatorError e) {
+      assertThat(e.lines()).hasSize(1);
+      return e.exitCode();
+    }
+  }
+
+  private Cli.Outcome verify(String answers, Object... options) throws IOException {
+    return run(Files.writeString(directory.resolve("answers.json"), answers), options);
+  }
+
+  private Cli.Outcome run(Path file, Object... options) throws IOException {
+    Path genesis = Files.write(directory.resolve("genesis.pair"), PAIR.canonical().toArray());
+    return new Cli()
+        .run(
+            Stream.concat(
+                    Stream.of("proof", "verify", file, "--genesis", genesis), Stream.of(options))
+                .toArray());
+  }
+
+  private static String answers(int height, StateKey at) {
+    return entry(height, at) + "\n" + block(height);
+  }
+
+  @Test
+  void printsTheDecodedValueAndItsHeight() throws IOException {
+    assertThat(verify(answers(LATEST, ACCOUNT)).exitsWith(0).out())
+        .contains(ACCOUNT + " is present at height " + LATEST, "value.balance 1250", "1 of 4");
+    assertThat(verify(answers(4, NOBODY)).exitsWith(0).out()).contains("absent at height 4");
+    JsonNode report = Json.parse(verify(answers(LATEST, APPROVED), "-o", "json").out());
+    assertThat(report.at("/value/status").asText()).isEqualTo("approved");
+    assertThat(report.path("height").asInt()).isEqualTo(LATEST);
+  }
+
+  @Test
+  void refusesATrueProofOfAnotherKeyOrOfALowerHeight() throws IOException {
+    String old = answers(4, ACCOUNT);
+    verify(old, "--key", ACCOUNT, "--min-height", 4).exitsWith(0);
+    verify(old, "--min-height", 5).exitsWith(3);
+    verify(old, "--key", TestChains.accountKey(ChainKind.DELTA, Actors.v(1))).exitsWith(3);
+    verify(old, "--key", ACCOUNT.key()).exitsWith(2);
+  }
+
+  @Test
+  void theAnswersMayComeFromStandardInput() throws IOException {
+    InputStream before = System.in;
+    System.setIn(new ByteArrayInputStream(answers(4, ACCOUNT).getBytes(StandardCharsets.UTF_8)));
+    try {
+      run(Path.of("-")).exitsWith(0);
     } finally {
       System.setIn(before);
     }
   }
 
   @Test
-  void rejectsInvalidProofs() throws IOException {
-    StateProof other = Records.with(proof(1), "at", account(2));
-    CertifiedBlock early = chains.alphaBlocks.getFirst();
-    Pairs.include(chains, 1, TestChains.pay(Actors.v(2), 1));
-    CertifiedBlock uncertified = new CertifiedBlock(newest().block(), early.certificate());
-    for (String wrong :
-        List.of(
-            answers(other, newest()),
-            answers(proof(1), early),
-            answers(proof(1), uncertified),
-            answers(proof(1), newest()).lines().findFirst().orElseThrow(),
-            "no JSON")) {
-      Cli.Outcome outcome = verify(wrong);
-      assertThat(outcome.exitCode()).describedAs(outcome.toString()).isEqualTo(3);
-      assertThat(outcome.errLines()).hasSize(1);
-    }
-  }
+  void theRemainingValidatorCannotProveThatTheUpgradeWasRejected() {
+    ChainState state = CHAINS.alpha.state();
+    GovernanceState governance = state.governance();
+    ChainState forged =
+        state.with(
+            new TreeMap<>(),
+            governance.with(
+                governance.proposal(PROPOSAL).orElseThrow().withStatus(ProposalStatus.REJECTED)));
+    Block real = CHAINS.alphaBlocks.getLast().block();
+    Block block =
+        new Block(Records.with(real.header(), "stateRoot", forged.root()), real.transactions());
+    ChainHead head =
+        Records.with(Records.with(CHAINS.alpha, "state", forged), "hash", block.hash());
+    JsonNode signed = json(BlockJson.of(TestChains.certify(CHAINS.alpha, block)));
+    JsonNode stayers = committee(LATEST, ALPHA_SPLIT.stayers());
 
-  private Cli.Outcome verifyShowing(String field, int validator) throws IOException {
-    return verify("{" + field + "," + answers(proof(validator), newest()).substring(1));
+    assertThat(exitCode(entry(LATEST, APPROVED), block(LATEST), block(ACTIVATION), stayers))
+        .isZero();
+    assertThat(exitCode(entry(head, APPROVED), signed, block(ACTIVATION), stayers)).isEqualTo(3);
+    assertThat(
+            exitCode(
+                bare(forged.prove(APPROVED).orElseThrow()), signed, block(ACTIVATION), stayers))
+        .isEqualTo(4);
   }
 
   @Test
-  void rejectsReadableFieldsThatDifferFromTheProof() throws IOException {
-    long balance = chains.alpha.state().existing(Actors.v(1)).orElseThrow().balance();
-    assertThat(verifyShowing("\"value\":{\"balance\":\"" + balance + "\"}", 1).exitCode()).isZero();
-    assertThat(verifyShowing("\"value\":null", 9).exitCode()).isZero();
+  void deltaIsProvenAtAndAfterItsClosingBlock() {
+    StateKey key = TestChains.accountKey(ChainKind.DELTA, Actors.v(1));
+    JsonNode closing = json(BlockJson.of(CHAINS.deltaBlocks.get(1)));
+    JsonNode later = json(BlockJson.of(CHAINS.deltaBlocks.get(2)));
+    assertThat(exitCode(entry(CLOSED_DELTA, key), closing)).isZero();
+    assertThat(exitCode(entry(CHAINS.delta, key), later)).isZero();
+    assertThat(exitCode(bare(CLOSED_DELTA.state().prove(key).orElseThrow()), block(4)))
+        .isEqualTo(3);
+  }
 
+  @Test
+  void heightZeroProvesTheGenesisAndNeverABlock() {
+    ObjectNode bare = bare(CHAINS.alphaHeads.getFirst().state().prove(ACCOUNT).orElseThrow());
+    assertThat(exitCode(entry(0, ACCOUNT))).isZero();
+    assertThat(exitCode(bare)).isEqualTo(3);
+    assertThat(exitCode(bare.put("height", "0"), block(LATEST))).isEqualTo(3);
+    assertThat(exitCode(entry(0, ACCOUNT), block(1))).isEqualTo(3);
+    assertThat(exitCode(bare(CHAINS.alpha.state().prove(ACCOUNT).orElseThrow()).put("height", "0")))
+        .isEqualTo(3);
+  }
+
+  @Test
+  void refusesAProofOfAnotherKeyStateOrGeneration() {
+    StateProof proof = CHAINS.alphaHeads.get(4).state().prove(ACCOUNT).orElseThrow();
+    CertifiedBlock uncertified =
+        new CertifiedBlock(
+            CHAINS.alphaBlocks.get(3).block(), CHAINS.alphaBlocks.getFirst().certificate());
+    assertThat(exitCode(bare(proof), block(4))).isZero();
     assertThat(
             List.of(
-                verifyShowing("\"value\":{\"balance\":\"" + (balance + 1) + "\"}", 1),
-                verifyShowing("\"value\":null", 1),
-                verifyShowing("\"value\":{}", 9),
-                verifyShowing("\"key\":\"" + account(2).key() + "\"", 1),
-                verify(
-                    answers(proof(1), newest())
-                        .replace("{\"proof\":{", "{\"proof\":{\"siblings\":[],"))))
-        .allSatisfy(
-            outcome -> assertThat(outcome.err()).contains("differs from the canonical proof"))
-        .extracting(Cli.Outcome::exitCode)
+                exitCode(bare(Records.with(proof, "at", NOBODY)), block(4)),
+                exitCode(bare(proof), block(ACTIVATION)),
+                exitCode(bare(proof), json(BlockJson.of(uncertified))),
+                exitCode(Pairs.successor(PAIR, 4, 1000), bare(proof), block(4))))
         .containsOnly(3);
   }
 
   @Test
-  void aChainWithoutBlocksIsProvenByItsGenesis() throws IOException {
-    StateKey key = TestChains.accountKey(ChainKind.DELTA, Actors.v(1));
-    String answer = "{\"height\":\"0\",\"proof\":{\"canonical\":\"%s\"}}";
-    StateProof first = chains.delta.state().prove(key).orElseThrow();
-    assertThat(verify(answer.formatted(first.canonical().hex())).out()).contains("after block 0");
-
-    Pairs.include(chains, 1, TestChains.pay(Actors.v(2), 1));
-    assertThat(verify(answer.formatted(proof(1).canonical().hex())).exitCode()).isEqualTo(3);
-  }
-
-  private void split() {
-    GenesisPair next = Pairs.successor(PAIR, 3, 1);
-    chains.upgrade(
-        Records.with(Pairs.terms(PAIR, next, 40), "readinessRequired", false), List.of(1, 2, 3));
-    chains.alphaTo(42);
-  }
-
-  @Test
-  void exitsWithFourForAnUnknownCommittee() throws IOException {
-    split();
-    assertThat(verify(answers(proof(1), newest())).exitCode()).isEqualTo(4);
-  }
-
-  @Test
-  void trustsTheRemainingValidatorsOnlyWithTheActivationBlock() throws IOException {
-    split();
-    Committee stayers = PAIR.committee().without(Set.copyOf(Actors.committee(3, 0).keys()));
-    String proven = answers(proof(1), newest());
-    assertThat(verify(proven + answer(block(40)) + answer(stayers)).exitCode()).isZero();
-    for (String wrong :
+  void refusesTheAbsenceOfAMisspelledKey() {
+    for (String spelling :
         List.of(
-            answer(block(39)) + answer(stayers),
-            answer(block(41)) + answer(stayers),
-            answer(block(40)) + answer(PAIR.committee()),
-            answer(block(40)))) {
-      assertThat(verify(proven + wrong).exitCode()).isEqualTo(3);
+            ACCOUNT.key().toUpperCase(Locale.ROOT),
+            ACCOUNT.key() + " ",
+            new Address(NetworkId.DEVNET, Actors.v(1)).toString())) {
+      StateKey at = Records.with(ACCOUNT, "key", spelling);
+      assertThat(exitCode(bare(CHAINS.alphaHeads.get(4).state().prove(at).orElseThrow()), block(4)))
+          .isEqualTo(3);
     }
   }
 
-  private CertifiedBlock block(long height) {
-    return chains.alphaBlocks.stream()
-        .filter(one -> one.block().height() == height)
-        .findFirst()
-        .orElseThrow();
+  @Test
+  void refusesResponsesAndFieldsThatTheProofDoesNotCover() {
+    JsonNode entry = entry(5, ACCOUNT);
+    Block first = CHAINS.alphaBlocks.getFirst().block();
+    CertifiedBlock unsigned = TestChains.certify(CHAINS.alpha.chain(), first, List.of());
+    ObjectNode empty = block(5);
+    empty.putArray("transactions");
+    assertThat(
+            List.of(
+                exitCode(entry(5, ACCOUNT).put("balance", "9"), block(5)),
+                exitCode(entry(5, ACCOUNT).putNull("value"), block(5)),
+                exitCode(entry(5, NOBODY).set("value", entry.path("value")), block(5)),
+                exitCode(entry, empty),
+                exitCode(entry, block(5), entry),
+                exitCode(entry, block(5), Json.parse("{\"value\":null}")),
+                exitCode(entry, block(5), json(BlockJson.of(unsigned))),
+                exitCode(entry, block(5), committee(5, ALPHA_SPLIT.stayers())),
+                exitCode(entry, block(5), committee(LATEST, PAIR.committee()))))
+        .containsOnly(3);
   }
 
-  private static String answer(Committee committee) {
-    return "{\"members\":[],\"canonical\":\"" + committee.canonical().hex() + "\"}";
+  @Test
+  void refusesRepeatedFieldsAndInputThatIsNotAFewObjects() throws IOException {
+    verify("{\"value\":null," + answers(4, ACCOUNT).substring(1)).exitsWith(3);
+    for (String wrong :
+        List.of(
+            "no JSON",
+            "{} []",
+            "{}".repeat(3),
+            "{\"a\":" + "[".repeat(20) + "]".repeat(20) + "}")) {
+      assertThat(
+              catchThrowableOfType(
+                  Json.MalformedException.class, () -> Json.parseAll(Bytes.utf8(wrong), 2)))
+          .as(wrong)
+          .isNotNull();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void refusesInputThatIsTooLarge() throws IOException {
+    verify(answers(4, ACCOUNT) + " ".repeat(32 << 20)).exitsWith(3);
+    Bytes many = Bytes.utf8("{\"a\":[" + "0,".repeat(1_000_000) + "0]}");
+    assertThat(catchThrowableOfType(Json.MalformedException.class, () -> Json.parseAll(many, 1)))
+        .isNotNull();
+  }
+
+  /** Changes each scalar of the responses in turn, for a value of every mapping. */
+  @Test
+  @Tag("slow")
+  void everyFieldOfEveryKindOfValueIsVerified() {
+    for (StateKey at :
+        List.of(
+            ACCOUNT,
+            APPROVED,
+            Records.with(APPROVED, "mapping", Mappings.CLOSURES),
+            new StateKey(APPROVED.program(), Mappings.VOTES, VOTER),
+            new StateKey(APPROVED.program(), Mappings.READINESS, VOTER))) {
+      ObjectNode entry = entry(LATEST, at);
+      assertThat(entry.path("value").isObject()).isTrue();
+      assertThat(exitCode(entry, block(LATEST))).isZero();
+      assertThat(altered(entry)).allMatch(one -> exitCode(one, block(LATEST)) == 3);
+    }
+    assertThat(altered(block(LATEST))).allMatch(one -> exitCode(entry(LATEST, ACCOUNT), one) == 3);
+  }
+
+  private static List<JsonNode> altered(JsonNode response) {
+    List<JsonNode> all = new ArrayList<>();
+    for (JsonPointer at : scalars(JsonPointer.empty(), response).toList()) {
+      JsonNode copy = response.deepCopy();
+      String other = response.at(at).asText() + "00";
+      if (copy.at(at.head()) instanceof ArrayNode list) {
+        list.set(at.last().getMatchingIndex(), other);
+      } else {
+        ((ObjectNode) copy.at(at.head())).put(at.last().getMatchingProperty(), other);
+      }
+      all.add(copy);
+    }
+    return all;
+  }
+
+  private static Stream<JsonPointer> scalars(JsonPointer at, JsonNode json) {
+    if (json.isArray()) {
+      return Stream.iterate(0, i -> i < json.size(), i -> i + 1)
+          .flatMap(i -> scalars(at.appendIndex(i), json.path(i)));
+    }
+    return json.isObject()
+        ? json.properties().stream()
+            .flatMap(f -> scalars(at.appendProperty(f.getKey()), f.getValue()))
+        : Stream.of(at);
   }
 }

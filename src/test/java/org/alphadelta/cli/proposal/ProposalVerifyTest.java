@@ -1,5 +1,7 @@
 package org.alphadelta.cli.proposal;
 
+import static org.alphadelta.actor.genesis.Generations.ONE;
+import static org.alphadelta.actor.genesis.Generations.RIVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,40 +10,39 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.BlockJson;
-import org.alphadelta.api.json.ChainApi.ChainIdJson;
-import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
-import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
-import org.alphadelta.api.json.GovernanceApi.ProposalJson;
-import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.StateApi.ProofJson;
+import org.alphadelta.api.json.StateApi;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.FakeNode;
-import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.PinFile;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.AfterEach;
@@ -65,6 +66,7 @@ class ProposalVerifyTest {
   private final TestChains chains = Pairs.chains(SOURCE);
   private final ProposalTerms terms =
       Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false);
+  private Optional<SplitProof> split = Optional.empty();
   private FakeNode node;
 
   @BeforeEach
@@ -126,11 +128,11 @@ class ProposalVerifyTest {
     List<PublicKey> few = SOURCE.committee().keys().subList(0, 2);
     List<PublicKey> strangers = List.of(Actors.v(7), Actors.v(8), Actors.v(9));
     serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), few));
-    refused(id, 3, "commit certificate is invalid");
+    refused(id, 3, "certificate-too-little-weight");
     serveBlock(TestChains.certify(chains.alpha.chain(), honest.block(), strangers));
-    refused(id, 3, "commit certificate is invalid");
+    refused(id, 3, "certificate-unknown-signer");
     serveBlock(TestChains.certify(chains.delta.chain(), honest.block(), honest(honest)));
-    refused(id, 3, "commit certificate is invalid");
+    refused(id, 3, "certificate-bad-signature");
     serveBlock(honest.block().height(), honest, chains.alphaBlocks.get(0));
     refused(id, 3, "certificate is for block " + chains.alphaBlocks.get(0).block().hash());
     serveBlock(honest);
@@ -148,21 +150,56 @@ class ProposalVerifyTest {
   @Test
   void afterTheSplitTheCommitteeOfTheStayersCertifies() {
     Hash id = chains.upgrade(terms, List.of(1, 2, 3));
+    split = SplitProof.of(last(), chains.alpha.committee(), chains.alpha.state());
     chains.alphaBlock();
     assertThat(chains.alpha.committee().size()).isEqualTo(1);
-    serve(id);
-    serveBlock(chains.alphaBlocks.get(ACTIVATION - 1));
-    serveUpgrade(id, "approved", chains.alpha.committee());
-    verify(id).exitsWith(0);
+    assertThat(verify(serve(id)).exitsWith(0).out()).contains("approved at height 41");
 
-    serveUpgrade(id, "open", chains.alpha.committee());
-    refused(id, 3, "no approved upgrade");
-    serveUpgrade(id, "approved", Actors.committee(List.of(7), List.of()));
-    refused(id, 3, "neither the genesis committee");
-    serveUpgrade(id, "approved", chains.alpha.committee());
-    CertifiedBlock earlier = chains.alphaBlocks.get(ACTIVATION - 2);
-    serveBlock(ACTIVATION, earlier, earlier);
-    refused(id, 3, "at height " + ACTIVATION);
+    ChainState state = chains.alpha.state();
+    Proposal rejected =
+        state.governance().proposal(id).orElseThrow().withStatus(ProposalStatus.REJECTED);
+    ChainState forged = state.with(new TreeMap<>(), state.governance().with(rejected));
+    Block block =
+        new Block(Records.with(last().block().header(), "stateRoot", forged.root()), List.of());
+    serveProof(id, chains.alpha.height(), Records.with(chains.alpha, "state", forged));
+    serveBlock(TestChains.certify(chains.alpha, block));
+    refused(id, 3, "governance-rewritten");
+
+    split = Optional.empty();
+    refused(serve(id), 4, ChainTrust.SPLIT_UNKNOWN);
+  }
+
+  @Test
+  void refusesAProofBelowTheLeastHeight() {
+    Hash id = serve(propose(terms));
+    verify(id, "--min-height", chains.alpha.height()).exitsWith(0);
+    verify(id, "--min-height", chains.alpha.height() + 1).exitsWith(3);
+  }
+
+  @Test
+  void oldPinsReachOnlyTheGenesisThatTheCertificatesName() throws IOException {
+    Path pins =
+        Files.writeString(parameters.resolve("pins.json"), PinFile.text(Pairs.pins(SOURCE)));
+    serveGenesis(TARGET);
+    for (List<UpgradeCertificate> upgrades :
+        List.<List<UpgradeCertificate>>of(
+            List.of(), List.of(RIVAL), List.of(ONE, RIVAL), List.of(ONE))) {
+      node.on(
+          "GET /network/genesis/certificate",
+          new GenesisCertificateJson(
+              PairJson.of(TARGET.id()),
+              Json.list(Pairs.attestations(TARGET, 1, 3), AttestationJson::of),
+              Json.list(upgrades, UpgradeCertificateJson::of)));
+      cli.run(
+              "genesis",
+              "fetch",
+              parameters.resolve("fetched"),
+              "--node",
+              node.url(),
+              "--pins",
+              pins)
+          .exitsWith(upgrades.equals(List.of(ONE)) ? 0 : 3);
+    }
   }
 
   @Test
@@ -210,20 +247,10 @@ class ProposalVerifyTest {
   }
 
   /** Returns a response with a proof from this state, labelled with the given height. */
-  private static Record proof(Hash id, long height, ChainHead head) {
+  private Record proof(Hash id, long height, ChainHead head) {
     StateProof proof = head.state().prove(Mappings.proposal(ChainKind.ALPHA, id)).orElseThrow();
-    record Entry(ProofJson proof) {}
-    Hash root = head.state().root();
-    return new Entry(
-        new ProofJson(
-            ChainIdJson.of(head.chain()),
-            height,
-            root,
-            root,
-            proof.value(),
-            proof.siblings(),
-            proof.mappings(),
-            proof.canonical()));
+    return new StateApi.Version(head.chain(), height, head.hash(), head.state().root(), split)
+        .entry(proof, true);
   }
 
   private void serveBlock(CertifiedBlock block) {
@@ -240,27 +267,6 @@ class ProposalVerifyTest {
             json.header(),
             json.transactions(),
             BlockJson.of(certificate).certificate()));
-  }
-
-  private void serveUpgrade(Hash id, String status, Committee remaining) {
-    long height = chains.alpha.height();
-    Bytes value =
-        chains
-            .alpha
-            .state()
-            .prove(Mappings.proposal(ChainKind.ALPHA, id))
-            .flatMap(StateProof::value)
-            .orElseThrow();
-    ProposalJson approved = ProposalJson.of(RemoteGenesis.decoded(value, Proposal.CODEC));
-    String proposals = Json.write(new ProposalsJson(height, List.of(approved))).utf8();
-    node.on("GET /v1/proposals", 200, proposals.replace("approved", status));
-    node.on(
-        "GET /network/alpha/committee/" + height,
-        new CommitteeAtJson(
-            ChainIdJson.of(chains.alpha.chain()),
-            height,
-            CommitteeJson.of(NetworkId.TESTNET, remaining),
-            remaining.canonical()));
   }
 
   private void serveGenesis(GenesisPair pair) {
