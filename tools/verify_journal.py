@@ -642,7 +642,7 @@ ProposalTerms source_network:0-2 target_network:0-2 target_generation:u32 activa
 BallotCount yes:u32 no:u32 abstain:u32
 Proposal id:hash terms:ProposalTerms proposer:key sequence:u64 created_at_height:u64 voting_ends_height:u64
     governors:BallotCount publics:BallotCount status:1-5
-CastBallot ballot:1-3 height:u64 transaction:hash
+RecordedBallot ballot:1-3 height:u64 transaction:hash
 Readiness alpha:hash delta:hash height:u64
 
 Vote type:1-2 height:u64 round:u32 value:hash? validator:key
@@ -676,7 +676,7 @@ UpgradeCertificate source:GenesisHeader committee:Committee attestations:SignedA
     commit:CommitCertificate
 
 governor.proposal-recorded.1 chain:hash proposal:Proposal
-governor.vote-recorded.1 chain:hash proposal:hash voter:key role:1-2 cast:CastBallot
+governor.vote-recorded.1 chain:hash proposal:hash voter:key role:1-2 cast:RecordedBallot
 governor.readiness-recorded.1 chain:hash proposal:hash voter:key readiness:Readiness
 governor.tally-recorded.1 chain:hash proposal:hash height:u64 governors:BallotCount publics:BallotCount
 governor.status-recorded.1 chain:hash proposal:hash height:u64 status:1-5

@@ -7,7 +7,7 @@ import org.alphadelta.core.codec.Numbered;
 
 /**
  * A validator's vote on an upgrade proposal. Yes is final. No and Abstain can be changed until
- * voting ends.
+ * voting ends, to each other at most {@link CastBallot#MAX_CHANGES} times.
  */
 public enum Ballot implements Numbered, Labeled {
   YES,

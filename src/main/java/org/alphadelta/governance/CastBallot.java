@@ -10,8 +10,14 @@ import org.alphadelta.core.codec.FieldType;
 /**
  * A vote recorded on chain: the ballot, the height of the block that included it, and its
  * transaction id.
+ *
+ * @param changes how many earlier votes of this voter on this proposal were replaced
  */
-public record CastBallot(Ballot ballot, long height, Hash transaction) implements Canonical {
+public record CastBallot(Ballot ballot, long height, Hash transaction, int changes)
+    implements Canonical {
+  /** How often a validator may change its vote on one proposal to No or Abstain. */
+  public static final int MAX_CHANGES = 3;
+
   public static final Codec<CastBallot> CODEC =
       Codec.of(
           "cast ballot",
@@ -19,7 +25,28 @@ public record CastBallot(Ballot ballot, long height, Hash transaction) implement
           Field.of(1, "ballot", Ballot.TYPE, CastBallot::ballot),
           Field.of(2, "height", FieldType.UINT64, CastBallot::height),
           Field.of(3, "transaction", FieldType.HASH, CastBallot::transaction),
+          Field.of(4, "changes", FieldType.UINT32, CastBallot::changes),
           CastBallot::new);
+
+  /** The encoding of a vote in the journal, which does not record {@link #changes}. */
+  static final Codec<CastBallot> RECORDED =
+      Codec.of(
+          "recorded ballot",
+          Codec.SMALL_BYTES,
+          Field.of(1, "ballot", Ballot.TYPE, CastBallot::ballot),
+          Field.of(2, "height", FieldType.UINT64, CastBallot::height),
+          Field.of(3, "transaction", FieldType.HASH, CastBallot::transaction),
+          CastBallot::new);
+
+  /** Creates a voter's first vote on a proposal. */
+  public CastBallot(Ballot ballot, long height, Hash transaction) {
+    this(ballot, height, transaction, 0);
+  }
+
+  /** Returns this vote as the journal records it, with {@link #changes} set to 0. */
+  public CastBallot recorded() {
+    return new CastBallot(ballot, height, transaction);
+  }
 
   @Override
   public Bytes canonical() {

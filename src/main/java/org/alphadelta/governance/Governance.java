@@ -77,7 +77,8 @@ public final class Governance {
 
   /**
    * Records a vote on an upgrade proposal. Votes are accepted up to and including the proposal's
-   * last voting height, and a Yes cannot be changed.
+   * last voting height, and a Yes cannot be changed. A vote is free, so it can be changed to No or
+   * Abstain only {@link CastBallot#MAX_CHANGES} times. A change to Yes is always possible.
    */
   public static GovernanceOutcome vote(
       GovernanceContext context,
@@ -95,18 +96,32 @@ public final class Governance {
       return new Refused(
           GovernanceRejections.votingOver(context.height(), proposal.votingEndsHeight()));
     }
-    Optional<Ballot> before = state.vote(id, voter).map(CastBallot::ballot);
-    if (before.filter(b -> b == Ballot.YES).isPresent()) {
-      return new Refused(GovernanceRejections.yesIsFinal(ballot));
-    }
-    if (before.filter(b -> b == ballot).isPresent()) {
-      return new Refused(GovernanceRejections.sameBallot(ballot));
+    Optional<CastBallot> before = state.vote(id, voter);
+    Optional<Rejection> unchangeable = before.flatMap(cast -> checkChange(cast, ballot));
+    if (unchangeable.isPresent()) {
+      return new Refused(unchangeable.get());
     }
     Role role = context.committee().role(voter).orElseThrow();
+    int changes = before.map(cast -> cast.changes() + 1).orElse(0);
     return new Accepted(
         state
-            .with(new VoteKey(id, voter), new CastBallot(ballot, context.height(), transaction))
-            .with(recount(proposal, role, before, ballot)));
+            .with(
+                new VoteKey(id, voter),
+                new CastBallot(ballot, context.height(), transaction, changes))
+            .with(recount(proposal, role, before.map(CastBallot::ballot), ballot)));
+  }
+
+  /** Checks that a voter may replace its vote {@code before} with {@code ballot}. */
+  static Optional<Rejection> checkChange(CastBallot before, Ballot ballot) {
+    if (before.ballot() == Ballot.YES) {
+      return Optional.of(GovernanceRejections.yesIsFinal(ballot));
+    }
+    if (before.ballot() == ballot) {
+      return Optional.of(GovernanceRejections.sameBallot(ballot));
+    }
+    return ballot != Ballot.YES && before.changes() >= CastBallot.MAX_CHANGES
+        ? Optional.of(GovernanceRejections.tooManyChanges(before))
+        : Optional.empty();
   }
 
   /**
@@ -166,8 +181,7 @@ public final class Governance {
    */
   public static Closed closeAt(GovernanceContext context, GovernanceState state) {
     List<Proposal> due =
-        state.proposals().values().stream()
-            .filter(p -> p.status() == ProposalStatus.OPEN)
+        state.open().stream()
             .filter(p -> p.terms().activationHeight() == context.height())
             .sorted(FIRST_COME)
             .toList();
@@ -187,10 +201,8 @@ public final class Governance {
 
   private static GovernanceState lapseOthers(GovernanceState state, long height) {
     GovernanceState after = state;
-    for (Proposal proposal : state.proposals().values()) {
-      if (proposal.status() == ProposalStatus.OPEN) {
-        after = after.closed(proposal, ProposalStatus.LAPSED, height);
-      }
+    for (Proposal proposal : state.open()) {
+      after = after.closed(proposal, ProposalStatus.LAPSED, height);
     }
     return after;
   }

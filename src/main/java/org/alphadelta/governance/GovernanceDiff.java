@@ -1,9 +1,9 @@
 package org.alphadelta.governance;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.GovernorCommand.Observe;
@@ -19,17 +19,19 @@ import org.alphadelta.governance.GovernorCommand.Observe;
 final class GovernanceDiff {
   private final GovernanceState known;
   private final Observe now;
+
+  /** The proposals that the journal does not record as closed, or that are still open on chain. */
+  private final Collection<Proposal> changed;
+
   private final List<GovernorEvent> events = new ArrayList<>();
 
   private GovernanceDiff(GovernanceState known, Observe now) {
     this.known = known;
     this.now = now;
+    this.changed = now.state().changedSince(known);
   }
 
   static List<GovernorEvent> since(GovernanceState known, Observe now) {
-    if (known.equals(now.state())) {
-      return List.of();
-    }
     GovernanceDiff diff = new GovernanceDiff(known, now);
     diff.proposals();
     diff.votes();
@@ -44,7 +46,7 @@ final class GovernanceDiff {
    * the proposal as open and without votes, because votes and status changes get their own events.
    */
   private void proposals() {
-    now.state().proposals().values().stream()
+    changed.stream()
         .filter(p -> known.proposal(p.id()).isEmpty())
         .sorted(Comparator.comparingLong(Proposal::createdAtHeight).thenComparing(Proposal::id))
         .map(p -> p.withStatus(ProposalStatus.OPEN).withCounts(BallotCount.NONE, BallotCount.NONE))
@@ -52,9 +54,10 @@ final class GovernanceDiff {
   }
 
   private void votes() {
-    now.state().votes().entrySet().stream()
+    changed.stream()
+        .flatMap(p -> now.state().votesOn(p.id()).entrySet().stream())
         .filter(e -> known.closure(e.getKey().proposal()).isEmpty())
-        .filter(e -> !e.getValue().equals(known.votes().get(e.getKey())))
+        .filter(e -> !e.getValue().recorded().equals(known.votes().get(e.getKey())))
         .sorted(Comparator.comparingLong(e -> e.getValue().height()))
         .forEach(
             e ->
@@ -68,7 +71,8 @@ final class GovernanceDiff {
   }
 
   private void readiness() {
-    now.state().readiness().entrySet().stream()
+    changed.stream()
+        .flatMap(p -> now.state().readinessOn(p.id()).entrySet().stream())
         .filter(e -> known.closure(e.getKey().proposal()).isEmpty())
         .filter(e -> !e.getValue().equals(known.readiness().get(e.getKey())))
         .sorted(Comparator.comparingLong(e -> e.getValue().height()))
@@ -80,7 +84,7 @@ final class GovernanceDiff {
   }
 
   private void tallies() {
-    for (Proposal proposal : now.state().proposals().values()) {
+    for (Proposal proposal : changed) {
       BallotCount governors =
           known.proposal(proposal.id()).map(Proposal::governors).orElse(BallotCount.NONE);
       BallotCount publics =
@@ -98,24 +102,12 @@ final class GovernanceDiff {
   }
 
   private void statuses() {
-    now.state().closures().entrySet().stream()
-        .filter(e -> known.closure(e.getKey()).isEmpty())
-        .sorted(Comparator.comparingLong(e -> e.getValue().height()))
-        .forEach(
-            e ->
-                events.add(
-                    new GovernorEvent.StatusRecorded(
-                        now.chain(), e.getKey(), e.getValue().height(), status(e.getKey()))));
-  }
-
-  private ProposalStatus status(Hash id) {
-    return now.state()
-        .proposal(id)
-        .map(Proposal::status)
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "governance state has a closing height for unknown proposal " + id));
+    for (Closing closing : now.state().closedSince(known)) {
+      ProposalStatus status = now.state().proposal(closing.proposal()).orElseThrow().status();
+      events.add(
+          new GovernorEvent.StatusRecorded(
+              now.chain(), closing.proposal(), closing.height(), status));
+    }
   }
 
   private Role role(PublicKey voter) {

@@ -23,6 +23,7 @@ public final class GovernanceRejections {
   public static final String VOTING_OVER = "voting-over";
   public static final String YES_IS_FINAL = "yes-is-final";
   public static final String SAME_BALLOT = "same-ballot";
+  public static final String TOO_MANY_CHANGES = "too-many-vote-changes";
   public static final String READINESS_WITHOUT_YES = "readiness-without-yes";
   public static final String FROZEN = "readiness-frozen";
   public static final String ALREADY_ATTESTED = "already-attested";
@@ -178,6 +179,15 @@ public final class GovernanceRejections {
     return Rejection.of(
         SAME_BALLOT,
         "This validator's vote is already " + ballot + ". There is nothing to change.");
+  }
+
+  static Rejection tooManyChanges(CastBallot last) {
+    return Rejection.of(
+        TOO_MANY_CHANGES,
+        lenientFormat(
+            "This validator has changed its vote %s times, which is the limit. Its vote stays %s"
+                + " unless it votes yes.",
+            last.changes(), last.ballot()));
   }
 
   static Rejection notTheProposer(PublicKey key, PublicKey proposer) {

@@ -1,12 +1,11 @@
 package org.alphadelta.governance;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.pcollections.PSortedMap;
 
 /**
  * The upgrade proposals and votes of an Alpha chain after its latest block, with the chain data
@@ -24,11 +23,7 @@ public record GovernanceSnapshot(
     Committee source,
     Committee next,
     GovernanceState state,
-    SortedMap<Long, Hash> closingBlocks) {
-  public GovernanceSnapshot {
-    closingBlocks = new TreeMap<>(closingBlocks);
-  }
-
+    PSortedMap<Long, Hash> closingBlocks) {
   /** Returns Alpha's genesis hash. */
   public Hash chain() {
     return pair.alpha();

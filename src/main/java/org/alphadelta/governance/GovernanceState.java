@@ -2,12 +2,16 @@ package org.alphadelta.governance;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.collect.Streams;
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.pcollections.TreePMap;
@@ -16,25 +20,37 @@ import org.pcollections.TreePMap;
  * The immutable governance state of a chain: upgrade proposals, votes, readiness attestations and
  * the heights at which proposals were closed. {@link Governance} decides which changes are allowed.
  * An update takes logarithmic time, because the maps share structure.
+ *
+ * <p>A closed proposal and its votes never change again, and their number has no limit. Code that
+ * runs for each block must therefore use {@link #open}, {@link #closedSince} and {@link
+ * #changedSince}, whose cost does not grow with that number.
  */
 public final class GovernanceState {
   public static final GovernanceState EMPTY =
-      new GovernanceState(TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
+      new GovernanceState(
+          TreePMap.empty(),
+          TreePMap.empty(),
+          TreePMap.empty(),
+          TreePMap.empty(),
+          ProposalIndex.EMPTY);
 
   private final TreePMap<Hash, Proposal> proposals;
   private final TreePMap<VoteKey, CastBallot> votes;
   private final TreePMap<VoteKey, Readiness> readiness;
   private final TreePMap<Hash, Closure> closures;
+  private final ProposalIndex index;
 
   private GovernanceState(
       TreePMap<Hash, Proposal> proposals,
       TreePMap<VoteKey, CastBallot> votes,
       TreePMap<VoteKey, Readiness> readiness,
-      TreePMap<Hash, Closure> closures) {
+      TreePMap<Hash, Closure> closures,
+      ProposalIndex index) {
     this.proposals = proposals;
     this.votes = votes;
     this.readiness = readiness;
     this.closures = closures;
+    this.index = index;
   }
 
   /** Creates a state from copies of the given maps. */
@@ -43,11 +59,17 @@ public final class GovernanceState {
       SortedMap<VoteKey, CastBallot> votes,
       SortedMap<VoteKey, Readiness> readiness,
       SortedMap<Hash, Closure> closures) {
+    ProposalIndex index = ProposalIndex.EMPTY;
+    for (Proposal proposal : proposals.values()) {
+      Closure closure = closures.get(proposal.id());
+      index = closure == null ? index.with(proposal) : index.closed(proposal, closure.height());
+    }
     return new GovernanceState(
         TreePMap.from(proposals),
         TreePMap.from(votes),
         TreePMap.from(readiness),
-        TreePMap.from(closures));
+        TreePMap.from(closures),
+        index);
   }
 
   public SortedMap<Hash, Proposal> proposals() {
@@ -82,27 +104,60 @@ public final class GovernanceState {
     return Optional.ofNullable(closures.get(proposal));
   }
 
+  /** Returns the open proposals, sorted by id. There is at most one for each committee member. */
+  public Collection<Proposal> open() {
+    return index.open().values();
+  }
+
   /** Returns the approved proposal, if any. A chain approves at most one. */
   public Optional<Proposal> approved() {
-    return proposals.values().stream()
-        .filter(p -> p.status() == ProposalStatus.APPROVED)
-        .findFirst();
+    return index.approved();
   }
 
   /** Returns the proposer's open proposal, if any. */
   public Optional<Proposal> openOf(PublicKey proposer) {
-    return proposals.values().stream()
-        .filter(p -> p.status() == ProposalStatus.OPEN && p.proposer().equals(proposer))
-        .findFirst();
+    return open().stream().filter(p -> p.proposer().equals(proposer)).findFirst();
   }
 
   /** Returns the height at which the proposer's most recent proposal was closed. */
   public Optional<Long> lastClosedOf(PublicKey proposer) {
-    return proposals.values().stream()
-        .filter(p -> p.proposer().equals(proposer))
-        .flatMap(p -> closure(p.id()).stream())
-        .map(Closure::height)
-        .max(Long::compare);
+    return Optional.ofNullable(index.lastClosed().get(proposer));
+  }
+
+  /**
+   * Returns the closed proposals by descending closing height, and then by descending id. The
+   * stream is lazy, so a caller pays only for the elements that it takes.
+   */
+  public Stream<Closing> newestClosed() {
+    return Streams.stream(index.closings().descendingIterator());
+  }
+
+  /**
+   * Returns the proposals that are closed in this state but not in {@code earlier}, a state of the
+   * same chain, in the order of their closing. Returns none if {@code earlier} is in fact later.
+   */
+  public List<Closing> closedSince(GovernanceState earlier) {
+    return newestClosed()
+        .filter(closing -> earlier.closure(closing.proposal()).isEmpty())
+        .limit(Math.max(0, closures.size() - earlier.closures.size()))
+        .toList()
+        .reversed();
+  }
+
+  /**
+   * Returns the proposals whose entries may differ from those in {@code earlier}, sorted by id: the
+   * open proposals and those that have been closed since.
+   */
+  @SuppressWarnings("ReferenceEquality") // equals would read every closed proposal
+  public Collection<Proposal> changedSince(GovernanceState earlier) {
+    if (earlier == this) {
+      return List.of();
+    }
+    SortedMap<Hash, Proposal> changed = new TreeMap<>(index.open());
+    for (Closing closing : closedSince(earlier)) {
+      changed.put(closing.proposal(), proposal(closing.proposal()).orElseThrow());
+    }
+    return changed.values();
   }
 
   /** Returns the validators that voted Yes on a proposal. */
@@ -123,6 +178,11 @@ public final class GovernanceState {
     return of(votes, proposal);
   }
 
+  /** Returns all readiness reports on a proposal, sorted by voter. */
+  public SortedMap<VoteKey, Readiness> readinessOn(Hash proposal) {
+    return of(readiness, proposal);
+  }
+
   private static <V> SortedMap<VoteKey, V> of(SortedMap<VoteKey, V> all, Hash proposal) {
     SortedMap<VoteKey, V> found = new TreeMap<>();
     for (var entry : all.tailMap(VoteKey.first(proposal)).entrySet()) {
@@ -135,15 +195,16 @@ public final class GovernanceState {
   }
 
   public GovernanceState with(Proposal proposal) {
-    return new GovernanceState(proposals.plus(proposal.id(), proposal), votes, readiness, closures);
+    return new GovernanceState(
+        proposals.plus(proposal.id(), proposal), votes, readiness, closures, index.with(proposal));
   }
 
   public GovernanceState with(VoteKey key, CastBallot cast) {
-    return new GovernanceState(proposals, votes.plus(key, cast), readiness, closures);
+    return new GovernanceState(proposals, votes.plus(key, cast), readiness, closures, index);
   }
 
   public GovernanceState with(VoteKey key, Readiness attested) {
-    return new GovernanceState(proposals, votes, readiness.plus(key, attested), closures);
+    return new GovernanceState(proposals, votes, readiness.plus(key, attested), closures, index);
   }
 
   /** Returns this state without the votes and readiness reports of an upgrade proposal. */
@@ -151,17 +212,20 @@ public final class GovernanceState {
     return new GovernanceState(
         proposals,
         votes.minusAll(votesOn(proposal).keySet()),
-        readiness.minusAll(of(readiness, proposal).keySet()),
-        closures);
+        readiness.minusAll(readinessOn(proposal).keySet()),
+        closures,
+        index);
   }
 
   /** Returns this state with the proposal closed at {@code height} in the given status. */
   public GovernanceState closed(Proposal proposal, ProposalStatus status, long height) {
+    Proposal closed = proposal.withStatus(status);
     return new GovernanceState(
-        proposals.plus(proposal.id(), proposal.withStatus(status)),
+        proposals.plus(proposal.id(), closed),
         votes,
         readiness,
-        closures.plus(proposal.id(), new Closure(height)));
+        closures.plus(proposal.id(), new Closure(height)),
+        index.closed(closed, height));
   }
 
   @Override

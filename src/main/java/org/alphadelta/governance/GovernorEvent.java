@@ -50,8 +50,12 @@ public sealed interface GovernorEvent extends Canonical {
             Field.of(2, "proposal", FieldType.HASH, VoteRecorded::proposal),
             Field.of(3, "voter", FieldType.PUBLIC_KEY, VoteRecorded::voter),
             Field.of(4, "role", Role.TYPE, VoteRecorded::role),
-            Field.of(5, "cast", CastBallot.CODEC, VoteRecorded::cast),
+            Field.of(5, "cast", CastBallot.RECORDED, VoteRecorded::cast),
             VoteRecorded::new);
+
+    public VoteRecorded {
+      cast = cast.recorded();
+    }
   }
 
   /**

@@ -30,7 +30,7 @@ import org.pcollections.TreePMap;
  * <p>This validator can take these steps on an upgrade proposal:
  *
  * <ul>
- *   <li>Vote, or change a No or Abstain, until voting ends.
+ *   <li>Vote, or change a No or Abstain as often as the chain allows, until voting ends.
  *   <li>Vote Yes, which is final. The node must first have generated the new Alpha and Delta
  *       genesis blocks from local parameter files, with the expected hashes.
  *   <li>Report readiness, once. Its Yes must be on chain, and the deadline (the freeze height) must
@@ -133,15 +133,20 @@ public final class GovernorState {
   /**
    * Returns the votes that this validator has recorded in its journal but that are not on chain
    * yet. The caller must send them, even after a restart. {@code height} is the earliest height
-   * that can include them.
+   * that can include them. A vote that the chain would refuse is left out.
    */
   public List<VoteCast> votesToSend(
       Hash chain, GovernanceState state, PublicKey self, long height) {
-    return votes.values().stream()
+    return state.open().stream()
+        .filter(p -> height <= p.votingEndsHeight())
+        .flatMap(p -> ownVote(p.id()).stream())
         .filter(v -> v.chain().equals(chain))
         .filter(
-            v -> open(state, v.proposal()).filter(p -> height <= p.votingEndsHeight()).isPresent())
-        .filter(v -> state.vote(v.proposal(), self).filter(c -> c.ballot() == v.ballot()).isEmpty())
+            v ->
+                state
+                    .vote(v.proposal(), self)
+                    .flatMap(cast -> Governance.checkChange(cast, v.ballot()))
+                    .isEmpty())
         .toList();
   }
 
@@ -151,7 +156,8 @@ public final class GovernorState {
    */
   public List<ReadinessAttested> readinessToSend(
       Hash chain, GovernanceState state, PublicKey self, long height, long freeze) {
-    return attested.values().stream()
+    return state.open().stream()
+        .flatMap(p -> Stream.ofNullable(attested.get(p.id())))
         .filter(a -> a.chain().equals(chain))
         .filter(a -> attestable(state, a.proposal(), height, freeze))
         .filter(a -> state.readiness(a.proposal(), self).isEmpty())
@@ -165,7 +171,9 @@ public final class GovernorState {
    * reported on are left out.
    */
   public List<Hash> readinessDue(GovernanceState state, PublicKey self, long height, long freeze) {
-    return rebuilt.keySet().stream()
+    return state.open().stream()
+        .map(Proposal::id)
+        .filter(rebuilt::containsKey)
         .filter(id -> !attested.containsKey(id) && attestable(state, id, height, freeze))
         .filter(id -> state.vote(id, self).filter(v -> v.ballot() == Ballot.YES).isPresent())
         .filter(id -> state.readiness(id, self).isEmpty())
@@ -174,18 +182,16 @@ public final class GovernorState {
 
   private GovernorDecision castVote(GovernorCommand.CastVote c) {
     Optional<Ballot> decided = ownVote(c.proposal()).map(VoteCast::ballot);
-    boolean onChain =
-        c.state().vote(c.proposal(), c.self()).map(CastBallot::ballot).equals(decided);
     if (decided.filter(b -> b == Ballot.YES).isPresent()) {
       return new Refused(GovernanceRejections.yesIsFinal(c.ballot()));
-    }
-    if (decided.filter(b -> b == c.ballot()).isPresent() && !onChain) {
-      return new Refused(GovernanceRejections.alreadyDecided(c.proposal(), c.ballot().label()));
     }
     GovernanceOutcome rules =
         Governance.vote(c.context(), c.state(), c.self(), c.proposal(), c.ballot(), c.proposal());
     if (rules instanceof GovernanceOutcome.Refused refused) {
       return new Refused(refused.rejection());
+    }
+    if (decided.filter(b -> b == c.ballot()).isPresent()) {
+      return new Refused(GovernanceRejections.alreadyDecided(c.proposal(), c.ballot().label()));
     }
     Hash chain = c.context().chain().genesis();
     List<GovernorEvent> events = new ArrayList<>();

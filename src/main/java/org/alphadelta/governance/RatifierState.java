@@ -1,8 +1,6 @@
 package org.alphadelta.governance;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongFunction;
@@ -16,11 +14,17 @@ import org.pcollections.TreePMap;
  * processed that block much later.
  */
 public final class RatifierState {
-  public static final RatifierState EMPTY = new RatifierState(TreePMap.empty());
+  public static final RatifierState EMPTY = new RatifierState(TreePMap.empty(), TreePMap.empty());
 
   private final TreePMap<Hash, RatifierEvent> decisions;
 
-  private RatifierState(TreePMap<Hash, RatifierEvent> decisions) {
+  /** The approved upgrades, by the Alpha genesis hash of their source chain. */
+  private final TreePMap<Hash, RatifierEvent.ProposalApproved> approvals;
+
+  private RatifierState(
+      TreePMap<Hash, RatifierEvent> decisions,
+      TreePMap<Hash, RatifierEvent.ProposalApproved> approvals) {
+    this.approvals = approvals;
     this.decisions = decisions;
   }
 
@@ -30,11 +34,7 @@ public final class RatifierState {
 
   /** Returns the approved upgrade of the chain with this Alpha genesis hash, if any. */
   public Optional<RatifierEvent.ProposalApproved> approved(Hash chain) {
-    return decisions.values().stream()
-        .filter(d -> d.chain().equals(chain))
-        .filter(RatifierEvent.ProposalApproved.class::isInstance)
-        .map(RatifierEvent.ProposalApproved.class::cast)
-        .findFirst();
+    return Optional.ofNullable(approvals.get(chain));
   }
 
   /**
@@ -43,6 +43,8 @@ public final class RatifierState {
    * snapshot are skipped.
    *
    * @param chain Alpha's genesis hash
+   * @param handled a state whose closed proposals need not be examined again, because this method's
+   *     events for it are in the journal; the empty state after a start
    * @param committee the committee that voted
    * @param blockAt returns the hash of the block at a height, if this node has it; called only for
    *     heights up to that of {@code state}
@@ -50,26 +52,29 @@ public final class RatifierState {
   public List<RatifierEvent> decide(
       Hash chain,
       GovernanceState state,
+      GovernanceState handled,
       Committee committee,
       LongFunction<Optional<Hash>> blockAt) {
-    return state.closures().entrySet().stream()
-        .filter(e -> !decisions.containsKey(e.getKey()))
-        .sorted(
-            Comparator.comparingLong((Map.Entry<Hash, Closure> e) -> e.getValue().height())
-                .thenComparing(Map.Entry::getKey))
+    return state.closedSince(handled).stream()
+        .filter(closing -> !decisions.containsKey(closing.proposal()))
         .flatMap(
-            e -> {
-              long height = e.getValue().height();
-              return blockAt.apply(height).stream()
-                  .map(block -> decision(chain, state, committee, e.getKey(), height, block));
-            })
+            c ->
+                blockAt.apply(c.height()).stream()
+                    .map(
+                        block ->
+                            decision(chain, state, committee, c.proposal(), c.height(), block)))
         .toList();
   }
 
   public RatifierState after(RatifierEvent event) {
-    return decisions.containsKey(event.proposal())
-        ? this
-        : new RatifierState(decisions.plus(event.proposal(), event));
+    if (decisions.containsKey(event.proposal())) {
+      return this;
+    }
+    return new RatifierState(
+        decisions.plus(event.proposal(), event),
+        event instanceof RatifierEvent.ProposalApproved approval
+            ? approvals.plus(approval.chain(), approval)
+            : approvals);
   }
 
   private static RatifierEvent decision(

@@ -42,8 +42,7 @@ public final class ScheduledActivation {
    */
   static Optional<Proposal> certain(
       GovernanceState state, Committee committee, long freeze, long height) {
-    return state.proposals().values().stream()
-        .filter(proposal -> proposal.status() == ProposalStatus.OPEN)
+    return state.open().stream()
         .filter(proposal -> height >= height(proposal) - freeze)
         .filter(proposal -> Approval.evaluate(proposal, state, committee).approved())
         .min(comparingLong(ScheduledActivation::height).thenComparing(Governance.FIRST_COME));

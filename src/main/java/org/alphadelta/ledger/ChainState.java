@@ -2,6 +2,7 @@ package org.alphadelta.ledger;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -18,7 +20,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.governance.GovernanceState;
-import org.alphadelta.governance.VoteKey;
+import org.alphadelta.governance.Proposal;
 import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
@@ -32,11 +34,14 @@ public final class ChainState {
   private final NetworkId network;
   private final ChainKind kind;
   private final List<StateTree> trees;
-  private final GovernanceState governance;
+  private final Supplier<GovernanceState> governance;
   private final Hash root;
 
   private ChainState(
-      NetworkId network, ChainKind kind, List<StateTree> trees, GovernanceState governance) {
+      NetworkId network,
+      ChainKind kind,
+      List<StateTree> trees,
+      Supplier<GovernanceState> governance) {
     this.network = network;
     this.kind = kind;
     this.trees = List.copyOf(trees);
@@ -54,7 +59,7 @@ public final class ChainState {
 
   public static ChainState empty(NetworkId network, ChainKind kind) {
     List<StateTree> trees = Mappings.of(kind).stream().map(name -> StateTree.EMPTY).toList();
-    return new ChainState(network, kind, trees, GovernanceState.EMPTY);
+    return new ChainState(network, kind, trees, () -> GovernanceState.EMPTY);
   }
 
   /**
@@ -81,6 +86,22 @@ public final class ChainState {
    * @throws IllegalArgumentException if an entry cannot be decoded
    */
   public static ChainState of(NetworkId network, ChainKind kind, List<StateTree> trees) {
+    GovernanceState governance = readGovernance(network, kind, trees);
+    return new ChainState(network, kind, trees, () -> governance);
+  }
+
+  /**
+   * Creates a state from stored trees for a query. It loads the governance entries only when {@link
+   * #governance} is first called, so that reading an account costs the same however many proposals
+   * the chain has had.
+   */
+  public static ChainState lazy(NetworkId network, ChainKind kind, List<StateTree> trees) {
+    return new ChainState(
+        network, kind, trees, Suppliers.memoize(() -> readGovernance(network, kind, trees)));
+  }
+
+  private static GovernanceState readGovernance(
+      NetworkId network, ChainKind kind, List<StateTree> trees) {
     GovernanceReader reader = new GovernanceReader(network);
     List<String> names = Mappings.of(kind);
     for (int i = 0; i < names.size(); i++) {
@@ -89,7 +110,7 @@ public final class ChainState {
         trees.get(i).forEach((key, value) -> reader.read(mapping, key.utf8(), value));
       }
     }
-    return new ChainState(network, kind, trees, reader.state());
+    return reader.state();
   }
 
   /**
@@ -132,7 +153,7 @@ public final class ChainState {
   }
 
   public GovernanceState governance() {
-    return governance;
+    return governance.get();
   }
 
   /**
@@ -177,8 +198,8 @@ public final class ChainState {
         (owner, account) -> accounts.put(Mappings.account(network, owner), account.canonical()));
     Map<String, SortedMap<Bytes, Bytes>> changes =
         new TreeMap<>(Map.of(Mappings.ACCOUNT, accounts));
-    if (!next.equals(governance)) {
-      putGovernance(next, changes);
+    for (Proposal proposal : next.changedSince(governance())) {
+      putGovernance(proposal, next, changes);
     }
     List<StateTree> after = new ArrayList<>();
     List<String> names = Mappings.of(kind);
@@ -186,7 +207,7 @@ public final class ChainState {
       after.add(
           trees.get(i).with(changes.getOrDefault(names.get(i), Collections.emptySortedMap())));
     }
-    return after.equals(trees) ? this : new ChainState(network, kind, after, next);
+    return after.equals(trees) ? this : new ChainState(network, kind, after, () -> next);
   }
 
   private static void put(
@@ -196,15 +217,23 @@ public final class ChainState {
         .put(Bytes.utf8(at.key()), value.canonical());
   }
 
-  private void putGovernance(GovernanceState next, Map<String, SortedMap<Bytes, Bytes>> changes) {
+  /** Adds the changed entries of one proposal: itself, its votes, readiness reports and closure. */
+  private void putGovernance(
+      Proposal proposal, GovernanceState next, Map<String, SortedMap<Bytes, Bytes>> changes) {
     checkState(
         kind == ChainKind.ALPHA, "only Alpha has governance state, but it changed on %s", kind);
-    put(governance.proposals(), next.proposals(), id -> Mappings.proposal(kind, id), changes);
-    Function<VoteKey, StateKey> ballot = key -> Mappings.ballot(network, kind, key);
-    put(governance.votes(), next.votes(), ballot, changes);
-    Function<VoteKey, StateKey> readiness = key -> Mappings.readiness(network, kind, key);
-    put(governance.readiness(), next.readiness(), readiness, changes);
-    put(governance.closures(), next.closures(), id -> Mappings.closure(kind, id), changes);
+    GovernanceState before = governance();
+    Hash id = proposal.id();
+    if (!proposal.equals(before.proposals().get(id))) {
+      put(changes, Mappings.proposal(kind, id), proposal);
+    }
+    put(before.votes(), next.votesOn(id), key -> Mappings.ballot(network, kind, key), changes);
+    put(
+        before.readiness(),
+        next.readinessOn(id),
+        key -> Mappings.readiness(network, kind, key),
+        changes);
+    next.closure(id).ifPresent(closure -> put(changes, Mappings.closure(kind, id), closure));
   }
 
   private static <K, V extends Canonical> void put(

@@ -1,30 +1,38 @@
 package org.alphadelta.ledger;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.governance.Closing;
 import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.governance.GovernanceState;
+import org.pcollections.TreePMap;
 
-/** Creates the {@link GovernanceSnapshot} of an Alpha chain. */
+/**
+ * Creates the {@link GovernanceSnapshot}s of one Alpha chain. It remembers the blocks that closed
+ * proposals, so that each is read from the store once. Not thread-safe.
+ */
 public final class GovernanceSnapshots {
-  private GovernanceSnapshots() {}
+  private final GenesisPairId pair;
+  private GovernanceState last = GovernanceState.EMPTY;
+  private TreePMap<Long, Hash> closing = TreePMap.empty();
+
+  public GovernanceSnapshots(GenesisPairId pair) {
+    this.pair = pair;
+  }
 
   /**
-   * Returns an Alpha chain's governance data as of the block at {@code head}. The {@code store}
-   * must hold the blocks up to that one.
+   * Returns the chain's governance data as of the block at {@code head}. The {@code store} must
+   * hold the blocks up to that one.
    */
-  public static GovernanceSnapshot of(GenesisPairId pair, ChainHead head, BlockStore store) {
-    SortedMap<Long, Hash> closing = new TreeMap<>();
-    head.state()
-        .governance()
-        .closures()
-        .values()
-        .forEach(
-            closure ->
-                store
-                    .header(closure.height())
-                    .ifPresent(header -> closing.put(closure.height(), header.hash())));
+  public GovernanceSnapshot at(ChainHead head, BlockStore store) {
+    GovernanceState state = head.state().governance();
+    for (Closing closed : state.closedSince(last)) {
+      long height = closed.height();
+      if (!closing.containsKey(height)) {
+        store.header(height).ifPresent(header -> closing = closing.plus(height, header.hash()));
+      }
+    }
+    last = state;
     return new GovernanceSnapshot(
         pair,
         head.height(),
@@ -32,7 +40,7 @@ public final class GovernanceSnapshots {
         head.origin().genesis().deltaMinAlphaBlocks(),
         head.origin().founders(),
         head.committee(),
-        head.state().governance(),
+        state,
         closing);
   }
 }

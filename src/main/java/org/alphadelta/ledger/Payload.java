@@ -26,8 +26,9 @@ public sealed interface Payload extends Canonical {
           .complete();
 
   /**
-   * Transfers credits. The sender also pays the chain's flat fee. The memo is signed and stored in
-   * the block, but the chain does not interpret it.
+   * Transfers credits. The sender also pays a fee, which grows with the memo and if the recipient
+   * has no account yet. The memo is signed and stored in the block, but the chain does not
+   * interpret it.
    */
   record TransferPublic(PublicKey recipient, long amount, Bytes memo) implements Payload {
     /**

@@ -88,7 +88,8 @@ final class WorkingState {
 
   private Optional<Rejection> transfer(
       Transaction transaction, Account sender, Payload.TransferPublic transfer) {
-    long fee = context.parameters().transferFee();
+    Optional<Account> existing = existing(transfer.recipient());
+    long fee = context.parameters().fee(transfer.memo().length(), existing.isEmpty());
     long amount = transfer.amount();
     Optional<Rejection> uncovered = TransactionRules.checkCovered(sender, transfer, fee);
     if (uncovered.isPresent()) {
@@ -96,7 +97,7 @@ final class WorkingState {
     }
     Account paid = new Account(sender.balance() - fee - amount, sender.nextSequence() + 1);
     Account recipient =
-        transfer.recipient().equals(transaction.sender()) ? paid : account(transfer.recipient());
+        transfer.recipient().equals(transaction.sender()) ? paid : existing.orElse(Account.EMPTY);
     Optional<Rejection> overflow = TransactionRules.checkOverflow(recipient, amount);
     if (overflow.isPresent()) {
       return overflow;
@@ -120,7 +121,10 @@ final class WorkingState {
   }
 
   private Account account(PublicKey owner) {
-    Account own = changed.get(owner);
-    return own == null ? before.account(owner) : own;
+    return existing(owner).orElse(Account.EMPTY);
+  }
+
+  private Optional<Account> existing(PublicKey owner) {
+    return Optional.ofNullable(changed.get(owner)).or(() -> before.existing(owner));
   }
 }

@@ -206,7 +206,7 @@ public final class Pairs {
   public static GovernanceSnapshot snapshot(GenesisPair pair, TestChains chains) {
     SimStore store = new SimStore();
     chains.storeAlpha(store);
-    return GovernanceSnapshots.of(pair.id(), chains.alpha, store);
+    return new GovernanceSnapshots(pair.id()).at(chains.alpha, store);
   }
 
   /** Returns the first testnet pair of this many governors, who have 1000 credits each. */

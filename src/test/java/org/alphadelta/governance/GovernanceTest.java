@@ -48,6 +48,17 @@ class GovernanceTest {
   }
 
   @Test
+  void aVoteSwitchesThreeTimesAndThenOnlyToYes() {
+    polls.vote(v(2), id, Ballot.NO).vote(v(2), id, Ballot.ABSTAIN);
+    polls.vote(v(2), id, Ballot.NO).vote(v(2), id, Ballot.ABSTAIN);
+
+    assertThat(polls.at(35).tryVote(v(2), id, Ballot.NO)).isEqualTo("too-many-vote-changes");
+    polls.vote(v(3), id, Ballot.NO).vote(v(3), id, Ballot.ABSTAIN);
+    polls.vote(v(2), id, Ballot.YES);
+    assertThat(polls.proposal(id).governors()).isEqualTo(new BallotCount(1, 0, 1));
+  }
+
+  @Test
   void votesCountUpToAndIncludingTheLastHeight() {
     polls.at(35).vote(v(2), id, Ballot.YES);
     polls.at(36);

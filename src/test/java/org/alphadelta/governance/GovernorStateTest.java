@@ -160,6 +160,22 @@ class GovernorStateTest {
   }
 
   @Test
+  void aChangeThatTheChainWouldRefuseIsNeitherDecidedNorSentAgain() {
+    observe();
+    prepare();
+    take(decideVote(Ballot.NO));
+    polls.vote(v(2), id, Ballot.NO).vote(v(2), id, Ballot.ABSTAIN);
+    polls.vote(v(2), id, Ballot.NO).vote(v(2), id, Ballot.ABSTAIN);
+    observe();
+
+    assertThat(observe()).as("the changed vote is journaled once").isEmpty();
+    assertThat(state.votesToSend(CHAIN, polls.state, v(2), 11)).isEmpty();
+    assertThat(code(decideVote(Ballot.NO))).isEqualTo("too-many-vote-changes");
+    take(decideVote(Ballot.YES));
+    assertThat(state.votesToSend(CHAIN, polls.state, v(2), 11)).hasSize(1);
+  }
+
+  @Test
   void readinessFollowsTheOwnYesOnceAndIsSentUntilTheChainHoldsIt() {
     observe();
     prepare();

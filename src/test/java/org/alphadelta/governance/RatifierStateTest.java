@@ -53,7 +53,8 @@ class RatifierStateTest {
 
   /** Returns the events that a node with this journal adds when it sees the state. */
   private static List<RatifierEvent> decide(List<RatifierEvent> journal, GovernanceState state) {
-    return replay(journal).decide(CHAIN, state, C, RatifierStateTest::blockAt);
+    return replay(journal)
+        .decide(CHAIN, state, GovernanceState.EMPTY, C, RatifierStateTest::blockAt);
   }
 
   @Test
@@ -84,6 +85,7 @@ class RatifierStateTest {
         RatifierState.EMPTY.decide(
             CHAIN,
             story().getLast(),
+            GovernanceState.EMPTY,
             C,
             height -> height < 50 ? Optional.empty() : blockAt(height));
     assertThat(decided).extracting(RatifierEvent::height).containsExactly(100L, 100L);

@@ -97,6 +97,14 @@ public final class TestChains {
     view.blocks.add(new AlphaBlock(0, alpha.hash(), alpha.origin().founders(), Optional.empty()));
   }
 
+  /** Creates chains with other parameters than {@link #PARAMETERS}. */
+  static TestChains with(Committee committee, ChainParameters parameters) {
+    return new TestChains(
+        origins(committee, 0).stream()
+            .map(o -> Records.with(o, "parameters", parameters))
+            .toList());
+  }
+
   /** Creates both chains for testnet g0. Every validator starts with {@link #START_BALANCE}. */
   public static List<ChainOrigin> origins(Committee committee, long deltaMin) {
     SortedMap<PublicKey, Account> accounts = new TreeMap<>();

@@ -21,6 +21,7 @@ final class PairReports {
   private final GenesisPairId pair;
   private final PairLinks links;
   private final ActorRef<Submission> submissions;
+  private final GovernanceSnapshots snapshots;
   private int polls;
 
   /**
@@ -31,6 +32,7 @@ final class PairReports {
     this.pair = pair;
     this.links = links;
     this.submissions = submissions;
+    this.snapshots = new GovernanceSnapshots(pair);
   }
 
   /**
@@ -38,9 +40,7 @@ final class PairReports {
    */
   void alphaAdvanced(ChainLedger.View alpha) {
     polls = 0;
-    links
-        .governance()
-        .accept(GovernanceSnapshots.of(pair, alpha.head(), alpha.store()), submissions);
+    links.governance().accept(snapshots.at(alpha.head(), alpha.store()), submissions);
   }
 
   /**

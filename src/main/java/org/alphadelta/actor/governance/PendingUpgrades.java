@@ -1,5 +1,6 @@
 package org.alphadelta.actor.governance;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,8 @@ record PendingUpgrades(GovernorState state, GovernanceSnapshot chain, PublicKey 
   List<UpgradeProtocol.Command> commands() {
     List<Proposal> supported = new ArrayList<>();
     List<Proposal> undecided = new ArrayList<>();
-    for (Proposal proposal : chain.state().proposals().values()) {
+    for (Proposal proposal :
+        Iterables.concat(chain.state().open(), chain.state().approved().stream().toList())) {
       if (ballot(proposal).equals(Optional.of(Ballot.YES)) && canStillPass(proposal)) {
         supported.add(proposal);
       } else if (isUndecided(proposal) && canStillPass(proposal)) {

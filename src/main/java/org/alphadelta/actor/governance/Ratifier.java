@@ -4,14 +4,18 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.typed.javadsl.Effect;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.JournaledBehavior;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.RatifierState;
 import org.alphadelta.journal.Linked;
@@ -47,6 +51,9 @@ public final class Ratifier
 
   private final ActorRef<Notification> node;
   private final ActorRef<CertificateAssembler.Command> assembler;
+
+  /** For each Alpha chain, the last state whose outcomes were journaled. An upgrade adds one. */
+  private final Map<Hash, GovernanceState> handled = new HashMap<>();
 
   /**
    * Returns the ratifier's initial state, to which the events of its journal stream are applied.
@@ -92,9 +99,16 @@ public final class Ratifier
             .decide(
                 snapshot.chain(),
                 snapshot.state(),
+                handled.getOrDefault(snapshot.chain(), GovernanceState.EMPTY),
                 snapshot.source(),
                 height -> Optional.ofNullable(snapshot.closingBlocks().get(height)));
-    return persist(journal, events, after -> announce(after, snapshot));
+    return persist(
+        journal,
+        events,
+        after -> {
+          handled.put(snapshot.chain(), snapshot.state());
+          announce(after, snapshot);
+        });
   }
 
   private void announce(RatifierState state, GovernanceSnapshot snapshot) {

@@ -34,7 +34,6 @@ import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.Tally;
 import org.alphadelta.ledger.ChainHead;
 
@@ -205,8 +204,8 @@ final class StatusBoard {
     for (ChainPair.Advanced chain : chains.values()) {
       if (current.filter(chain.pair()::equals).isPresent()) {
         GovernanceState governance = chain.view().head().state().governance();
-        governance.proposals().values().stream()
-            .filter(proposal -> proposal.status() == ProposalStatus.OPEN)
+        governance
+            .open()
             .forEach(proposal -> found.put(proposal, Approval.divergent(proposal, governance)));
       }
     }
@@ -220,8 +219,7 @@ final class StatusBoard {
         .map(chain -> chain.view().head())
         .flatMap(
             head ->
-                head.state().governance().proposals().values().stream()
-                    .filter(proposal -> proposal.status() == ProposalStatus.OPEN)
+                head.state().governance().open().stream()
                     .filter(proposal -> !canStillPass(head, proposal)))
         .map(proposal -> "proposal " + proposal.id().brief() + " cannot be approved any more")
         .toList();

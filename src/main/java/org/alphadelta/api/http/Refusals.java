@@ -22,6 +22,7 @@ public final class Refusals {
           GovernanceRejections.VOTING_OVER,
           GovernanceRejections.YES_IS_FINAL,
           GovernanceRejections.SAME_BALLOT,
+          GovernanceRejections.TOO_MANY_CHANGES,
           GovernanceRejections.READINESS_WITHOUT_YES,
           GovernanceRejections.FROZEN,
           GovernanceRejections.ALREADY_ATTESTED,

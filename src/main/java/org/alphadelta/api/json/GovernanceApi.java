@@ -27,8 +27,12 @@ import org.alphadelta.governance.Tally;
 
 /** The JSON records for upgrade proposals, their votes and tallies, and the current validators. */
 public interface GovernanceApi {
-  /** All upgrade proposals in the state of the Alpha chain at {@code height}. */
-  record ProposalsJson(long height, List<ProposalJson> proposals) {}
+  /**
+   * One page of the upgrade proposals in the state of the Alpha chain at {@code height}, sorted by
+   * id. The first page has the open proposals, the approved one and the most recently closed ones.
+   * If there are older ones, {@code next_skip} is the value of {@code ?skip=} for the next page.
+   */
+  record ProposalsJson(long height, List<ProposalJson> proposals, Optional<Long> nextSkip) {}
 
   /**
    * An upgrade proposal with its vote counts. The fields of the proposal's terms appear directly in
@@ -118,11 +122,15 @@ public interface GovernanceApi {
   record VoteJson(
       @JsonUnwrapped BallotJson cast, Optional<Role> role, Optional<ReadinessJson> readiness) {}
 
-  /** A validator's ballot, with the height and id of the transaction that cast it. */
-  record BallotJson(Address voter, Ballot ballot, long height, Hash transaction)
+  /**
+   * A validator's ballot, with the height and id of the transaction that cast it. {@code changes}
+   * counts the validator's earlier votes on the proposal.
+   */
+  record BallotJson(Address voter, Ballot ballot, long height, Hash transaction, int changes)
       implements StateValueJson {
     public static BallotJson of(Address voter, CastBallot cast) {
-      return new BallotJson(voter, cast.ballot(), cast.height(), cast.transaction());
+      return new BallotJson(
+          voter, cast.ballot(), cast.height(), cast.transaction(), cast.changes());
     }
   }
 

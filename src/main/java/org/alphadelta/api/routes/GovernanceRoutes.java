@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +35,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.governance.Closing;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
@@ -43,10 +45,14 @@ public record GovernanceRoutes(NodeClient client) {
   /** The number of recent blocks that are searched for a validator's last signature. */
   private static final int RECENT_BLOCKS = 20;
 
+  /** The most closed proposals in one response, besides the approved one. */
+  private static final int MAX_CLOSED = 100;
+
   public List<Operation> endpoints() {
     return List.of(
         Operation.get("/v1/proposals", "List the upgrade proposals", this::proposals)
             .named("listProposals", ProposalsJson.class)
+            .with("skip", "The number of most recently closed proposals to leave out. Default: 0.")
             .ofPair(),
         ofProposal("", "Get a proposal", (view, proposal) -> ProposalJson.of(proposal))
             .named("getProposal", ProposalJson.class),
@@ -59,13 +65,25 @@ public record GovernanceRoutes(NodeClient client) {
   }
 
   private CompletionStage<Answer> proposals(Call call) {
-    return client.chain(
-        call,
-        ChainKind.ALPHA,
-        view -> {
-          var all = Json.list(view.state().governance().proposals().values(), ProposalJson::of);
-          return Answer.ok(new ProposalsJson(view.height(), all));
-        });
+    long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
+    return client.chain(call, ChainKind.ALPHA, view -> Answer.ok(proposals(view, skip)));
+  }
+
+  private static ProposalsJson proposals(LedgerView view, long skip) {
+    GovernanceState state = view.state().governance();
+    SortedMap<Hash, Proposal> page = new TreeMap<>();
+    if (skip == 0) {
+      state.open().forEach(open -> page.put(open.id(), open));
+      state.approved().ifPresent(approved -> page.put(approved.id(), approved));
+    }
+    state
+        .newestClosed()
+        .skip(skip)
+        .limit(MAX_CLOSED)
+        .map(Closing::proposal)
+        .forEach(id -> page.put(id, proposal(view, id)));
+    Optional<Long> next = Optional.of(skip + MAX_CLOSED).filter(n -> n < state.closures().size());
+    return new ProposalsJson(view.height(), Json.list(page.values(), ProposalJson::of), next);
   }
 
   /**

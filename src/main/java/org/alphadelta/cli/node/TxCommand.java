@@ -40,7 +40,11 @@ public final class TxCommand extends CommandGroup {
 
   @Command(
       name = "transfer",
-      description = "Transfer credits from this validator's account.",
+      description = {
+        "Transfer credits from this validator's account.",
+        "The account also pays the chain's transfer_fee, and its new_account_fee if the "
+            + "recipient has no account yet. 'adn genesis show' prints both."
+      },
       footer =
           "  adn tx transfer --home node1 --chain alpha --to "
               + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje --amount 5 "

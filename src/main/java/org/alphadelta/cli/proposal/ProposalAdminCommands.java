@@ -25,6 +25,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
@@ -138,7 +139,12 @@ final class ProposalAdminCommands {
 
   @Command(
       name = "vote",
-      description = "Vote on an upgrade proposal. A Yes vote cannot be changed.",
+      description = {
+        "Vote on an upgrade proposal. A Yes vote cannot be changed.",
+        "You can switch between No and Abstain "
+            + CastBallot.MAX_CHANGES
+            + " times, and to Yes until voting ends."
+      },
       footer =
           "  adn proposal vote "
               + "5f0c000000000000000000000000000000000000000000000000000000000000 yes --home "

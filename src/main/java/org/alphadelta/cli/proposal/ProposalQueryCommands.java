@@ -1,6 +1,7 @@
 package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
@@ -15,9 +16,11 @@ import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.governance.ProposalStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code adn proposal} that query a node's public port. */
@@ -57,14 +60,25 @@ final class ProposalQueryCommands {
 
     @Mixin private final NodeOption nodeOption = new NodeOption();
 
+    @Option(
+        names = "--skip",
+        paramLabel = "COUNT",
+        description = "List older closed proposals, leaving out this many recent ones.")
+    private long skip;
+
     ListAll(CliContext context) {
       super(context);
     }
 
     @Override
     protected int run() throws IOException, ConfigException {
-      ProposalsJson json = nodeOption.publicPort(context).get("/v1/proposals", ProposalsJson.class);
-      List<String> lines = Json.list(json.proposals(), ProposalText::line);
+      if (skip < 0 || skip > Integer.MAX_VALUE) {
+        throw OperatorError.usage("--skip must be from 0 to " + Integer.MAX_VALUE + ".");
+      }
+      String path = "/v1/proposals" + (skip == 0 ? "" : "?skip=" + skip);
+      ProposalsJson json = nodeOption.publicPort(context).get(path, ProposalsJson.class);
+      List<String> lines = new ArrayList<>(Json.list(json.proposals(), ProposalText::line));
+      json.nextSkip().ifPresent(next -> lines.add("For older proposals, use --skip " + next + "."));
       print(lines.isEmpty() ? List.of("no proposals at height " + json.height()) : lines, json);
       return ExitCode.DONE;
     }

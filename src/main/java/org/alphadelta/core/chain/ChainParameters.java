@@ -2,6 +2,7 @@ package org.alphadelta.core.chain;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.math.LongMath;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -104,6 +105,18 @@ public record ChainParameters(
    */
   public static long defaultMinBlockIntervalMillis(long blockIntervalMillis) {
     return blockIntervalMillis - blockIntervalMillis / 20;
+  }
+
+  /**
+   * Returns the fee of a transfer in credits. If the sum does not fit in 63 bits, returns {@code
+   * Long.MAX_VALUE}, which no balance covers together with an amount.
+   *
+   * @param newAccount whether the recipient has no account when the transfer is executed
+   */
+  public long fee(int memoBytes, boolean newAccount) {
+    long stored = LongMath.saturatedMultiply(memoByteFee, memoBytes);
+    return LongMath.saturatedAdd(
+        LongMath.saturatedAdd(transferFee, stored), newAccount ? newAccountFee : 0);
   }
 
   @Override

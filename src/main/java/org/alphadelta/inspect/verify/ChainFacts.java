@@ -155,7 +155,8 @@ final class ChainFacts {
         .forEach(
             vote ->
                 facts.put(
-                    vote(vote.getKey()), new Fact(vote.getValue().height(), vote.getValue())));
+                    vote(vote.getKey()),
+                    new Fact(vote.getValue().height(), vote.getValue().recorded())));
     state.readiness().entrySet().stream()
         .filter(ready -> !pruned.contains(ready.getKey().proposal()))
         .forEach(

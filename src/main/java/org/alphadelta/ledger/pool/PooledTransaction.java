@@ -8,7 +8,8 @@ import org.alphadelta.ledger.Transaction;
  * A transaction in the mempool.
  *
  * @param size its encoded size in bytes
- * @param cost the balance that it needs: amount plus fee for a transfer, or 0 for governance
+ * @param cost the balance that it needs: amount plus the highest possible fee for a transfer, or 0
+ *     for governance
  * @param source the peer or local port that delivered it
  */
 record PooledTransaction(

@@ -117,7 +117,7 @@ public final class TransactionPool {
 
   private Optional<Rejection> checkPayload(Transaction transaction, Account account) {
     if (transaction.payload() instanceof Payload.TransferPublic transfer) {
-      return TransactionRules.checkCovered(account, transfer, fee())
+      return TransactionRules.checkCovered(account, transfer, fee(transfer))
           .or(() -> checkRecipient(transaction));
     }
     return TransactionRules.govern(next.governance(), governance, transaction)
@@ -138,8 +138,14 @@ public final class TransactionPool {
         : Optional.empty();
   }
 
-  private long fee() {
-    return next.parameters().transferFee();
+  /**
+   * Returns the most that a transfer can cost in fees. A pending transfer may create the
+   * recipient's account first, but that one may never be included. Accounts are never deleted, so
+   * the fee can only fall while the transfer waits.
+   */
+  private long fee(Payload.TransferPublic transfer) {
+    boolean newAccount = state.existing(transfer.recipient()).isEmpty();
+    return next.parameters().fee(transfer.memo().length(), newAccount);
   }
 
   /**
@@ -178,7 +184,7 @@ public final class TransactionPool {
   private PooledTransaction hold(SignedTransaction signed, Source source) {
     long cost =
         signed.transaction().payload() instanceof Payload.TransferPublic transfer
-            ? transfer.amount() + fee()
+            ? transfer.amount() + fee(transfer)
             : 0;
     var one = new PooledTransaction(signed, signed.canonical().length(), cost, source);
     queues.computeIfAbsent(signed.transaction().sender(), key -> new SenderQueue()).add(one);

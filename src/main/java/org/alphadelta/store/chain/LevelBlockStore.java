@@ -204,7 +204,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   @Override
   public Optional<ChainState> state(long at) {
     return at >= 1 && at <= height && state.keeps(at)
-        ? Optional.of(stateAfter(at))
+        ? header(at)
+            .map(Header::chain)
+            .map(chain -> ChainState.lazy(chain.network(), chain.kind(), state.trees(at)))
         : Optional.empty();
   }
 

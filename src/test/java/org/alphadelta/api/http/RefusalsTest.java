@@ -20,6 +20,7 @@ class RefusalsTest {
         "voting-over",
         "yes-is-final",
         "same-ballot",
+        "too-many-vote-changes",
         "readiness-without-yes",
         "readiness-frozen",
         "already-attested",

@@ -14,6 +14,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.Execution;
@@ -107,6 +108,17 @@ class TransactionPoolTest {
   }
 
   @Test
+  void voteChangesInBlocksAndInThePoolCountTogether() {
+    Hash proposal = proposal();
+    block(vote(2, 0, proposal, Ballot.NO), vote(2, 1, proposal, Ballot.ABSTAIN));
+
+    assertThat(add(vote(2, 2, proposal, Ballot.NO))).isEqualTo("applies");
+    assertThat(add(vote(2, 3, proposal, Ballot.ABSTAIN))).isEqualTo("applies");
+    assertThat(add(vote(2, 4, proposal, Ballot.NO))).isEqualTo("too-many-vote-changes");
+    assertThat(add(vote(2, 4, proposal, Ballot.YES))).isEqualTo("applies");
+  }
+
+  @Test
   void cheapChecksComeBeforeTheSignature() {
     add(pay(2, 0, 1));
     checked.set(0);
@@ -195,14 +207,22 @@ class TransactionPoolTest {
 
   @Test
   void oneMemberCannotFillTheRoomOfGovernance() {
-    Hash proposal = proposal();
+    Payload submit =
+        new Payload.SubmitProposal(
+            TermsBuilder.from(chains.alpha.chain(), committee(3, 0)).activation(40).build());
+    block(sign(1, 0, submit), sign(2, 0, submit), sign(3, 0, submit), sign(4, 0, submit));
+    GovernanceState state = chains.alpha.state().governance();
+    List<Hash> proposals = List.copyOf(state.proposals().keySet());
+    List<Ballot> ballots =
+        List.of(Ballot.NO, Ballot.ABSTAIN, Ballot.NO, Ballot.ABSTAIN, Ballot.YES);
     for (int i = 0; i < PoolCapacity.MAX_GOVERNANCE_PER_SENDER; i++) {
-      assertThat(add(vote(2, i, proposal, i % 2 == 0 ? Ballot.NO : Ballot.ABSTAIN)))
+      assertThat(add(vote(2, 1 + i, proposals.get(i / 5), ballots.get(i % 5))))
           .isEqualTo("applies");
     }
-    assertThat(add(vote(2, PoolCapacity.MAX_GOVERNANCE_PER_SENDER, proposal, Ballot.YES)))
+    Payload withdraw = new Payload.WithdrawProposal(state.openOf(v(2)).orElseThrow().id());
+    assertThat(add(sign(2, 1 + PoolCapacity.MAX_GOVERNANCE_PER_SENDER, withdraw)))
         .isEqualTo("mempool-full");
-    assertThat(add(vote(3, 0, proposal, Ballot.YES))).isEqualTo("applies");
+    assertThat(add(vote(3, 1, proposals.getFirst(), Ballot.YES))).isEqualTo("applies");
   }
 
   @Test

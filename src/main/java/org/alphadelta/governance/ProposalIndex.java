@@ -1,0 +1,48 @@
+package org.alphadelta.governance;
+
+import java.util.Optional;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * Lets a {@link GovernanceState} answer the chain's rules without reading its closed proposals. The
+ * index is derived from the state and is not stored.
+ *
+ * @param lastClosed for each proposer, the height at which its most recent proposal was closed
+ */
+record ProposalIndex(
+    TreePMap<Hash, Proposal> open,
+    Optional<Proposal> approved,
+    TreePMap<PublicKey, Long> lastClosed,
+    TreePSet<Closing> closings) {
+  static final ProposalIndex EMPTY =
+      new ProposalIndex(
+          TreePMap.empty(),
+          Optional.empty(),
+          TreePMap.empty(),
+          TreePSet.empty(Closing.OLDEST_FIRST));
+
+  /** Returns the index after a proposal has been added or replaced. */
+  ProposalIndex with(Proposal proposal) {
+    return new ProposalIndex(
+        proposal.status() == ProposalStatus.OPEN
+            ? open.plus(proposal.id(), proposal)
+            : open.minus(proposal.id()),
+        proposal.status() == ProposalStatus.APPROVED ? Optional.of(proposal) : approved,
+        lastClosed,
+        closings);
+  }
+
+  /** Returns the index after a proposal has got its final status at {@code height}. */
+  ProposalIndex closed(Proposal proposal, long height) {
+    long last = Math.max(height, lastClosed.getOrDefault(proposal.proposer(), height));
+    return new ProposalIndex(
+            open,
+            approved,
+            lastClosed.plus(proposal.proposer(), last),
+            closings.plus(new Closing(height, proposal.id())))
+        .with(proposal);
+  }
+}
