@@ -64,6 +64,15 @@ same_bytes() {
   rm -rf "$clone"
 }
 
+# Installs a current LevelDB, with which OtherLevelDbIT opens a node's databases. The package has prebuilt binaries.
+install_classic_level() {
+  local folder=$PWD/target/classic-level
+  mkdir -p "$folder"
+  npm_config_update_notifier=false npm install --prefix "$folder" --ignore-scripts --no-audit --no-fund --loglevel=error \
+    classic-level@3.0.0
+  export ADN_CLASSIC_LEVEL=$folder/node_modules/classic-level
+}
+
 # Installs what is missing and sets JAVA_HOME. Tests that lack an optional tool are listed as skipped.
 install_tools() {
   step "tools"

@@ -22,6 +22,7 @@ import hashlib
 import heapq
 import json
 import operator
+import os
 import re
 import struct
 import sys
@@ -510,8 +511,13 @@ class Table:
             except Damage as damage:
                 report.file("damaged", self.path, damage.offset, damage.sentence)
             expected = offset + size + BLOCK_TRAILER
+        for _, handle in block_entries(self.block(*metaindex)):  # meta blocks, such as a Bloom filter
+            offset, at = varint(handle, 0)
+            size, _ = varint(handle, at)
+            self._follows(offset, expected)
+            self.block(offset, size)
+            expected = offset + size + BLOCK_TRAILER
         self._follows(metaindex[0], expected)
-        self.block(*metaindex)
 
     def _follows(self, offset: int, expected: int) -> None:
         if offset != expected:
@@ -1310,6 +1316,8 @@ def read_checkpoints(path: Path, key: bytes, report: Report) -> list[Checkpoint]
 # --- a home -----------------------------------------------------------------------------------------------------------
 
 MAPPING = 1
+FIRST_STREAM = 10
+KNOWN_STREAMS = ("node", "genesis", "governor", "ratifier", "succession", "evidence-alpha", "evidence-delta")
 ANCHOR_SLOT = 16384
 
 
@@ -1335,27 +1343,81 @@ def read_home(home: Path, report: Report, checkpoints: Iterable[Checkpoint] = ()
     if not any(path.name == "CURRENT" or path.suffix in (".log", ".sst", ".ldb") for path in files):
         report.file("unknown", directory, 0, "the directory contains no journal")
         return
+    if is_open(directory):
+        report.file("unknown", directory, 0, "another program has this database open and may change it")
+    keys = Keys()
     streams: dict[int, str] = {}
-    highest: dict[int, int] = {}
     try:
         for key, _, value in Store(directory, report).changes():
-            if len(key) != 20:
-                raise Damage(directory, 0, f"the key {key.hex()} is not an Akka Persistence key")
-            number, sequence, mapping = struct.unpack_from(">IQI", key)
-            if number == MAPPING:
-                streams[mapping] = (value or b"").decode(errors="replace")
-            elif sequence == 0:
-                highest[number] = int.from_bytes(value or b"", "big")
-            else:
-                streams[number] = take_event(check, streams.get(number, ""), sequence, None if mapping else value)
+            number, sequence = keys.take(key, value)
+            if sequence:
+                streams[number] = take_event(check, keys.names.get(number) or streams.get(number, ""), sequence, value)
     except Damage as damage:
         report.file("damaged", damage.path, damage.offset, damage.sentence)
-    for number, expected in highest.items():
-        stream = streams.get(number, f"number {number}")
-        last = check.last.get(stream, (0, None))[0]
-        if last < expected:
-            report.event("wrong", stream, expected, f"is missing; the stream ends at {last}")
+    if not report.damaged:  # otherwise missing keys would only repeat the damage
+        for kind, sentence in keys.problems():
+            report.file(kind, directory, 0, sentence)
     check.end()
+
+
+def is_open(directory: Path) -> bool:
+    """Returns whether a process holds LevelDB's lock on the directory."""
+    if os.name != "posix" or not (directory / "LOCK").is_file():
+        return False
+    import fcntl  # not available on Windows
+
+    with (directory / "LOCK").open("rb") as lock:
+        try:
+            fcntl.lockf(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except (BlockingIOError, PermissionError):
+            return True
+    return False
+
+
+class Keys:
+    """Accounts for every key of a journal: the names, counters and records of its streams."""
+
+    def __init__(self) -> None:
+        self.names: dict[int, str] = {}
+        self.counters: dict[int, int] = {}
+        self.last: dict[int, int] = {}
+        self.stray: list[bytes] = []
+
+    def take(self, key: bytes, value: bytes | None) -> tuple[int, int]:
+        """Takes the next key in order. Returns the stream number and sequence number of a record, or else zeros."""
+        number, sequence, mapping, padding = struct.unpack(">iqii", key) if len(key) == 20 else (0, 0, 0, 0)
+        of_stream = number >= FIRST_STREAM and (mapping, padding) == (0, 0)
+        if of_stream and sequence > 0:
+            self.last[number] = sequence
+            return number, sequence
+        if of_stream and sequence == 0 and value is not None and len(value) == 8:
+            self.counters[number] = int.from_bytes(value, "big")
+        elif (number, sequence, padding) == (MAPPING, 0, 0) and mapping >= FIRST_STREAM and value is not None:
+            self.names[mapping] = value.decode(errors="replace")
+        elif len(self.stray) < FINDINGS_OF_A_KIND:
+            self.stray.append(key)
+        return 0, 0
+
+    def problems(self) -> Iterator[tuple[str, str]]:
+        """Yields the kind and description of each problem."""
+        for key in self.stray:
+            yield "wrong", f"the key {key[:128].hex()} does not hold a stream's name, counter or record"
+        numbers: dict[str, int] = {}
+        for number, name in self.names.items():
+            if not STREAM_NAME.fullmatch(name):
+                yield "wrong", f"the id map gives the number {number} to a tag or an invalid name"
+            elif numbers.setdefault(name, number) != number:
+                yield "wrong", f"the id map gives stream {name!r} two numbers, {numbers[name]} and {number}"
+            elif number > FIRST_STREAM and number - 1 not in self.names:
+                yield "wrong", f"the id map has no name for stream number {number - 1}"
+            elif name not in KNOWN_STREAMS and number not in self.last:
+                yield "unknown", f"the id map lists the unknown, empty stream {name!r}"
+        for number in sorted({*self.counters, *self.last}):
+            counter, last = self.counters.get(number), self.last.get(number, 0)
+            if number not in self.names:
+                yield "wrong", f"the id map has no name for stream number {number}"
+            elif counter != last:
+                yield "wrong", f"stream {self.names[number]!r} has the counter {counter}, but ends at {last}"
 
 
 def take_event(check: JournalCheck, stream: str, sequence: int, value: bytes | None) -> str:
@@ -1364,6 +1426,7 @@ def take_event(check: JournalCheck, stream: str, sequence: int, value: bytes | N
         require(value is not None, "the entry was deleted")
         envelope = wire_fields(value)
         stream = stream or str(envelope.get(3, b""), "utf-8", "replace")
+        require(not envelope.get(4), "the record is marked as deleted")
         payload = wire_fields(envelope.get(1))
         require(payload.get(1) == SERIALIZER, f"found serializer {payload.get(1)}, expected {SERIALIZER}")
         require(payload.get(3) == RECORD_VERSION, f"unsupported record version {payload.get(3)!r}")

@@ -39,6 +39,11 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
     this.anchor = JournalAnchor.CODEC.decode(file.content()).orThrow();
   }
 
+  /** Returns the newest known record of each stream, whether or not it is in the file yet. */
+  public synchronized JournalAnchor current() {
+    return anchor;
+  }
+
   /**
    * Returns the last record hash of each stream of the node's previous journal, if a new journal
    * has replaced it. The new journal records these hashes to link itself to the previous one. After

@@ -8,8 +8,12 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
@@ -26,6 +30,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     extends EventSourcedBehavior<C, Linked<E>, Journaled<E, S>> {
   private final Journaled<E, S> empty;
   private final Journaling journaling;
+  private final LinkChain anchored;
   private boolean isRecovered;
 
   /** Creates the behavior. {@code empty} is the state before the first event of the stream. */
@@ -33,6 +38,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     super(PersistenceId.ofUniqueId(empty.chain().stream()));
     this.empty = empty;
     this.journaling = journaling;
+    this.anchored = journaling.states().anchored(empty.chain().stream());
   }
 
   /** Handles a command. Side effects must run only after the resulting events are persisted. */
@@ -87,7 +93,23 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
 
   private Journaled<E, S> after(Journaled<E, S> journal, Linked<E> linked) {
     applied(linked.record());
+    linked
+        .record()
+        .linkAt(anchored.sequence())
+        .ifPresent(link -> requireAnchored(linked.sequence(), Optional.of(link)));
     return journal.after(linked);
+  }
+
+  /**
+   * Compares the replay with the anchor. The hash links alone cannot show that the last records are
+   * missing, because LevelDB and Akka report a lost key as the end of the stream.
+   */
+  private void requireAnchored(long last, Optional<Hash> link) {
+    JournalAnchor.judge(anchored, last, link)
+        .ifPresent(
+            mismatch -> {
+              throw new JournalDamage(mismatch.sentence());
+            });
   }
 
   /**
@@ -106,6 +128,9 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
         .onSignal(
             RecoveryCompleted.instance(),
             journal -> {
+              if (journal.chain().sequence() < anchored.sequence()) {
+                requireAnchored(journal.chain().sequence(), Optional.empty());
+              }
               isRecovered = true;
               if (journal.chain().sequence() > 0) {
                 durable(journal);

@@ -4,10 +4,34 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.LinkChain;
 
 /** Holds the state of every event-sourced actor as of its newest durable event. Thread-safe. */
 public final class StreamStates {
   private final Map<String, Journaled<?, ?>> newest = new ConcurrentHashMap<>();
+  private final JournalAnchor atStart;
+
+  /** Creates the states for a journal of which no record is known in advance. */
+  public StreamStates() {
+    this(JournalAnchor.EMPTY);
+  }
+
+  /** Creates the states for a journal that must contain the records that {@code atStart} names. */
+  public StreamStates(JournalAnchor atStart) {
+    this.atStart = atStart;
+  }
+
+  /** Returns the position that the replay of a stream must reach. */
+  LinkChain anchored(String stream) {
+    return atStart.of(stream).orElseGet(() -> LinkChain.start(stream));
+  }
+
+  /** Returns the newest record of a stream that is known to be durable, without reading it. */
+  public LinkChain end(String stream) {
+    Journaled<?, ?> state = newest.get(stream);
+    return state == null ? anchored(stream) : state.chain();
+  }
 
   void put(Journaled<?, ?> journal) {
     newest.put(journal.chain().stream(), journal);

@@ -82,7 +82,7 @@ final class NodeProcess {
   private final NodeShutdown shutdown = new NodeShutdown();
   private final AnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
-  private final StreamStates states = new StreamStates();
+  private final StreamStates states;
 
   /**
    * If the peer port is configured as 0, the operating system picks a free port. This socket keeps
@@ -143,6 +143,7 @@ final class NodeProcess {
             AnchorFile.open(disk, home)
                 .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical())),
             e -> shutdown.begin(ExitCode.SAFETY_STOP, String.valueOf(e.getMessage())));
+    this.states = new StreamStates(anchor.current());
   }
 
   /**

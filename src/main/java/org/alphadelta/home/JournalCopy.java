@@ -13,9 +13,6 @@ import org.alphadelta.store.disk.HomeLayout;
  * typical source is the PostgreSQL database of a validator that runs on several machines.
  */
 public final class JournalCopy {
-  /** The number that Akka's LevelDB plugin assigns to the first stream name (persistence id). */
-  private static final int FIRST = 10;
-
   private JournalCopy() {}
 
   /**
@@ -27,7 +24,7 @@ public final class JournalCopy {
     disk.mkdirs(home.prunedJournal());
     disk.mkdirs(home.journal());
     try (JournalWriter journal = new JournalWriter(home.prunedJournal())) {
-      int number = FIRST;
+      int number = AkkaKey.FIRST_STREAM;
       for (String stream : source.streams()) {
         write(journal, number, stream, source);
         number++;

@@ -25,6 +25,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.leveldb.OtherPrograms;
 import org.alphadelta.store.signing.AnchorFile;
 
 /**
@@ -186,9 +187,12 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   /**
    * Completes or rolls back a replacement of the journal, such as by pruning, that a crash
    * interrupted. If the old journal was already moved aside, the new journal is complete and is
-   * moved into place. Otherwise the new journal is deleted.
+   * moved into place. Otherwise the new journal is deleted. Every change to a journal starts here.
+   *
+   * @throws org.alphadelta.core.OperatorError if another program has the journal open
    */
   public static void finish(Disk disk, HomeLayout home) {
+    OtherPrograms.requireClosed(home.journal());
     if (disk.exists(home.replacedJournal())) {
       if (!disk.exists(home.journal())) {
         disk.rename(home.prunedJournal(), home.journal());

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.verify.FileCheck;
@@ -14,19 +15,21 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.leveldb.OtherPrograms;
 
 /**
  * Checks a home before the node opens any file for writing, because LevelDB silently drops data
  * that it cannot read. The caller must hold the home's lock.
  *
  * <p>If irreplaceable data is damaged, the check throws {@link StoreDamage} and changes nothing.
- * Otherwise the check makes two kinds of repair. It moves writes that a crash left incomplete to
- * the quarantine directory, and it restores damaged genesis files from their second copy.
+ * Otherwise the check makes three kinds of repair. It moves writes that a crash left incomplete to
+ * the quarantine directory. It restores damaged genesis files from their second copy. It renames
+ * the tables that another LevelDB program has written ({@link OtherPrograms}).
  */
 public final class StartCheck {
   private StartCheck() {}
 
-  /** Checks and repairs a home. Returns one log line for each truncated or restored file. */
+  /** Checks and repairs a home. Returns one log line for each repair. */
   public static List<String> run(Disk disk, HomeLayout home) {
     JournalPruning.finish(disk, home);
     return run(disk, home, FileCheck::journal, SharedBlocks.NONE);
@@ -44,6 +47,9 @@ public final class StartCheck {
 
   private static List<String> run(
       Disk disk, HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
+    List<Path> databases = new ArrayList<>(blockStores(disk, home));
+    databases.add(home.journal());
+    databases.forEach(OtherPrograms::requireClosed);
     FileCheck files = checked(home, journal, shared);
     List<String> lines = new ArrayList<>(files.genesis().restore(disk));
     Quarantine quarantine = new Quarantine(disk, home);
@@ -56,7 +62,21 @@ public final class StartCheck {
               + "; the removed bytes are kept in "
               + kept);
     }
+    for (Path database : databases) {
+      if (OtherPrograms.renameTables(disk, database) > 0) {
+        lines.add(
+            database
+                + ": another LevelDB program has opened this directory, so its .ldb files were"
+                + " renamed to .sst; let such programs use a copy");
+      }
+    }
     return List.copyOf(lines);
+  }
+
+  private static List<Path> blockStores(Disk disk, HomeLayout home) {
+    return disk.list(home.chains()).stream()
+        .flatMap(pair -> Stream.of(ChainKind.values()).map(kind -> home.blocks(pair, kind)))
+        .toList();
   }
 
   private static FileCheck checked(
@@ -83,10 +103,6 @@ public final class StartCheck {
    * @throws StoreDamage for the first damage found
    */
   public static void runInBackground(Disk disk, HomeLayout home) {
-    for (String pair : disk.list(home.chains())) {
-      for (ChainKind kind : ChainKind.values()) {
-        LevelFiles.checkTables(home.blocks(pair, kind)).requireUndamaged();
-      }
-    }
+    blockStores(disk, home).forEach(store -> LevelFiles.checkTables(store).requireUndamaged());
   }
 }

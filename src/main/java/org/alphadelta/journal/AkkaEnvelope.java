@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
@@ -18,6 +20,7 @@ public record AkkaEnvelope(
   private static final int PAYLOAD = 1;
   private static final int SEQUENCE_NR = 2;
   private static final int PERSISTENCE_ID = 3;
+  private static final int DELETED = 4;
   private static final int SERIALIZER_ID = 1;
   private static final int CONTENT = 2;
   private static final int MANIFEST = 3;
@@ -26,7 +29,8 @@ public record AkkaEnvelope(
    * Parses an envelope and skips unknown fields. The layout is {@code AkkaPersistentMessage} in
    * {@code journal.proto}.
    *
-   * @throws IllegalArgumentException if the bytes are not valid protobuf
+   * @throws IllegalArgumentException if the bytes are not valid protobuf, or if they tell Akka to
+   *     skip the event
    */
   public static AkkaEnvelope parse(byte[] bytes) {
     try {
@@ -39,6 +43,7 @@ public record AkkaEnvelope(
           case PAYLOAD -> payload = payload(in, bytes);
           case SEQUENCE_NR -> sequence = in.readInt64();
           case PERSISTENCE_ID -> persistenceId = in.readString();
+          case DELETED -> checkArgument(!in.readBool(), "the record is marked as deleted");
           default -> in.skipField(tag);
         }
       }

@@ -79,6 +79,11 @@ public record JournalRecord(
         payload.length());
   }
 
+  /** Returns whether a text is a valid stream name. */
+  public static boolean isStream(String text) {
+    return STREAM.matches(text);
+  }
+
   /** Returns the record's stream and sequence number. */
   public EventId id() {
     return new EventId(stream, sequence);

@@ -1,5 +1,7 @@
 package org.alphadelta.journal;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
 
 /**
@@ -16,7 +18,16 @@ public final class Streams {
    */
   public static final String NODE = "node";
 
+  /** The steps of an upgrade. The mainnet build does not write this stream. */
+  private static final String SUCCESSION = "succession";
+
   private Streams() {}
+
+  /** Returns whether any build of this version writes a stream of this name. */
+  public static boolean isKnown(String name) {
+    return List.of(GOVERNOR, RATIFIER, GENESIS, NODE, SUCCESSION).contains(name)
+        || Stream.of(ChainKind.values()).map(Streams::evidence).anyMatch(name::equals);
+  }
 
   /** Returns the stream for evidence of double signing on one chain. */
   public static String evidence(ChainKind kind) {

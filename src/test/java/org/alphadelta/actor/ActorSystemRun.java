@@ -13,6 +13,7 @@ import akka.persistence.query.journal.leveldb.javadsl.LeveldbReadJournal;
 import akka.stream.javadsl.Sink;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -28,6 +29,7 @@ import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.leveldb.LevelEngine;
 
 /** One run of a node's actor system, with production settings, a real journal and manual timers. */
 public final class ActorSystemRun implements AutoCloseable {
@@ -46,7 +48,17 @@ public final class ActorSystemRun implements AutoCloseable {
   public final ManualTime time;
 
   public ActorSystemRun(Path home) {
-    kit = system(home, ManualTime.config());
+    this(home, LevelEngine.NATIVE);
+  }
+
+  public ActorSystemRun(Path home, LevelEngine engine) {
+    kit =
+        system(
+            home,
+            ManualTime.config()
+                .withValue(
+                    "akka.persistence.journal.leveldb.native",
+                    ConfigValueFactory.fromAnyRef(engine == LevelEngine.NATIVE)));
     time = ManualTime.get(kit.system());
   }
 

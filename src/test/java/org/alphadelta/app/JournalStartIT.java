@@ -3,6 +3,7 @@ package org.alphadelta.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,7 +14,9 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.inspect.read.KeyFault;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +55,8 @@ class JournalStartIT {
       refused(home, "journal was rewritten", h -> Forgery.rewrite(journal(h), this::otherTime));
       refused(home, "journal.anchor at byte 0: the file is missing", h -> Files.delete(anchor(h)));
 
+      refused(home, "two numbers", h -> KeyFault.SECOND_NUMBER.to(journal(h)));
+
       Path damaged = refused(home, ".sst at byte", h -> flip(table(h), 100));
       assertThat(Adn.process("start", "--home", damaged.toString()).exitCode())
           .isEqualTo(SAFETY_STOP);
@@ -87,6 +92,52 @@ class JournalStartIT {
       Path lagging = copy(network.home());
       Files.write(anchor(lagging), Files.readAllBytes(anchor(network.older())));
       runs(lagging);
+    }
+  }
+
+  @Test
+  void stopsWithoutWaitingForAReplayIfLevelDbCannotOpenTheJournal() throws IOException {
+    try (SoleValidator network = SoleValidator.used(directory)) {
+      Path lock = journal(network.home()).resolve("LOCK");
+      Files.delete(lock);
+      Files.createDirectory(lock);
+      Adn.Outcome outcome = Adn.process("start", "--home", network.home().toString());
+      assertThat(outcome.exitCode()).isEqualTo(SAFETY_STOP);
+      assertThat(outcome.out() + outcome.err())
+          .contains(lock.toString(), "adn journal verify")
+          .doesNotContain("Replay timed out");
+    }
+  }
+
+  /** The pure Java LevelDB does not verify checksums, and reads its tables from the file again. */
+  @Test
+  void doesNotServeARecordThatIsDamagedWhileTheNodeRuns() throws IOException {
+    try (SoleValidator network = SoleValidator.used(directory)) {
+      Path home = network.home();
+      Files.writeString(
+          new HomeLayout(home).config(),
+          "\nadn.journal.native = false\n",
+          StandardOpenOption.APPEND);
+      List<JournalRecord> records = Forgery.read(journal(home));
+      Forgery.clear(journal(home));
+      Forgery.write(journal(home), records);
+      network.start();
+      String events = "/v1/journal/streams/genesis/events";
+      assertThat(network.get(events).status()).isEqualTo(200);
+
+      JournalRecord first =
+          records.stream().filter(r -> r.stream().equals("genesis")).findFirst().orElseThrow();
+      byte[] link = first.link().bytes().toArray();
+      int at = com.google.common.primitives.Bytes.indexOf(Files.readAllBytes(table(home)), link);
+      try (RandomAccessFile table = new RandomAccessFile(table(home).toFile(), "rw")) {
+        table.seek(at);
+        table.write(link[0] ^ 1);
+      }
+
+      SoleValidator.Answer answer = network.get(events);
+      assertThat(answer.status()).isEqualTo(500);
+      assertThat(answer.body().path("code").asText()).isEqualTo("journal-damaged");
+      assertThat(Adn.run("journal", "verify", "--home", home.toString()).exitCode()).isEqualTo(3);
     }
   }
 

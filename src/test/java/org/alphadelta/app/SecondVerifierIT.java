@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -23,6 +24,8 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.KeyFault;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
@@ -74,6 +77,18 @@ class SecondVerifierIT {
         int middle = Math.toIntExact(Files.size(sole.home().resolve(file)) / 2);
         agreeOn(copyOf(sole.home(), directory), file, Damage.ONE_BIT, middle, file);
       }
+    }
+  }
+
+  @Test
+  void bothVerifiersRejectEveryKeyThatTheNodeWouldNotWrite() throws IOException {
+    Path sound = JournalHome.of(directory.resolve("sound"), Histories.records());
+    assertThat(SecondVerifier.second(sound).verdict()).isEqualTo("ok");
+    for (KeyFault fault : KeyFault.values()) {
+      Path home = copyOf(sound, directory);
+      fault.to(new HomeLayout(home).journal());
+      assertThat(SecondVerifier.first(home).verdict()).as("%s", fault).isEqualTo("wrong");
+      assertThat(SecondVerifier.second(home).verdict()).as("%s", fault).isEqualTo("wrong");
     }
   }
 

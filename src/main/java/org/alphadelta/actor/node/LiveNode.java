@@ -5,11 +5,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
-import akka.persistence.query.EventEnvelope;
-import akka.persistence.query.PersistenceQuery;
-import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
-import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
-import akka.stream.javadsl.Sink;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +25,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -46,8 +40,7 @@ public final class LiveNode implements NodePort {
   private final Supplier<NetworkId> network;
   private final Node.Services services;
   private final StreamStates states;
-  private final CurrentPersistenceIdsQuery streams;
-  private final CurrentEventsByPersistenceIdQuery events;
+  private final JournalQueries journal;
 
   public LiveNode(
       ActorSystem<Node.Command> system,
@@ -58,10 +51,7 @@ public final class LiveNode implements NodePort {
     this.network = network;
     this.services = services;
     this.states = states;
-    String journal = system.settings().config().getString("adn-read-journal");
-    PersistenceQuery queries = PersistenceQuery.get(system);
-    this.streams = queries.getReadJournalFor(CurrentPersistenceIdsQuery.class, journal);
-    this.events = queries.getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, journal);
+    this.journal = new JournalQueries(system, states);
   }
 
   @Override
@@ -123,36 +113,18 @@ public final class LiveNode implements NodePort {
 
   @Override
   public CompletionStage<List<String>> journalStreams() {
-    return streams.currentPersistenceIds().runWith(Sink.seq(), system).thenApply(this::sorted);
+    return journal.streams();
   }
 
   @Override
   public CompletionStage<List<JournalRecord>> journalRecords(
       String stream, long fromSequence, int limit) {
-    return events
-        .currentEventsByPersistenceId(stream, fromSequence, Long.MAX_VALUE)
-        .take(limit)
-        .map(LiveNode::record)
-        .runWith(Sink.seq(), system);
+    return journal.records(stream, fromSequence, limit);
   }
 
   @Override
   public List<Journaled<?, ?>> journalStates() {
     return states.all();
-  }
-
-  private List<String> sorted(List<String> streams) {
-    return streams.stream().sorted().toList();
-  }
-
-  private static JournalRecord record(EventEnvelope envelope) {
-    if (envelope.event() instanceof Linked<?> linked) {
-      return linked.record();
-    }
-    throw new IllegalStateException(
-        "The journal holds an event of "
-            + envelope.event().getClass()
-            + ", which is not a linked record");
   }
 
   private <T> CompletionStage<T> ask(Function<ActorRef<T>, NodeQueries.Query> query) {

@@ -9,9 +9,12 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.Persistence;
 import akka.persistence.typed.internal.JournalFailureException;
+import com.typesafe.config.ConfigFactory;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.alphadelta.actor.LocalMessage;
@@ -76,6 +79,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   record FromPair(ChainPair.Notification notification) implements Command {}
 
+  private record JournalStopped() implements Command {}
+
   /** The exit code and the reason with which a node stops itself. */
   public record Stop(int exitCode, String reason) {
     /** Returns the line to print for the operator. */
@@ -119,6 +124,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
    */
   private static final Duration HANDOVER_DELAY_WITHOUT_PEERS = Duration.ofSeconds(1);
 
+  private static final String JOURNAL_STOPPED =
+      "the journal cannot be opened, for the reason logged above; check that this user may write"
+          + " its files and that the disk has room, then run 'adn journal verify'";
+
   private final NodeSetup setup;
   private final NodeChildren children;
   private final StatusBoard board;
@@ -137,6 +146,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     super(context);
     this.setup = setup;
 
+    // Without this watch, the actors would wait 30 s for a journal that could not be opened.
+    context.watchWith(
+        Adapter.toTyped(Persistence.get(context.getSystem()).journalFor("", ConfigFactory.empty())),
+        new JournalStopped());
     this.board = new StatusBoard(setup);
     this.children =
         NodeChildren.spawn(
@@ -202,6 +215,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.relays()));
       case Ending(Stop why, ActorRef<Done> replyTo) ->
           children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
+      case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
       case FromGovernor from -> onGovernor(from.notification());
       case FromRatifier from -> onRatifier(from.notification());
       case FromUpgrade from -> onUpgrade(from.notification());

@@ -65,7 +65,8 @@ public interface NodePort extends ValidatorPort {
 
   /**
    * Returns up to {@code limit} records of a stream, starting at {@code fromSequence}. Sequence
-   * numbers start at 1.
+   * numbers start at 1. The records are verified. The result fails with {@link
+   * org.alphadelta.journal.JournalDamage} if a record is changed or missing.
    */
   CompletionStage<List<JournalRecord>> journalRecords(String stream, long fromSequence, int limit);
 

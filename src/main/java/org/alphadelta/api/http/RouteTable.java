@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.journal.JournalDamage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,6 +119,11 @@ public final class RouteTable {
           call.method(),
           String.join("/", call.segments()),
           cause);
+    }
+    if (cause instanceof JournalDamage) {
+      return Problem.of(Status.UNEXPECTED, JournalDamage.CODE, String.valueOf(cause.getMessage()))
+          .withHint("Stop the node and run 'adn journal verify'.")
+          .answer();
     }
     return cause instanceof TimeoutException
         ? Problem.of(

@@ -9,7 +9,7 @@ import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.journal.JournalRecord;
 
-/** A page of records of one journal stream. The record hashes are not verified. */
+/** A page of records of one journal stream. */
 record JournalPage(String stream, long from, List<JournalRecord> records) {
   private static final int DEFAULT_RECORDS = 100;
 

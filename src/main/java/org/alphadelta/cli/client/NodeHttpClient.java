@@ -19,6 +19,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.journal.JournalDamage;
 
 /**
  * An HTTP client for the public port or the admin port of one node.
@@ -162,7 +163,10 @@ public final class NodeHttpClient {
               "the server rejected the admin token. Check that no other process uses this "
                   + "port.");
       case 502, 503, 504 -> new OperatorError(ExitCode.UNREACHABLE, "node not ready: " + detail);
-      case 500 -> new OperatorError(ExitCode.FAILURE, "internal error in the node: " + detail);
+      case 500 ->
+          detail.startsWith(JournalDamage.CODE + ":")
+              ? OperatorError.no(detail)
+              : new OperatorError(ExitCode.FAILURE, "internal error in the node: " + detail);
       default -> new OperatorError(ExitCode.NO, "refused by the node: " + detail);
     };
   }

@@ -3,6 +3,7 @@ package org.alphadelta.inspect.read;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * A key of Akka Persistence's LevelDB plugin (2.8.5, class {@code
@@ -16,6 +17,9 @@ import java.nio.ByteBuffer;
 public record AkkaKey(int stream, long sequence, int mapping) {
   static final int BYTES = 20;
   private static final int NAMES = 1;
+
+  /** The number that Akka assigns to the first stream. Later streams follow without gaps. */
+  public static final int FIRST_STREAM = 10;
 
   /** The kind of value that is stored under a key. */
   public enum Kind {
@@ -36,6 +40,19 @@ public record AkkaKey(int stream, long sequence, int mapping) {
         key.length == BYTES, "found a journal key of %s bytes, expected %s", key.length, BYTES);
     ByteBuffer in = ByteBuffer.wrap(key);
     return new AkkaKey(in.getInt(), in.getLong(), in.getInt());
+  }
+
+  /** Returns whether these bytes are the key of a stream's name, counter or record. */
+  static boolean isWrittenByNode(byte[] bytes) {
+    if (bytes.length != BYTES) {
+      return false;
+    }
+    AkkaKey key = of(bytes);
+    return key.stream == NAMES
+        ? key.mapping >= FIRST_STREAM && Arrays.equals(bytes, name(key.mapping))
+        : key.stream >= FIRST_STREAM
+            && key.sequence >= 0
+            && Arrays.equals(bytes, record(key.stream, key.sequence));
   }
 
   /** Returns the key of a stream's record. */

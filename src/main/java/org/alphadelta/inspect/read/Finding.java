@@ -69,6 +69,19 @@ public record Finding(
     return new Finding(kind, Optional.empty(), Optional.of(file), offset, what);
   }
 
+  static Finding of(Kind kind, LevelFiles.Damage damage) {
+    return of(kind, damage.file(), damage.offset(), damage.what());
+  }
+
+  /** Returns a {@link Finding} that reports a LevelDB that another program may be changing. */
+  public static Finding ofOpenDatabase(Path directory) {
+    return of(
+        Kind.UNKNOWN,
+        directory,
+        0,
+        "another program has this database open and may change it; close that program");
+  }
+
   /** Returns a {@link Finding} that reports a write that a crash left incomplete. */
   public static Finding of(LevelFiles.Torn torn) {
     return of(

@@ -4,12 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.AnchorMismatch;
 import org.alphadelta.journal.JournalAnchor;
@@ -20,13 +18,13 @@ import org.alphadelta.store.leveldb.LevelFiles;
 /**
  * Checks in one pass that each stream of a journal is complete, that its hash chain is intact, and
  * that it matches the hashes in the {@code JournalAnchor}. Entries may arrive in any order, and
- * memory use per stream is constant. {@code JournalVerifier} checks the events themselves.
+ * memory use per stream is constant. {@link JournalKeys} checks the other keys, and {@code
+ * JournalVerifier} checks the events themselves.
  */
 public final class JournalScan implements LevelFiles.Entries {
   private final JournalAnchor anchor;
   private final SortedMap<Integer, Links> streams = new TreeMap<>();
-  private final Map<Integer, String> names = new TreeMap<>();
-  private final SortedMap<Integer, Long> counters = new TreeMap<>();
+  private final JournalKeys keys = new JournalKeys();
   private final List<LevelFiles.Damage> damages = new ArrayList<>();
 
   public JournalScan(JournalAnchor anchor) {
@@ -35,72 +33,26 @@ public final class JournalScan implements LevelFiles.Entries {
 
   @Override
   public void take(Path file, long offset, long change, byte[] name, Optional<byte[]> value) {
-    AkkaKey key = AkkaKey.of(name);
-    if (value.isEmpty() || key.kind() == AkkaKey.Kind.DELETION) {
-      damages.add(
-          new LevelFiles.Damage(
-              file,
-              offset,
-              "an entry is marked as deleted, but the node never deletes journal entries"));
+    keys.take(file, offset, change, name, value);
+    if (value.isEmpty() || !AkkaKey.isWrittenByNode(name)) {
       return;
     }
-    byte[] content = value.get();
-    switch (key.kind()) {
-      case NAME -> names.put(key.mapping(), Bytes.of(content).utf8());
-      case COUNTER -> counters.merge(key.stream(), counter(Bytes.of(content)), Long::max);
-      case DELETION -> {}
-      case RECORD -> {
-        counters.putIfAbsent(key.stream(), 0L);
-        switch (StoredEntry.of(key.sequence(), content)) {
-          case StoredEntry.Recorded recorded ->
-              streams
-                  .computeIfAbsent(key.stream(), number -> new Links(recorded.record().stream()))
-                  .take(recorded.record(), file, offset);
-          case StoredEntry.Unreadable unreadable ->
-              damages.add(new LevelFiles.Damage(file, offset, unreadable.why()));
-        }
+    AkkaKey key = AkkaKey.of(name);
+    if (key.kind() == AkkaKey.Kind.RECORD) {
+      switch (StoredEntry.of(key.sequence(), value.get())) {
+        case StoredEntry.Recorded(long sequence, JournalRecord record) ->
+            streams
+                .computeIfAbsent(key.stream(), number -> new Links(record.stream()))
+                .take(sequence, record, file, offset);
+        case StoredEntry.Unreadable unreadable ->
+            damages.add(new LevelFiles.Damage(file, offset, unreadable.why()));
       }
     }
-  }
-
-  /**
-   * Returns a faster variant of this scan, which does not decode or check records. It collects only
-   * the stream names and highest sequence numbers, which is enough for {@link #source}.
-   */
-  LevelFiles.Entries withoutRecords() {
-    return (file, offset, change, name, value) -> {
-      AkkaKey key = AkkaKey.of(name);
-      if (key.kind() == AkkaKey.Kind.RECORD) {
-        counters.putIfAbsent(key.stream(), 0L);
-      } else {
-        take(file, offset, change, name, value);
-      }
-    };
-  }
-
-  private static long counter(Bytes content) {
-    if (content.length() != Long.BYTES) {
-      throw new IllegalArgumentException(
-          "a sequence counter has " + content.length() + " bytes instead of 8");
-    }
-    return ByteBuffer.wrap(content.toArray()).getLong();
   }
 
   /** Returns a reader for the scanned streams. Call this after the scan. */
   public JournalFiles source(Path journal) {
-    SortedMap<String, Integer> numbers = new TreeMap<>();
-    Map<String, Long> highest = new TreeMap<>();
-    counters.forEach(
-        (number, counter) -> {
-          String name = names.getOrDefault(number, "");
-          // Keep the names unique, or a second stream with the same name would hide the first.
-          String unique = name.isEmpty() || numbers.containsKey(name) ? "unnamed-" + number : name;
-          numbers.put(unique, number);
-          if (counter > 0) {
-            highest.put(unique, counter);
-          }
-        });
-    return new JournalFiles(journal, numbers, highest);
+    return keys.source(journal);
   }
 
   /**
@@ -109,9 +61,10 @@ public final class JournalScan implements LevelFiles.Entries {
    */
   public List<LevelFiles.Damage> damages(Path journal) {
     List<LevelFiles.Damage> found = new ArrayList<>(damages);
+    found.addAll(keys.damages());
     streams.forEach(
         (number, stream) -> {
-          String expected = names.getOrDefault(number, "");
+          String expected = keys.name(number);
           if (!stream.name.equals(expected) || !stream.isWhole()) {
             found.add(
                 stream.damage(
@@ -192,7 +145,8 @@ public final class JournalScan implements LevelFiles.Entries {
       this.known = anchor.of(name).map(LinkChain::sequence).orElse(0L);
     }
 
-    private void take(JournalRecord record, Path from, long at) {
+    private void take(long storedAs, JournalRecord record, Path from, long at) {
+      sound &= record.sequence() == storedAs;
       sound &= record.stream().equals(name) && record.link().equals(record.expectedLink());
       records++;
       links +=

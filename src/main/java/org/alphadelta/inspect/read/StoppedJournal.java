@@ -5,20 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.leveldb.OtherPrograms;
 
 /**
  * The journal of a stopped node, read from its files without changing them.
  *
  * @param source the records that are still readable
  * @param files the damage and incomplete writes found in the files
+ * @param keys the problems with the keys, such as a stream with two numbers
  */
-public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
+public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<Finding> keys) {
+  public StoppedJournal {
+    keys = List.copyOf(keys);
+  }
+
   /** The result of reading a home's journal. */
   public sealed interface Outcome {}
 
@@ -78,19 +83,26 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files) {
    */
   public List<Finding> findings(HomeLayout home) {
     List<Finding> findings = new ArrayList<>();
-    files
-        .damages()
-        .forEach(
-            d -> findings.add(Finding.of(Finding.Kind.DAMAGED, d.file(), d.offset(), d.what())));
+    files.damages().forEach(damage -> findings.add(Finding.of(Finding.Kind.DAMAGED, damage)));
     files.torn().forEach(torn -> findings.add(Finding.of(torn)));
+    findings.addAll(keys);
+    if (OtherPrograms.haveOpen(directory(home))) {
+      findings.add(Finding.ofOpenDatabase(directory(home)));
+    }
     findings.addAll(AnchorFindings.begin(home).with(source));
     return findings;
   }
 
   /** Reads the journal in a directory. No process may be writing to it. */
   public static StoppedJournal of(Path directory) {
-    JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
-    LevelFiles.Report files = LevelFiles.look(directory, scan.withoutRecords());
-    return new StoppedJournal(scan.source(directory), files);
+    JournalKeys keys = new JournalKeys();
+    LevelFiles.Report files = LevelFiles.look(directory, keys);
+    List<Finding> found = new ArrayList<>();
+    // Keys that are missing because a file is damaged would only repeat that damage.
+    if (files.damages().isEmpty()) {
+      keys.damages().forEach(key -> found.add(Finding.of(Finding.Kind.WRONG, key)));
+      keys.unknownStreams().forEach(key -> found.add(Finding.of(Finding.Kind.UNKNOWN, key)));
+    }
+    return new StoppedJournal(keys.source(directory), files, found);
   }
 }

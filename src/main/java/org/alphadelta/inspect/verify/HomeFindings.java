@@ -1,5 +1,6 @@
 package org.alphadelta.inspect.verify;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.chain.ChainKind;
@@ -14,6 +15,7 @@ import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.leveldb.OtherPrograms;
 import org.alphadelta.store.signing.SigningCheck;
 
 /** Checks the files of a home other than its journal. */
@@ -29,7 +31,7 @@ public final class HomeFindings {
   public static List<Finding> ofStopped(HomeLayout home) {
     HomeFindings found = new HomeFindings(home);
     FileCheck files = new FileCheck(home, found::damaged);
-    files.chains(LevelFiles::checkBlocks, SharedBlocks.NONE);
+    files.chains(found::checkBlocks, SharedBlocks.NONE);
     files.torn().forEach(torn -> found.findings.add(Finding.of(torn)));
     found.restorable(files.genesis());
     return found.findings;
@@ -47,6 +49,13 @@ public final class HomeFindings {
     }
     found.restorable(genesis);
     return found.findings;
+  }
+
+  private LevelFiles.Report checkBlocks(Path store) {
+    if (OtherPrograms.haveOpen(store)) {
+      findings.add(Finding.ofOpenDatabase(store));
+    }
+    return LevelFiles.checkBlocks(store);
   }
 
   private void restorable(GenesisFiles genesis) {

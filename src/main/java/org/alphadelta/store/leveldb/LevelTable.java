@@ -178,7 +178,12 @@ final class LevelTable {
             visit(content(data), (name, value) -> entries.take(data.offset(), name, value));
           }
         });
-    if (first.fault.isEmpty() && first.add(block(found.meta(), true))) {
+    if (first.fault.isEmpty() && first.add(block(found.meta(), false))) {
+      // The metaindex lists the blocks between the data and itself, such as a Bloom filter.
+      visit(
+          content(found.meta()),
+          (name, handle) -> first.add(block(Handle.of(new LevelInput(handle, 0)), true)));
+      first.add(block(found.meta(), true));
       first.add(block(found.index(), true));
     }
     return first.fault.or(

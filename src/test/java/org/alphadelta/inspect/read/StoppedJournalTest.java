@@ -1,6 +1,7 @@
 package org.alphadelta.inspect.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
@@ -30,19 +31,26 @@ import org.alphadelta.TestFiles;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.serial.AdnSerialization;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEngine;
+import org.alphadelta.store.signing.AnchorFile;
 import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Journals that Akka Persistence wrote, with real LevelDB files. */
 public class StoppedJournalTest {
@@ -184,6 +192,33 @@ public class StoppedJournalTest {
       }
       assertThat(verify(home).verdict()).isEqualTo(VerificationReport.Verdict.WRONG);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(KeyFault.class)
+  void neitherVerifiesNorStartsWithAKeyThatTheNodeWouldNotWrite(KeyFault fault) throws IOException {
+    HomeLayout home = copied(fault.name());
+    Files.createDirectories(home.journalAnchor().getParent());
+    AnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
+    assertThat(StartCheck.run(new FileDisk(), home)).isEmpty();
+    fault.to(home.journal());
+    assertThat(verify(home).verdict()).isEqualTo(VerificationReport.Verdict.WRONG);
+    assertThatThrownBy(() -> StartCheck.run(new FileDisk(), home)).isInstanceOf(StoreDamage.class);
+  }
+
+  @Test
+  void givesTablesTheNamesThatItsEnginesLookForOnlyAtTheStart() throws IOException {
+    HomeLayout home = copied("renamed");
+    Files.createDirectories(home.journalAnchor().getParent());
+    AnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
+    Path table = TestFiles.first(home.journal(), ".sst");
+    Path renamed = table.resolveSibling(table.getFileName().toString().replace(".sst", ".ldb"));
+    Files.move(table, renamed);
+    assertThat(verify(home).findings()).isEmpty();
+    assertThat(renamed).exists();
+    assertThat(StartCheck.run(new FileDisk(), home)).hasSize(1);
+    LevelEngine.NATIVE.open(home.journal()).close();
+    assertThat(verify(home).events()).isEqualTo(20);
   }
 
   @Test

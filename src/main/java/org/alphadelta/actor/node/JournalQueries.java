@@ -1,0 +1,151 @@
+package org.alphadelta.actor.node;
+
+import akka.actor.typed.ActorSystem;
+import akka.persistence.query.PersistenceQuery;
+import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+import akka.stream.javadsl.Sink;
+import com.google.common.base.Throwables;
+import java.io.NotSerializableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.alphadelta.actor.StreamStates;
+import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.Linked;
+
+/**
+ * Reads the journal of a running node through Akka Persistence Query, and checks every record
+ * before it returns any.
+ *
+ * <p>The database's checksums are not enough. The pure Java LevelDB never verifies them, and a
+ * compaction by either engine gives damaged bytes a correct checksum or drops them. So each record
+ * must have its own hash and link to its predecessor, and the stream must reach the newest record
+ * that the node remembers.
+ */
+final class JournalQueries {
+  /** Akka's LevelDB query asks for missing records for ever, unless it is stopped. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private final ActorSystem<?> system;
+  private final StreamStates states;
+  private final CurrentPersistenceIdsQuery streams;
+  private final CurrentEventsByPersistenceIdQuery events;
+
+  JournalQueries(ActorSystem<?> system, StreamStates states) {
+    this.system = system;
+    this.states = states;
+    String journal = system.settings().config().getString("adn-read-journal");
+    PersistenceQuery queries = PersistenceQuery.get(system);
+    this.streams = queries.getReadJournalFor(CurrentPersistenceIdsQuery.class, journal);
+    this.events = queries.getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, journal);
+  }
+
+  /** Returns the names of all streams, sorted. */
+  CompletionStage<List<String>> streams() {
+    return streams
+        .currentPersistenceIds()
+        .runWith(Sink.seq(), system)
+        .thenApply(names -> names.stream().sorted().toList());
+  }
+
+  /**
+   * Returns up to {@code limit} consecutive records, starting at {@code from} or at the beginning
+   * of a pruned stream. Fails with {@link JournalDamage} if one of them is changed or missing, or
+   * if the stream's newest record is.
+   */
+  CompletionStage<List<JournalRecord>> records(String stream, long from, int limit) {
+    // A read snapshot of the pure Java LevelDB can lose a stream's counter to a compaction,
+    // although the database is intact. A second read takes a new snapshot.
+    return checked(stream, from, limit)
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof JournalDamage
+                    ? checked(stream, from, limit)
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private CompletionStage<List<JournalRecord>> checked(String stream, long from, int limit) {
+    LinkChain end = states.end(stream);
+    return (from > end.sequence() ? CompletableFuture.completedStage(end) : confirmed(end))
+        .thenCompose(present -> read(stream, from, Long.MAX_VALUE, limit))
+        .thenApply(
+            records -> {
+              long next = requireLinked(stream, from, records);
+              if (records.size() < limit && next <= end.sequence()) {
+                throw missing(stream, next);
+              }
+              return records;
+            });
+  }
+
+  /** Confirms that the journal has this record, or the marker with which pruning replaced it. */
+  private CompletionStage<LinkChain> confirmed(LinkChain end) {
+    return read(end.stream(), end.sequence(), end.sequence() + 1, 1)
+        .thenApply(
+            found -> {
+              if (found.stream()
+                  .flatMap(record -> record.linkAt(end.sequence()).stream())
+                  .noneMatch(end.link()::equals)) {
+                throw missing(end.stream(), end.sequence());
+              }
+              return end;
+            });
+  }
+
+  /** Checks a page of records, and returns the sequence number that follows it. */
+  private static long requireLinked(String stream, long from, List<JournalRecord> records) {
+    long next = from;
+    for (int i = 0; i < records.size(); i++) {
+      JournalRecord record = records.get(i);
+      boolean follows =
+          i == 0
+              ? record.sequence() == from || (record.sequence() > from && record.isBeginning())
+              : record.sequence() == next && record.previous().equals(records.get(i - 1).link());
+      if (!follows
+          || !record.stream().equals(stream)
+          || !record.link().equals(record.expectedLink())) {
+        throw missing(stream, next);
+      }
+      next = record.sequence() + 1;
+    }
+    return next;
+  }
+
+  private static JournalDamage missing(String stream, long sequence) {
+    return new JournalDamage("record " + stream + " " + sequence + " is missing or was changed");
+  }
+
+  private CompletionStage<List<JournalRecord>> read(String stream, long from, long to, int limit) {
+    return events
+        .currentEventsByPersistenceId(stream, from, to)
+        .take(limit)
+        .map(
+            envelope -> {
+              if (envelope.event() instanceof Linked<?> linked) {
+                return linked.record();
+              }
+              throw missing(stream, envelope.sequenceNr());
+            })
+        .completionTimeout(TIMEOUT)
+        .runWith(Sink.seq(), system)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    isUnreadable(failure)
+                        ? new JournalDamage("a record of stream " + stream + " cannot be read")
+                        : failure));
+  }
+
+  /** Returns whether a read failed because of the stored bytes, and not for a passing reason. */
+  private static boolean isUnreadable(Throwable failure) {
+    return Throwables.getCausalChain(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof NotSerializableException
+                    || String.valueOf(cause.getMessage()).startsWith("Corruption"));
+  }
+}

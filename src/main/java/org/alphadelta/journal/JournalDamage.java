@@ -1,0 +1,13 @@
+package org.alphadelta.journal;
+
+/** Reports that a running node has read something from its journal that it did not write. */
+public final class JournalDamage extends IllegalStateException {
+  /** The code of the HTTP problem that reports this damage. */
+  public static final String CODE = "journal-damaged";
+
+  private static final long serialVersionUID = 1;
+
+  public JournalDamage(String what) {
+    super("the journal is damaged: " + what + "; see docs/damage.md");
+  }
+}
