@@ -58,6 +58,12 @@ enum RemovedDefence {
   GENESIS_MORE_PEERS_AFTER_TIMEOUT(
       "genesis.DownloadTest",
       edit("genesis.ChunkRequests", "width = Math.min(MAX_WIDTH, WIDENING * width);", "")),
+  GENESIS_ENDLESS_FRAME(
+      "wire.FrameReaderTest#aLengthAboveTheCapOfItsKindIsRefusedOnTheFirstBytes",
+      edit("wire.FrameReader", "gate.refuse(kind, length)", "gate.refuse(kind, 1)")),
+  GENESIS_ATTESTED_ONCE(
+      "store.disk.CachesTest#aKeyAttestsOnePairPerNetworkAndGeneration",
+      edit("store.signing.AttestationSlot", "if (earlier.isEmpty())", "if (true)")),
   GENESIS_FITS_THE_HEAP(
       "actor.genesis.GenesisSearchTest",
       edit("actor.genesis.GenesisSearch", "if (shortage.isPresent())", "if (false)")),
@@ -151,6 +157,36 @@ enum RemovedDefence {
           "actor.genesis.SnapshotSearch",
           "Offer offer = new Offer(",
           "wrong = Optional.empty(); Offer offer = new Offer(")),
+  SNAPSHOT_SIGNATURES(
+      "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+      edit(
+          "ledger.ChainTrust",
+          "Certificates.verify(certificate, chain, committee, verifier)",
+          "Optional.empty()")),
+  SNAPSHOT_TREES(
+      "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+      edit("ledger.ChainTrust", ".or(() -> checkTrees(header, trees))", "")),
+  SNAPSHOT_TRANSACTIONS(
+      "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+      edit(
+          "ledger.StateSnapshot",
+          "|| !Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot())",
+          "")),
+  SNAPSHOT_OF_DELTA(
+      "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+      edit(
+          "ledger.sync.PairSnapshot",
+          ".or(() -> delta.check(pair.chain(ChainKind.DELTA), founders, verifier))",
+          "")),
+  SNAPSHOT_SPLIT_CONCEALED(
+      "chaos.SnapshotJoinIT#whoStaysCanNeitherMakeUpASplitNorChangeItsVotes",
+      edit("ledger.StateSnapshot", "!header.nextCommittee().equals(next.hash()) ||", "")),
+  SNAPSHOT_SPLIT_CERTIFIED(
+      "chaos.SnapshotJoinIT#whoStaysCanNeitherMakeUpASplitNorChangeItsVotes",
+      edit("ledger.ChainTrust", ".or(() -> checkCertified(header, certificate, founders))", "")),
+  SNAPSHOT_SPLIT_VOTES(
+      "chaos.SnapshotJoinIT#whoStaysCanNeitherMakeUpASplitNorChangeItsVotes",
+      edit("ledger.ChainTrust", "checkGovernance(at, trees)", "Optional.empty()")),
   SNAPSHOT_ANCHOR(
       "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
       edit("ledger.sync.PairSnapshot", "anchor >= alpha.header().height()", "true")),

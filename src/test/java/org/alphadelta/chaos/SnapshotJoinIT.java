@@ -218,6 +218,7 @@ class SnapshotJoinIT {
   void whoStaysCanNeitherMakeUpASplitNorChangeItsVotes() {
     split();
     SplitProof real = alphaSplit.orElseThrow();
+    StateSnapshot concealed = Records.with(snapshot().alpha(), "split", Optional.empty());
     more(2);
     StateSnapshot right = snapshot().alpha();
     List<PublicKey> stayer = real.stayers().keys();
@@ -249,6 +250,7 @@ class SnapshotJoinIT {
     assertThat(
             List.of(
                 right,
+                concealed,
                 Records.with(right, "split", Optional.empty()),
                 Records.with(right, "split", selfCertified),
                 new StateSnapshot(certified(ofOther, other.keys()), right.trees(), otherStayers),
@@ -348,12 +350,25 @@ class SnapshotJoinIT {
     StateSnapshot badSignatures =
         Records.with(right.alpha(), "block", new CertifiedBlock(block.block(), forged));
     StateSnapshot oldTrees = Records.with(right.alpha(), "trees", earlier.alpha().trees());
+    StateSnapshot oldDelta =
+        Records.with(
+            right.delta(),
+            "block",
+            new CertifiedBlock(
+                right.delta().block().block(), earlier.delta().block().certificate()));
+    StateSnapshot emptied =
+        Records.with(
+            right.alpha(),
+            "block",
+            new CertifiedBlock(new Block(block.block().header(), List.of()), block.certificate()));
 
     assertThat(
             List.of(
                 right,
                 new PairSnapshot(badSignatures, right.delta()),
                 new PairSnapshot(oldTrees, right.delta()),
+                new PairSnapshot(emptied, right.delta()),
+                new PairSnapshot(right.alpha(), oldDelta),
                 new PairSnapshot(right.alpha(), earlier.delta())))
         .filteredOn(one -> one.check(PAIR.id(), PAIR.committee(), TestChains.VERIFIER).isEmpty())
         .containsExactly(right);

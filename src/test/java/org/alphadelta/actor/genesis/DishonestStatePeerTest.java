@@ -220,7 +220,9 @@ class DishonestStatePeerTest {
       List<StateChunk.Entry> entries =
           chunkOf(all).entries().stream()
               .filter(
-                  one -> Leaf.of(one.key(), one.value()).path().bytes().at(0) < 0 == prefix[0] < 0)
+                  one ->
+                      StateTree.bit(Leaf.of(one.key(), one.value()).path(), 0)
+                          == StateTree.bit(Hash.of(prefix), 0))
               .toList();
       parts.add(new StatePart(Hash.of(prefix), 1, entries.size(), half.hash()));
       chunks.put(half.hash(), new StateChunk(entries));
