@@ -11,9 +11,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.wire.PeerClass;
 
 /**
- * Verifies the signatures of gossip (transactions, attestations and addresses) on a dedicated
- * thread, so that untrusted peers cannot keep an actor busy. Consensus messages are not verified
- * here.
+ * Verifies the signatures and keys in gossip (transactions, attestations and addresses) on a
+ * dedicated thread, so that untrusted peers cannot keep an actor busy. Consensus messages are not
+ * verified here.
  *
  * <p>Peers are served round-robin, one signature at a time, within the CPU budgets of a {@link
  * FairQueue}. The node's verifier caches valid signatures, so an actor can later verify the same

@@ -53,7 +53,8 @@ final class UpgradeCheck {
         .or(this::checkVotes)
         .or(this::checkApproval)
         .or(this::checkActivation)
-        .or(this::checkCommit);
+        .or(this::checkCommit)
+        .or(this::checkKeys);
   }
 
   private Optional<Rejection> checkSource() {
@@ -109,7 +110,8 @@ final class UpgradeCheck {
                     true))
         .or(
             () ->
-                ProposalRules.checkTerms(certificate.terms(), chain, certificate.committee())
+                ProposalRules.checkTermsExceptKeys(
+                        certificate.terms(), chain, certificate.committee())
                     .map(why -> GenesisRejections.certificatePartRefused("terms", why)));
   }
 
@@ -179,6 +181,12 @@ final class UpgradeCheck {
     return new ChainTrust(chain, certificate.committee(), verifier)
         .checkSplit(certificate.activation(), certificate.commit(), certificate.stayers())
         .map(why -> GenesisRejections.certificatePartRefused("activation block", why));
+  }
+
+  /** Validates the target committee's keys. This comes last, so that a forgery cannot cause it. */
+  private Optional<Rejection> checkKeys() {
+    return ProposalRules.checkKeys(certificate.terms(), certificate.committee())
+        .map(why -> GenesisRejections.certificatePartRefused("terms", why));
   }
 
   private SortedSet<PublicKey> voters() {

@@ -46,11 +46,29 @@ public final class Governance {
       PublicKey proposer,
       long sequence,
       ProposalTerms terms) {
+    GovernanceOutcome outcome = submitWithValidTerms(context, state, proposer, sequence, terms);
+    return outcome instanceof Refused
+        ? outcome
+        : ProposalRules.checkTerms(terms, context.chain(), context.committee())
+            .<GovernanceOutcome>map(Refused::new)
+            .orElse(outcome);
+  }
+
+  /**
+   * Submits a proposal without the expensive {@link ProposalRules#checkTerms}. The result of that
+   * check never changes while a chain accepts proposals, so the mempool runs it only once, after
+   * the signature check.
+   */
+  public static GovernanceOutcome submitWithValidTerms(
+      GovernanceContext context,
+      GovernanceState state,
+      PublicKey proposer,
+      long sequence,
+      ProposalTerms terms) {
     Hash id = terms.id(context.chain(), proposer, sequence);
     Optional<Rejection> refused =
         checkProposer(context, state, proposer)
             .or(() -> checkIdFree(state, id))
-            .or(() -> ProposalRules.checkTerms(terms, context.chain(), context.committee()))
             .or(
                 () ->
                     ProposalRules.checkHeights(

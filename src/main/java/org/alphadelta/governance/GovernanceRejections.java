@@ -51,7 +51,7 @@ public final class GovernanceRejections {
             + " and cannot approve another. Submit the proposal on the target chain.");
   }
 
-  static Rejection notAlpha(ChainKind kind) {
+  public static Rejection notAlpha(ChainKind kind) {
     return Rejection.of(
         "not-alpha", "Chain " + kind + " has no governance. Send the transaction to chain alpha.");
   }

@@ -1,9 +1,12 @@
 package org.alphadelta.governance;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
@@ -11,7 +14,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.core.chain.Member;
 import org.alphadelta.crypto.Ed25519;
 
 /**
@@ -33,6 +35,32 @@ public final class ProposalRules {
    * same check.
    */
   public static Optional<Rejection> checkTerms(
+      ProposalTerms terms, ChainId source, Committee committee) {
+    return checkTermsExceptKeys(terms, source, committee).or(() -> checkKeys(terms, committee));
+  }
+
+  /** Validates the {@link #newKeys}. Each costs about as much as a signature check. */
+  public static Optional<Rejection> checkKeys(ProposalTerms terms, Committee committee) {
+    return newKeys(terms, committee).stream().flatMap(key -> checkKey(key).stream()).findFirst();
+  }
+
+  /**
+   * Returns the keys that join the committee in an upgrade. The other keys were validated with the
+   * source chain's genesis.
+   */
+  public static List<PublicKey> newKeys(ProposalTerms terms, Committee committee) {
+    return terms.successor().without(new TreeSet<>(committee.keys())).keys();
+  }
+
+  /** Checks that a key of the target committee is a valid Ed25519 public key. */
+  public static Optional<Rejection> checkKey(PublicKey key) {
+    return Ed25519.isValid(key)
+        ? Optional.empty()
+        : Optional.of(GovernanceRejections.invalidKey(key));
+  }
+
+  /** Runs the part of {@link #checkTerms} that needs no curve arithmetic. */
+  public static Optional<Rejection> checkTermsExceptKeys(
       ProposalTerms terms, ChainId source, Committee committee) {
     if (source.kind() != ChainKind.ALPHA) {
       return Optional.of(GovernanceRejections.notAlpha(source.kind()));
@@ -152,10 +180,6 @@ public final class ProposalRules {
         return Optional.of(GovernanceRejections.canNeverPass(rule));
       }
     }
-    return terms.successor().members().stream()
-        .map(Member::key)
-        .filter(key -> !Ed25519.isValid(key))
-        .findFirst()
-        .map(GovernanceRejections::invalidKey);
+    return Optional.empty();
   }
 }

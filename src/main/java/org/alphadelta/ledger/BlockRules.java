@@ -57,7 +57,8 @@ public final class BlockRules {
     };
   }
 
-  private static Optional<Rejection> checkHeader(ChainHead head, Header header) {
+  /** Checks that a header follows {@code head}. This needs no signature check and no execution. */
+  public static Optional<Rejection> checkHeader(ChainHead head, Header header) {
     if (head.concluded()) {
       return Optional.of(LedgerRejections.concluded(head.height()));
     }

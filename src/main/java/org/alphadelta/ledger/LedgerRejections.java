@@ -35,6 +35,12 @@ public final class LedgerRejections {
   }
 
   /** Rejects a transaction whose signature is not its sender's. */
+  static Rejection secondProposal(PublicKey proposer) {
+    return Rejection.of(
+        "second-proposal",
+        "A block may hold only one proposal of validator " + proposer.hex() + ".");
+  }
+
   public static Rejection badSignature(PublicKey sender) {
     return Rejection.of(
         "bad-signature",

@@ -8,11 +8,23 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Governance;
 import org.alphadelta.governance.GovernanceContext;
 import org.alphadelta.governance.GovernanceOutcome;
+import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.governance.GovernanceState;
 
 /** The validity rules for a single transaction, shared by block execution and the mempool. */
 public final class TransactionRules {
   private TransactionRules() {}
+
+  /** Checks that a transaction names this chain, and that this chain has its kind of operation. */
+  public static Optional<Rejection> checkChain(Transaction transaction, ChainId chain) {
+    if (!transaction.chain().equals(chain)) {
+      return Optional.of(LedgerRejections.wrongChain(transaction.chain(), chain));
+    }
+    return chain.kind() == ChainKind.ALPHA
+            || transaction.payload() instanceof Payload.TransferPublic
+        ? Optional.empty()
+        : Optional.of(GovernanceRejections.notAlpha(chain.kind()));
+  }
 
   /**
    * Checks that a transaction is for this chain, is within the size limit, and carries the next

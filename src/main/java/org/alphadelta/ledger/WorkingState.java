@@ -1,8 +1,10 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -26,6 +28,7 @@ final class WorkingState {
   private final Committee nextCommittee;
   private final Optional<Hash> upgrade;
   private final SortedMap<PublicKey, Account> changed = new TreeMap<>();
+  private final Set<PublicKey> proposers = new TreeSet<>();
   private GovernanceState governance;
 
   WorkingState(ChainState before, BlockContext context, SignatureVerifier verifier) {
@@ -74,6 +77,10 @@ final class WorkingState {
     if (broken.isPresent()) {
       return broken;
     }
+    if (transaction.payload() instanceof Payload.SubmitProposal
+        && proposers.contains(transaction.sender())) {
+      return Optional.of(LedgerRejections.secondProposal(transaction.sender()));
+    }
     if (!signed.verify(verifier)) {
       return Optional.of(LedgerRejections.badSignature(transaction.sender()));
     }
@@ -114,6 +121,9 @@ final class WorkingState {
       case GovernanceOutcome.Refused refused -> Optional.of(refused.rejection());
       case GovernanceOutcome.Accepted accepted -> {
         governance = accepted.state();
+        if (transaction.payload() instanceof Payload.SubmitProposal) {
+          proposers.add(transaction.sender());
+        }
         changed.put(transaction.sender(), new Account(sender.balance(), sender.nextSequence() + 1));
         yield Optional.empty();
       }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -22,9 +23,11 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.TermsBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -258,5 +261,26 @@ class ExecutionTest {
   private static Optional<Rejection> check(
       ChainState state, BlockContext context, SignedTransaction one) {
     return new WorkingState(state, context, VERIFIER).apply(one, one.canonical().length());
+  }
+
+  /** Without a resubmission pause, one member could fill a block with keys to validate. */
+  @Test
+  void aBlockHoldsOneProposalOfEachMember() {
+    ChainParameters noPause = Records.with(TestChains.PARAMETERS, "resubmissionPause", 0L);
+    BlockContext context =
+        new BlockContext(head.chain(), noPause, 0, head.committee(), 1, Optional.empty());
+    ProposalTerms terms = TermsBuilder.from(head.chain(), committee(4, 1)).activation(40).build();
+    Payload submit = new Payload.SubmitProposal(terms);
+    Payload withdraw = new Payload.WithdrawProposal(terms.id(head.chain(), v(1), 0));
+    SignedTransaction second = sign(head.chain(), pair(1), 2, submit);
+    List<SignedTransaction> candidates =
+        List.of(
+            sign(head.chain(), pair(1), 0, submit),
+            sign(head.chain(), pair(1), 1, withdraw),
+            second,
+            sign(head.chain(), pair(2), 0, submit));
+    assertThat(Execution.select(head.state(), context, candidates, TestChains.VERIFIER).refused())
+        .containsOnlyKeys(second.id())
+        .allSatisfy((id, why) -> assertThat(why.code()).isEqualTo("second-proposal"));
   }
 }

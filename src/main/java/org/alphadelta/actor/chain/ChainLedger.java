@@ -204,7 +204,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     if (block.candidate().height() != head.nextHeight()) {
       return;
     }
-    if (block.checkSome(verifier)) {
+    if (block.follows(head) && block.checkSome(verifier)) {
       getContext().getSelf().tell(new CheckDue(block));
     } else {
       judge(block);

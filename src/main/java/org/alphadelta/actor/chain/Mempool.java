@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -60,9 +61,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   record Screened(List<List<Check>> checks) implements LocalMessage {}
 
   /**
-   * Adds transactions to the mempool. Their signatures must already have been verified. {@code
-   * then} receives one result per transaction; it runs inside this actor and must do nothing but
-   * send messages.
+   * Adds transactions to the mempool. They must have passed their costly checks. {@code then}
+   * receives one result per transaction; it runs inside this actor and must do nothing but send
+   * messages.
    */
   record Add(Batch batch, Consumer<List<Check>> then) implements Command {}
 
@@ -193,7 +194,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case Screen(List<Batch> batches, ActorRef<Screened> replyTo) ->
           replyTo.tell(new Screened(batches.stream().map(this::screen).toList()));
       case Add(Batch batch, Consumer<List<Check>> then) ->
-          then.accept(add(batch.transactions(), batch.source()));
+          then.accept(add(batch, one -> pool.orElseThrow().addVerified(one, batch.source())));
       case Submit submit -> submit(submit);
       case Gather gather -> gather(gather);
       case Advanced advanced -> advanced(advanced);
@@ -264,14 +265,16 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                 held.nextSequence(signer.publicKey()),
                 payload),
             signer);
-    return result(signed, add(List.of(signed), OWN).getFirst());
+    return result(
+        signed,
+        add(new Batch(List.of(signed), OWN), one -> held.add(one, OWN, verifier)).getFirst());
   }
 
-  private List<Check> add(List<SignedTransaction> batch, Source source) {
+  private List<Check> add(Batch batch, Function<SignedTransaction, Check> adding) {
     List<Check> checks = new ArrayList<>();
     List<SignedTransaction> fresh = new ArrayList<>();
-    for (SignedTransaction transaction : batch) {
-      Check check = pool.orElseThrow().add(transaction, source, verifier);
+    for (SignedTransaction transaction : batch.transactions()) {
+      Check check = adding.apply(transaction);
       checks.add(check);
       if (check instanceof Check.Applies) {
         fresh.add(transaction);
@@ -280,7 +283,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     if (!fresh.isEmpty()) {
       boolean alone = pool.orElseThrow().size() == fresh.size();
       waitingSinceMillis = alone ? clock.millis() : waitingSinceMillis;
-      listener.ifPresent(to -> to.tell(new Fresh(fresh, source, alone)));
+      listener.ifPresent(to -> to.tell(new Fresh(fresh, batch.source(), alone)));
       gathering.ifPresent(this::gather);
     }
     return checks;

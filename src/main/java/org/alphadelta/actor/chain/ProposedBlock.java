@@ -6,6 +6,7 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.BlockExecutor.Candidate;
+import org.alphadelta.ledger.BlockRules;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -32,6 +33,11 @@ final class ProposedBlock {
 
   Candidate candidate() {
     return candidate;
+  }
+
+  /** Returns whether the header follows {@code head}. If not, no signature is worth verifying. */
+  boolean follows(ChainHead head) {
+    return block.filter(b -> BlockRules.checkHeader(head, b.header()).isEmpty()).isPresent();
   }
 
   /**

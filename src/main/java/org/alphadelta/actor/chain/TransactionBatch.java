@@ -35,8 +35,8 @@ sealed interface TransactionBatch {
    */
   void answer(List<Check> results);
 
-  /** Reports that a transaction has an invalid signature. */
-  void forged(Rejection reason);
+  /** Reports a transaction that is invalid in every chain state, such as a forged one. */
+  void invalid(Rejection reason);
 
   /** Called by the {@link TransactionRelay} when it has finished with this batch. */
   void done();
@@ -63,11 +63,11 @@ sealed interface TransactionBatch {
     public void answer(List<Check> results) {}
 
     /**
-     * Disconnects the peer that gossiped a transaction with an invalid signature. Honest nodes
-     * verify transactions before they forward them.
+     * Disconnects the peer that gossiped such a transaction. Honest nodes verify transactions
+     * before they forward them.
      */
     @Override
-    public void forged(Rejection reason) {
+    public void invalid(Rejection reason) {
       message.connection().close(GoodbyeReason.MISBEHAVED, reason.sentence());
     }
 
@@ -109,7 +109,7 @@ sealed interface TransactionBatch {
     }
 
     @Override
-    public void forged(Rejection reason) {
+    public void invalid(Rejection reason) {
       replyTo.tell(new CommandResult.Refused(reason));
     }
 

@@ -14,15 +14,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.SignatureChecks;
-import org.alphadelta.actor.SignatureChecks.Checked;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TransactionRules;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.wire.Limits;
@@ -33,11 +32,12 @@ import org.alphadelta.wire.PeerMessage.TransactionGossip;
  * Passes transactions from peers and from the public HTTP port to the {@link Mempool}, and gossips
  * newly accepted transactions.
  *
- * <p>Each batch goes through three steps. First the mempool screens it, which means checking
- * everything except signatures. Then {@link SignatureChecks} verifies the transactions that passed.
- * Finally the mempool adds the valid transactions. The mempool gets only one small screening
- * request at a time, so untrusted peers cannot keep it too busy to supply transactions for the next
- * block.
+ * <p>Each batch goes through three steps. First the mempool screens it, which means running the
+ * cheap checks. Then {@link SignatureChecks} runs the {@link CostlyCheck}s of the transactions that
+ * passed: first the signature, then a proposal's terms and keys. A peer whose transaction fails
+ * them is disconnected. Finally the mempool adds the valid transactions. The mempool gets only one
+ * small screening request at a time, so untrusted peers cannot keep it too busy to supply
+ * transactions for the next block.
  *
  * <p>Senders are served round-robin. Batches from the same sender are handled in order, because a
  * transaction may depend on an earlier transaction.
@@ -146,14 +146,28 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       }
       case PeerConnection.Received received -> {
         if (received.message() instanceof TransactionGossip gossip) {
-          take(
+          gossiped(
               new TransactionBatch.Gossiped(
                   received,
                   gossip.transactions().stream()
-                      .filter(t -> t.transaction().chain().equals(chain))
+                      .filter(t -> t.transaction().chain().kind() == chain.kind())
                       .toList()));
         }
       }
+    }
+  }
+
+  /** Queues a peer's transactions, unless one of them could never be valid on this chain. */
+  private void gossiped(TransactionBatch batch) {
+    Optional<Rejection> misdirected =
+        batch.transactions().stream()
+            .flatMap(signed -> TransactionRules.checkChain(signed.transaction(), chain).stream())
+            .findFirst();
+    if (misdirected.isPresent()) {
+      batch.invalid(misdirected.get());
+      batch.done();
+    } else {
+      take(batch);
     }
   }
 
@@ -207,12 +221,8 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   private void screened(TransactionBatch batch, List<Check> results) {
-    List<SignedTransaction> applying =
-        IntStream.range(0, results.size())
-            .filter(i -> results.get(i) instanceof Check.Applies)
-            .mapToObj(batch.transactions()::get)
-            .toList();
-    if (applying.isEmpty()) {
+    BatchVerification verification = new BatchVerification(batch, results);
+    if (verification.steps().isEmpty()) {
       batch.answer(results);
       done(batch);
       return;
@@ -221,32 +231,30 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     checks.check(
         batch.from(),
         batch.queue(),
-        applying,
-        SignedTransaction::verify,
-        result -> checked(batch, result, mempool, self));
+        verification.steps(),
+        verification::passes,
+        result -> {
+          verification.failure().ifPresent(batch::invalid);
+          add(batch, verification.valid(result.valid().size()), mempool, self);
+        });
   }
 
   /**
-   * Passes the transactions with valid signatures to the mempool, and reports a forged transaction
-   * to the batch's sender. This runs on the signature verification thread instead of in the actor,
-   * which saves a thread switch.
+   * Passes the valid transactions to the mempool. This runs on the signature verification thread
+   * instead of in the actor, which saves a thread switch.
    */
-  private static void checked(
+  private static void add(
       TransactionBatch batch,
-      Checked<SignedTransaction> result,
+      List<SignedTransaction> valid,
       ActorRef<Mempool.Command> mempool,
       ActorRef<Command> relay) {
-    result
-        .forged()
-        .ifPresent(
-            forged -> batch.forged(LedgerRejections.badSignature(forged.transaction().sender())));
-    if (result.valid().isEmpty()) {
+    if (valid.isEmpty()) {
       relay.tell(new Handled(batch));
       return;
     }
     mempool.tell(
         new Mempool.Add(
-            new Mempool.Batch(result.valid(), batch.source()),
+            new Mempool.Batch(valid, batch.source()),
             results -> {
               relay.tell(new Handled(batch));
               batch.answer(results);

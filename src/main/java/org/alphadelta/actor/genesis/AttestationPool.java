@@ -38,7 +38,7 @@ final class AttestationPool {
       StoredGenesis stored,
       SortedMap<PublicKey, SignedAttestation> attestations) {
     boolean governs(PublicKey key) {
-      return pair.committee().keys(Role.GOVERNOR).contains(key);
+      return pair.committee().role(key).equals(Optional.of(Role.GOVERNOR));
     }
   }
 

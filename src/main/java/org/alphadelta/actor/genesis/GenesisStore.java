@@ -262,6 +262,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         }
         case GenesisMessage.Certificates found -> {
           certified(found.certificates());
+          if (found.certificates().stream().anyMatch(one -> certificates.isForged(one, pool))) {
+            received
+                .connection()
+                .close(GoodbyeReason.MISBEHAVED, "an upgrade certificate is invalid");
+          }
           received.done();
         }
         case StateMessage answer -> fetcher.tell(new StateFetcher.Answered(received, answer));

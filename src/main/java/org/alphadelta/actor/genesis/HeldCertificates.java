@@ -91,6 +91,17 @@ final class HeldCertificates {
     return true;
   }
 
+  /**
+   * Returns whether a certificate claims to upgrade a pair that this node serves, and is invalid.
+   * No honest peer sends such a certificate, because it would have verified it against the same
+   * governors.
+   */
+  boolean isForged(UpgradeCertificate certificate, AttestationPool pairs) {
+    return proven().stream().noneMatch(h -> UpgradeCertificates.isSame(h, certificate))
+        && pairs.ofAlpha(certificate.source().hash()).isPresent()
+        && !isOfHeldPair(certificate, pairs);
+  }
+
   private boolean isOfHeldPair(UpgradeCertificate certificate, AttestationPool pairs) {
     return pairs
         .ofAlpha(certificate.source().hash())

@@ -41,9 +41,13 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Tally;
 
 /** Routes for the proposals, votes and tallies in Alpha's state, and for the validators. */
-public record GovernanceRoutes(NodeClient client) {
-  /** The number of recent blocks that are searched for a validator's last signature. */
-  private static final int RECENT_BLOCKS = 20;
+public final class GovernanceRoutes {
+  private final NodeClient client;
+  private final RecentSigners signers = new RecentSigners();
+
+  public GovernanceRoutes(NodeClient client) {
+    this.client = client;
+  }
 
   /** The most closed proposals in one response, besides the approved one. */
   private static final int MAX_CLOSED = 100;
@@ -58,7 +62,7 @@ public record GovernanceRoutes(NodeClient client) {
             .named("getProposal", ProposalJson.class),
         ofProposal("/votes", "List a proposal's votes and readiness", GovernanceRoutes::votes)
             .named("listVotes", VotesJson.class),
-        ofProposal("/tally", "Get a proposal's tally and approval rules", GovernanceRoutes::tally)
+        ofProposal("/tally", "Get a proposal's tally and approval rules", this::tally)
             .named("getTally", TallyJson.class),
         Operation.get("/v1/validators", "List the validators of both chains", this::validators)
             .named("listValidators", ValidatorsJson.class));
@@ -127,8 +131,8 @@ public record GovernanceRoutes(NodeClient client) {
     return new VotesJson(proposal.id(), view.height(), votes);
   }
 
-  private static TallyJson tally(LedgerView view, Proposal proposal) {
-    Map<PublicKey, Long> seen = lastSeen(view);
+  private TallyJson tally(LedgerView view, Proposal proposal) {
+    Map<PublicKey, Long> seen = signers.lastSeen(view);
     ChainParameters parameters = view.genesis().parameters().chain();
     Tally tally =
         Tally.of(
@@ -142,33 +146,18 @@ public record GovernanceRoutes(NodeClient client) {
   }
 
   private CompletionStage<Answer> validators(Call call) {
-    var alpha = client.node().read(PairName.RUNNING, ChainKind.ALPHA, GovernanceRoutes::validators);
-    var delta = client.node().read(PairName.RUNNING, ChainKind.DELTA, GovernanceRoutes::validators);
+    var alpha = client.node().read(PairName.RUNNING, ChainKind.ALPHA, this::validatorsOf);
+    var delta = client.node().read(PairName.RUNNING, ChainKind.DELTA, this::validatorsOf);
     return alpha.thenCombine(delta, ValidatorsJson::new).thenApply(Answer::ok);
   }
 
-  private static ChainValidatorsJson validators(LedgerView view) {
+  private ChainValidatorsJson validatorsOf(LedgerView view) {
     Committee committee = view.nextCommittee();
     return new ChainValidatorsJson(
         ChainIdJson.of(view.chain()),
         view.height() + 1,
         ChainApi.tolerance(committee.tolerates()),
-        ValidatorJson.all(view.chain().network(), committee, lastSeen(view)));
-  }
-
-  /**
-   * Returns, for each validator, the newest height at which it appears in a recent commit
-   * certificate. This is only a hint, because another node's certificate for the same block may
-   * list different signers.
-   */
-  private static Map<PublicKey, Long> lastSeen(LedgerView view) {
-    Map<PublicKey, Long> seen = new TreeMap<>();
-    for (long at = view.height(); at > Math.max(0, view.height() - RECENT_BLOCKS); at--) {
-      for (var vote : view.block(at).map(b -> b.certificate().signatures()).orElse(List.of())) {
-        seen.putIfAbsent(vote.validator(), at);
-      }
-    }
-    return seen;
+        ValidatorJson.all(view.chain().network(), committee, signers.lastSeen(view)));
   }
 
   /**

@@ -50,6 +50,9 @@ final class MessageValidator {
   private final ValueIdCheck names;
   private final Optional<MessageSigner> signer;
 
+  /** Whether an entry of the height answer in progress was refused. The rest is then skipped. */
+  private boolean refused;
+
   MessageValidator(
       EffectWriter writer,
       EngineConfig config,
@@ -253,7 +256,8 @@ final class MessageValidator {
 
   /**
    * Processes the proposals, votes and polkas that a peer sent in response to this node's {@code
-   * HeightQuery}. Only a peer's first response to each query is processed.
+   * HeightQuery}. Only a peer's first response to each query is processed, and only up to its first
+   * invalid entry.
    */
   private void onHeightAnswer(
       HeightState height, PeerIdentity peer, ConsensusMessage.HeightAnswer answer)
@@ -267,18 +271,19 @@ final class MessageValidator {
       refuse(peer, ConsensusRejections.answerTooLong(size, MAX_ANSWER_VOTES));
       return;
     }
+    refused = false;
     for (SignedProposal proposal : answer.proposals()) {
-      if (proposal.proposal().height() == height.number) {
+      if (!refused && proposal.proposal().height() == height.number) {
         onProposal(height, peer, proposal, Optional.empty());
       }
     }
     for (SignedVote vote : answer.votes()) {
-      if (vote.vote().height() == height.number && !height.isClosed()) {
+      if (!refused && vote.vote().height() == height.number && !height.isClosed()) {
         onVote(height, peer, vote);
       }
     }
     for (PolkaCertificate polka : answer.polkas()) {
-      if (polka.height() == height.number && !height.isClosed()) {
+      if (!refused && polka.height() == height.number && !height.isClosed()) {
         onPolka(height, peer, polka);
       }
     }
@@ -290,6 +295,7 @@ final class MessageValidator {
   }
 
   private void refuse(PeerIdentity peer, Rejection reason) {
+    refused = true;
     writer.emit(new Effect.PeerRefused(peer, reason));
   }
 }

@@ -13,8 +13,11 @@ import java.util.Set;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.governance.Governance;
 import org.alphadelta.governance.GovernanceOutcome;
 import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.BlockLimits;
@@ -45,10 +48,10 @@ public final class TransactionPool {
   /** The result of checking whether a transaction may enter the mempool. */
   public sealed interface Check {
     /**
-     * The transaction can be executed after those already in the mempool, provided that its
-     * signature is valid.
+     * The transaction can be executed after those already in the mempool, provided that it passes
+     * its {@link CostlyCheck}s against this committee.
      */
-    record Applies() implements Check {}
+    record Applies(Committee committee) implements Check {}
 
     /** The transaction is already in the mempool. */
     record Known() implements Check {}
@@ -94,7 +97,7 @@ public final class TransactionPool {
     return queue(sender).after(state.account(sender)).nextSequence();
   }
 
-  /** Checks everything about a transaction except its signature. */
+  /** Checks everything about a transaction except its {@link CostlyCheck}s. */
   public Check check(SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
     SenderQueue queue = queue(transaction.sender());
@@ -112,7 +115,7 @@ public final class TransactionPool {
         .or(() -> capacity.check(PooledTransaction.governs(transaction), queue, source))
         .or(() -> checkPayload(transaction, account))
         .<Check>map(Check.Refused::new)
-        .orElseGet(Check.Applies::new);
+        .orElseGet(() -> new Check.Applies(next.committee()));
   }
 
   private Optional<Rejection> checkPayload(Transaction transaction, Account account) {
@@ -120,8 +123,7 @@ public final class TransactionPool {
       return TransactionRules.checkCovered(account, transfer, fee(transfer))
           .or(() -> checkRecipient(transaction));
     }
-    return TransactionRules.govern(next.governance(), governance, transaction)
-            instanceof GovernanceOutcome.Refused refused
+    return outcome(transaction) instanceof GovernanceOutcome.Refused refused
         ? Optional.of(refused.rejection())
         : Optional.empty();
   }
@@ -149,8 +151,8 @@ public final class TransactionPool {
   }
 
   /**
-   * Checks a batch without verifying signatures or changing the mempool. Each transaction is
-   * checked as if the valid ones before it had been added.
+   * Checks a batch without running {@link CostlyCheck}s or changing the mempool. Each transaction
+   * is checked as if the valid ones before it had been added.
    */
   public List<Check> check(List<SignedTransaction> batch, Source source) {
     GovernanceState before = governance;
@@ -174,10 +176,22 @@ public final class TransactionPool {
     if (!(check instanceof Check.Applies)) {
       return check;
     }
-    if (!signed.verify(verifier)) {
-      return new Check.Refused(LedgerRejections.badSignature(signed.transaction().sender()));
+    for (CostlyCheck step : CostlyCheck.of(signed, next.committee())) {
+      Optional<Rejection> invalid = step.run(verifier);
+      if (invalid.isPresent()) {
+        return new Check.Refused(invalid.get());
+      }
     }
     hold(signed, source);
+    return check;
+  }
+
+  /** Adds a transaction that has passed its {@link CostlyCheck}s, if it still applies. */
+  public Check addVerified(SignedTransaction signed, Source source) {
+    Check check = check(signed, source);
+    if (check instanceof Check.Applies) {
+      hold(signed, source);
+    }
     return check;
   }
 
@@ -250,14 +264,21 @@ public final class TransactionPool {
    * Returns false if the transaction is no longer valid.
    */
   private boolean govern(PooledTransaction one) {
-    return switch (TransactionRules.govern(
-        next.governance(), governance, one.signed().transaction())) {
+    return switch (outcome(one.signed().transaction())) {
       case GovernanceOutcome.Refused refused -> false;
       case GovernanceOutcome.Accepted accepted -> {
         governance = accepted.state();
         yield true;
       }
     };
+  }
+
+  /** Applies a governance transaction without repeating or anticipating its costly checks. */
+  private GovernanceOutcome outcome(Transaction transaction) {
+    return transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
+        ? Governance.submitWithValidTerms(
+            next.governance(), governance, transaction.sender(), transaction.sequence(), terms)
+        : TransactionRules.govern(next.governance(), governance, transaction);
   }
 
   private GovernanceState opening() {

@@ -200,6 +200,15 @@ class ChainLedgerTest extends ActorSystemTest {
   }
 
   @Test
+  void aBlockWithAWrongHeaderCostsNoSignatureCheck() {
+    Block stale = foreignBlock(0, List.of(pay(0), pay(1)));
+    decide(build());
+    checked.clear();
+    assertThat(judge(stale.hash(), stale.canonical()).refusal()).isPresent();
+    assertThat(checked).isEmpty();
+  }
+
+  @Test
   void rejectsMalformedBlocksAndIgnoresOtherHeights() {
     assertThat(judge(head.hash(), Bytes.utf8("no block")).refusal()).isPresent();
     ChainLedger.Built built = build();

@@ -21,6 +21,12 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.TermsBuilder;
@@ -34,6 +40,8 @@ import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests validator 1's Alpha mempool and its relay on a real chain, with a manual clock. */
 class MempoolTest extends ActorSystemTest {
@@ -357,6 +365,69 @@ class MempoolTest extends ActorSystemTest {
     from.says(gossip(pay(2, 0), forged, pay(3, 0)));
     from.isClosed(GoodbyeReason.MISBEHAVED);
     awaitWaiting(1);
+  }
+
+  /** Returns validator 1's proposal, whose target committee has a key that is not on the curve. */
+  private SignedTransaction proposalWithInvalidKey(long activation) {
+    List<Member> members = new ArrayList<>(Actors.committee(4, 0).members());
+    members.add(new Member(PublicKey.of(new byte[PublicKey.LENGTH]), Role.PUBLIC));
+    TermsBuilder terms = TermsBuilder.from(chains.alpha.chain(), Committee.of(members));
+    return TestChains.sign(
+        chains.alpha,
+        Actors.pair(1),
+        new Payload.SubmitProposal(terms.activation(activation).build()));
+  }
+
+  private SignedTransaction unsigned(SignedTransaction signed) {
+    return new SignedTransaction(signed.transaction(), pay(3, 0).signature());
+  }
+
+  /** The second proposal also fails a cheap check, because its activation height is too low. */
+  @ParameterizedTest
+  @ValueSource(longs = {40, 1})
+  void anUnsignedProposalInAMembersNameEndsTheConnection(long activation) {
+    FakePeer from = peer("outsider", PeerClass.STRANGER);
+    from.says(gossip(unsigned(proposalWithInvalidKey(activation))));
+    from.isClosed(GoodbyeReason.MISBEHAVED);
+  }
+
+  @Test
+  void thePortChecksAProposalsSignatureBeforeItsKeys() {
+    assertThat(add(unsigned(proposalWithInvalidKey(40)))).isEqualTo("bad-signature");
+    assertThat(add(proposalWithInvalidKey(40))).isEqualTo("invalid-key");
+  }
+
+  @Test
+  void aSignedProposalWithInvalidTermsEndsTheConnection() {
+    FakePeer from = peer("member", PeerClass.MEMBER);
+    from.says(gossip(pay(2, 0), proposalWithInvalidKey(40)));
+    from.isClosed(GoodbyeReason.MISBEHAVED);
+    awaitWaiting(1);
+  }
+
+  @Test
+  void aTransactionOfAnotherNetworkEndsTheConnection() {
+    ChainId foreign = Pairs.testnet(5).id().chain(ChainKind.ALPHA);
+    FakePeer from = peer("outsider", PeerClass.STRANGER);
+    from.says(gossip(TestChains.sign(foreign, Actors.pair(2), 0, TestChains.pay(Actors.v(3), 1))));
+    from.isClosed(GoodbyeReason.MISBEHAVED);
+  }
+
+  /** A relay that is a block ahead or behind forwards transactions that this node refuses. */
+  @Test
+  void aRelayOfTransactionsThatNoLongerApplyStaysConnected() {
+    Payload late =
+        new Payload.SubmitProposal(
+            TermsBuilder.from(chains.alpha.chain(), Actors.committee(4, 0)).activation(1).build());
+    FakePeer from = peer("relay");
+    from.says(
+        gossip(
+            TestChains.sign(chains.alpha, Actors.pair(1), late),
+            pay(2, 7),
+            TestChains.sign(chains.delta, Actors.pair(2), TestChains.pay(Actors.v(3), 1))));
+    from.says(gossip(pay(2, 0)));
+    awaitWaiting(1);
+    from.hearsNothing();
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.Records;
 import org.alphadelta.TestFiles;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.CommandResult;
@@ -34,6 +35,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateChunk;
@@ -44,6 +46,7 @@ import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
 import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
@@ -53,6 +56,7 @@ import org.alphadelta.wire.GenesisMessage.ParametersRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersResponse;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.Samples;
 import org.alphadelta.wire.StateMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -135,6 +139,20 @@ class GenesisStoreTest extends RestartedActorTest {
     stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
     honest.says(new ParametersResponse(CID, FILE));
     stored.expectNoMessage(ActorSystemRun.SILENCE);
+  }
+
+  @Test
+  void aForgedCertificateOfAHeldPairEndsTheConnection() {
+    UpgradeCertificate unrelated = new Samples(1).of(UpgradeCertificate.class);
+    FakePeer liar = peer("liar");
+    hold(List.of());
+    liar.hears(AttestationsRequest.class);
+    liar.says(new GenesisMessage.Certificates(List.of(unrelated))).isHandled(1);
+    liar.hearsNothing();
+    liar.says(
+        new GenesisMessage.Certificates(
+            List.of(Records.with(unrelated, "source", HELD.alpha().header()))));
+    liar.isClosed(GoodbyeReason.MISBEHAVED);
   }
 
   @Test

@@ -82,6 +82,18 @@ class BoundsTest {
   }
 
   @Test
+  void anAnswerCostsNothingMoreAfterItsFirstForgedVote() {
+    EngineStage stage = new EngineStage(4, 3).start(1);
+    SignedVote genuine = stage.vote(VoteType.PREVOTE, 1, 0, Optional.empty(), 1);
+    SignedVote forged =
+        new SignedVote(
+            stage.vote(VoteType.PRECOMMIT, 1, 0, Optional.empty(), 1).vote(), genuine.signature());
+    stage.answers(1, 0, List.of(forged, forged, forged, genuine));
+    assertThat(Said.refusals(stage)).containsExactly("bad-signature");
+    assertThat(stage.buffered).doesNotContain(new LogEntry.VoteReceived(genuine));
+  }
+
+  @Test
   void aPeerAnswersOneQueryOnce() {
     EngineStage stage = new EngineStage(4, 3).start(1).answers(1, 0, List.of());
     SignedVote vote = stage.vote(VoteType.PREVOTE, 1, 0, Optional.empty(), 1);

@@ -9,9 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernanceState;
@@ -132,6 +137,35 @@ class TransactionPoolTest {
     assertThat(add(new SignedTransaction(pay(2, 1, 1).transaction(), pay(3, 0, 1).signature())))
         .isEqualTo("bad-signature");
     assertThat(pool.candidates()).containsExactly(pay(2, 0, 1));
+  }
+
+  /** Returns a proposal that adds these keys to the committee. */
+  private SignedTransaction proposalAdding(PublicKey... keys) {
+    List<Member> members = new ArrayList<>(committee(4, 0).members());
+    Stream.of(keys).forEach(key -> members.add(new Member(key, Role.PUBLIC)));
+    TermsBuilder terms = TermsBuilder.from(chains.alpha.chain(), Committee.of(members));
+    return sign(1, 0, new Payload.SubmitProposal(terms.activation(40).build()));
+  }
+
+  @Test
+  void aProposalCostsItsSignatureFirstAndThenOnlyItsNewKeys() {
+    SignedTransaction proposal = proposalAdding(v(5));
+    assertThat(CostlyCheck.of(proposal, committee(4, 0)))
+        .hasSize(3)
+        .startsWith(new CostlyCheck.OfSignature(proposal))
+        .endsWith(new CostlyCheck.OfKey(v(5)));
+  }
+
+  /** The invalid key would be refused by any step that validated keys. */
+  @Test
+  void neitherScreeningNorAddingNorABlockValidatesKeys() {
+    SignedTransaction invalid = proposalAdding(PublicKey.of(new byte[PublicKey.LENGTH]));
+    assertThat(add(invalid)).isEqualTo("invalid-key");
+    assertThat(code(pool.check(invalid, STRANGER))).isEqualTo("applies");
+    assertThat(code(pool.addVerified(invalid, STRANGER))).isEqualTo("applies");
+    block();
+    assertThat(pool.candidates()).containsExactly(invalid);
+    assertThat(checked).hasValue(1);
   }
 
   @Test

@@ -1,0 +1,49 @@
+package org.alphadelta.api.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.Test;
+
+class RecentSignersTest {
+  private final TestChains chains = new TestChains(Actors.committee(4, 0), 0);
+  private final List<Long> read = new ArrayList<>();
+
+  private LedgerView view() {
+    return (LedgerView)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {LedgerView.class},
+            (proxy, method, arguments) ->
+                switch (method.getName()) {
+                  case "chain" -> chains.alpha.chain();
+                  case "height" -> chains.alpha.height();
+                  case "block" -> block((Long) arguments[0]);
+                  default -> throw new AssertionError(method);
+                });
+  }
+
+  private Optional<CertifiedBlock> block(long height) {
+    read.add(height);
+    return Optional.of(chains.alphaBlocks.get((int) height - 1));
+  }
+
+  @Test
+  void readsEachBlockOnceHoweverOftenClientsAsk() {
+    RecentSigners signers = new RecentSigners();
+    for (long height = 1; height <= 2; height++) {
+      chains.alphaBlock();
+      for (int request = 0; request < 3; request++) {
+        assertThat(signers.lastSeen(view()).values()).containsOnly(height);
+      }
+    }
+    assertThat(read).containsExactly(1L, 2L);
+  }
+}
