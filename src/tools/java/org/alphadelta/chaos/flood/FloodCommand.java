@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
@@ -108,6 +109,13 @@ public final class FloodCommand implements Callable<Integer> {
   private long blockInterval = 200;
 
   @Option(
+      names = "--committee",
+      description =
+          "Number of validators, from 4 to 200. Four are real nodes. This command simulates the others, "
+              + "which propose blocks and sign real votes (default ${DEFAULT-VALUE}).")
+  private int committee = FloodPlan.PROCESSES;
+
+  @Option(
       names = "--seed",
       description = "Random seed for the contents of the flood (default ${DEFAULT-VALUE}).")
   private long seed = 1;
@@ -124,8 +132,13 @@ public final class FloodCommand implements Callable<Integer> {
               + "must be 1 or 2.");
       return ExitCode.USAGE;
     }
+    if (committee < FloodPlan.PROCESSES || committee > Committee.MAX_MEMBERS) {
+      log("--committee must be from " + FloodPlan.PROCESSES + " to " + Committee.MAX_MEMBERS + ".");
+      return ExitCode.USAGE;
+    }
     FloodPlan plan =
-        new FloodPlan(kind.kinds(), seconds, seed, blockInterval, homes.directory("adn-flood"));
+        new FloodPlan(
+            kind.kinds(), seconds, seed, blockInterval, committee, homes.directory("adn-flood"));
     log("homes and logs: " + plan.directory());
     boolean paceRequired = pace == PaceMode.require;
     List<FloodVerdict> verdicts =

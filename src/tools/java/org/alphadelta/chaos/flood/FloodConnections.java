@@ -18,6 +18,7 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.WireClient;
+import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 
@@ -214,6 +215,29 @@ final class FloodConnections {
         for (String connection = in.readLine(); connection != null; connection = in.readLine()) {
           session.handled(connection.startsWith("Content-Length:") ? 1 : 0);
         }
+      }
+    };
+  }
+
+  /**
+   * Returns an attack that posts a forged transaction to the public HTTP port over and over. The
+   * attack counts the responses that refuse its signature.
+   */
+  static FloodAttack forgedBroadcasts(SignedTransaction forged) {
+    byte[] body = forged.canonical().toArray();
+    byte[] head =
+        ascii(
+            "POST /network/transaction/broadcast HTTP/1.0\r\nContent-Type: application/octet-stream\r\nContent-Length: "
+                + body.length
+                + "\r\n\r\n");
+    return session -> {
+      try (Socket socket = session.connect(session.victim().restPort())) {
+        socket.setSoTimeout(RESPONSE_MILLIS);
+        socket.getOutputStream().write(head);
+        socket.getOutputStream().write(body);
+        String response =
+            new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        session.handled(response.contains("bad-signature") ? 1 : 0);
       }
     };
   }

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.flood;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
@@ -16,16 +17,16 @@ import org.alphadelta.wire.PeerMessage;
  *     the whole batch.
  * @param readPauseMillis the time to wait after reading each frame
  */
-record FloodFrames(
-    List<FloodBatch> batches, FrameKind awaited, long readPauseMillis, AtomicInteger cursor)
+record FloodFrames(Supplier<FloodBatch> batches, FrameKind awaited, long readPauseMillis)
     implements FloodAttack {
-  FloodFrames {
-    batches = List.copyOf(batches);
-  }
 
   /** Returns an attack with messages that need no response. */
   static FloodFrames unsolicited(List<FloodBatch> batches) {
-    return new FloodFrames(batches, FrameKind.PONG, 0, new AtomicInteger());
+    AtomicInteger cursor = new AtomicInteger();
+    return new FloodFrames(
+        () -> batches.get(Math.floorMod(cursor.getAndIncrement(), batches.size())),
+        FrameKind.PONG,
+        0);
   }
 
   /**
@@ -33,7 +34,8 @@ record FloodFrames(
    * frames of kind {@code answer}. It waits {@code pause} milliseconds after reading each frame.
    */
   static FloodFrames requests(List<? extends PeerMessage> requests, FrameKind answer, long pause) {
-    return new FloodFrames(List.of(FloodBatch.of(requests)), answer, pause, new AtomicInteger());
+    FloodBatch batch = FloodBatch.of(requests);
+    return new FloodFrames(() -> batch, answer, pause);
   }
 
   @Override
@@ -43,7 +45,7 @@ record FloodFrames(
       boolean written = false;
       try {
         while (session.isActive()) {
-          FloodBatch batch = batches.get(Math.floorMod(cursor.getAndIncrement(), batches.size()));
+          FloodBatch batch = batches.get();
           byte[] bytes = batch.next();
           connection.write(bytes);
           if (awaited == FrameKind.PONG) {
@@ -53,7 +55,7 @@ record FloodFrames(
           session.pace(bytes.length);
         }
       } catch (IOException refused) {
-        session.handled(written && session.isActive() ? 1 : 0);
+        session.handled(written && session.isActive() && awaited != FrameKind.GOODBYE ? 1 : 0);
         throw refused;
       }
     }

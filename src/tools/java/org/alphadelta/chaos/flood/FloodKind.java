@@ -7,8 +7,9 @@ import java.util.Locale;
  * defines how many messages per second the attacked nodes must handle, as proof that the flood
  * reached them.
  *
- * <p>The test network has four validators. An attacker is either an untrusted peer with a fresh
- * key, or a Byzantine committee member that uses the fourth validator's key.
+ * <p>The test network has four real validators, and any number of {@link SimulatedValidators}. An
+ * attacker is either an untrusted peer with a fresh key, or a Byzantine committee member that uses
+ * the fourth validator's key.
  */
 public enum FloodKind {
   /**
@@ -48,6 +49,16 @@ public enum FloodKind {
    * the transfers that the nodes have read.
    */
   FUTURE_SEQUENCES(Network.WHOLE, 1, 0, 100),
+  /**
+   * A flood of upgrade proposals in a member's name, with a wrong signature. The test counts how
+   * often the nodes disconnect an attacker.
+   */
+  UNSIGNED_PROPOSALS(Network.WHOLE, 4, 0, 1),
+  /**
+   * The proposals of {@link #UNSIGNED_PROPOSALS}, posted to the public HTTP port. The test counts
+   * the responses that refuse the signature.
+   */
+  UNSIGNED_PROPOSALS_REST(Network.WHOLE, 2, 0, 5),
   /**
    * A flood of address announcements for nodes that do not exist, with both valid and forged
    * signatures. The test counts the announcements that the attacked nodes have read.
@@ -114,6 +125,17 @@ public enum FloodKind {
    * test counts the transfers in these blocks.
    */
   FULL_BLOCKS(Network.WITHOUT_FOURTH, 0, 1, 500),
+  /**
+   * A member submits and withdraws valid upgrade proposals, and signs proposals whose last key is
+   * invalid. Untrusted peers relay them too. The test counts how often the nodes disconnect an
+   * attacker.
+   */
+  MEMBER_PROPOSALS(Network.WITHOUT_FOURTH, 2, 1, 1),
+  /**
+   * A member changes its vote on an upgrade proposal between No and Abstain as often as it can.
+   * Untrusted peers relay the votes too. The test counts the transactions that the nodes have read.
+   */
+  VOTE_CHANGES(Network.WITHOUT_FOURTH, 1, 1, 100),
   /** A flood of correctly signed votes for future heights, up to 2^63 - 1. */
   FUTURE_HEIGHT(Network.WITHOUT_FOURTH, 0, 1, 100),
   /**

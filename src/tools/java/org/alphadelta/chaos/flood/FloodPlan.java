@@ -12,10 +12,19 @@ import java.util.stream.Collectors;
  *
  * @param seconds how long the block rate is measured during each flood. The rate without the flood
  *     is measured for equally long.
+ * @param committee the number of validators, of which all but {@link #PROCESSES} are simulated
  * @param directory where the nodes' homes and logs are created
  */
 public record FloodPlan(
-    List<FloodKind> kinds, int seconds, long seed, long blockIntervalMillis, Path directory) {
+    List<FloodKind> kinds,
+    int seconds,
+    long seed,
+    long blockIntervalMillis,
+    int committee,
+    Path directory) {
+  /** The number of validators that are real nodes. */
+  static final int PROCESSES = 4;
+
   /** The value of {@code --kind} that selects every kind. */
   static final String EACH = "each";
 
@@ -33,10 +42,11 @@ public record FloodPlan(
   /** Returns the command line that repeats this run. */
   String repeat() {
     return lenientFormat(
-        "./adn chaos flood --kind %s --seconds %s --seed %s --block-interval-ms %s",
+        "./adn chaos flood --kind %s --seconds %s --seed %s --block-interval-ms %s --committee %s",
         kinds.stream().map(FloodKind::toString).collect(Collectors.joining(",")),
         seconds,
         seed,
-        blockIntervalMillis);
+        blockIntervalMillis,
+        committee);
   }
 }

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.flood;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
@@ -11,10 +12,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.store.disk.FileDisk;
@@ -40,6 +43,8 @@ final class FloodResources {
   private final long seed;
   private final FloodTransactions transactions;
   private final FloodStatements statements;
+  private final FloodGovernance governance;
+  private final SimulatedValidators simulated;
 
   /**
    * The attacker's copy of the Alpha chain, on which it builds blocks of maximum size. The copy is
@@ -47,7 +52,12 @@ final class FloodResources {
    */
   private final FullBlocks fullBlocks;
 
-  private FloodResources(LiveNetwork network, List<KeyPair> accounts, Cid parameters, long seed)
+  private FloodResources(
+      LiveNetwork network,
+      List<KeyPair> accounts,
+      Cid parameters,
+      long seed,
+      SimulatedValidators simulated)
       throws IOException {
     this.network = network;
     this.accounts = accounts;
@@ -55,7 +65,10 @@ final class FloodResources {
     this.seed = seed;
     this.transactions = new FloodTransactions(network.pair(), accounts);
     this.statements = new FloodStatements(network.pair(), accounts, seed);
-    this.fullBlocks = new FullBlocks(network.genesis().alpha(), fourth().validatorKeys());
+    this.simulated = simulated;
+    KeyPair member = fourth().validatorKeys();
+    this.governance = new FloodGovernance(network, member, accounts);
+    this.fullBlocks = new FullBlocks(network.genesis().alpha(), member, simulated);
   }
 
   /**
@@ -63,19 +76,49 @@ final class FloodResources {
    * attackers to request. Does not start the validators.
    */
   static FloodResources create(FloodPlan plan, Path directory) throws IOException {
-    List<KeyPair> accounts = FloodTransactions.accounts(plan.seed());
+    List<KeyPair> accounts = FloodTransactions.keys(plan.seed(), FloodTransactions.ACCOUNTS);
+    List<KeyPair> others =
+        FloodTransactions.keys(~plan.seed(), plan.committee() - FloodPlan.PROCESSES);
     LiveNetwork network =
         LiveNetwork.found(
             directory,
-            4,
-            plan.blockIntervalMillis(),
-            accounts.stream().map(KeyPair::publicKey).toList());
+            FloodPlan.PROCESSES,
+            accounts.stream().map(KeyPair::publicKey).toList(),
+            genesisOptions(plan, others));
     Bytes content = Bytes.of(new byte[PARAMETERS_BYTES]);
     Cid cid = Cid.ofContent(content);
     for (LiveMember member : network.members()) {
       new ParameterStore(new FileDisk(), new HomeLayout(member.home())).write(content);
     }
-    return new FloodResources(network, accounts, cid, plan.seed());
+    return new FloodResources(
+        network,
+        accounts,
+        cid,
+        plan.seed(),
+        new SimulatedValidators(network, others, plan.blockIntervalMillis()));
+  }
+
+  /** Returns the genesis options. No pause between blocks or proposals slows the attacker down. */
+  private static List<String> genesisOptions(FloodPlan plan, List<KeyPair> simulated) {
+    List<String> options = new ArrayList<>();
+    options.addAll(List.of("--block-interval-ms", String.valueOf(plan.blockIntervalMillis())));
+    options.addAll(List.of("--min-block-interval-ms", "0", "--resubmission-pause", "0"));
+    options.addAll(List.of("--delta-min-alpha-blocks", String.valueOf(ChainTiming.DELTA_GATE)));
+    for (KeyPair key : simulated) {
+      options.addAll(
+          List.of("--public", new Address(NetworkId.DEVNET, key.publicKey()).toString()));
+    }
+    return options;
+  }
+
+  SimulatedValidators simulated() {
+    return simulated;
+  }
+
+  /** Starts a real validator, and connects the simulated validators to it. */
+  void start(LiveMember node) {
+    network.start(node);
+    simulated.serve(node);
   }
 
   LiveNetwork network() {
@@ -118,6 +161,14 @@ final class FloodResources {
       case ONE_ACCOUNT_QUEUE -> FloodFrames.unsolicited(transactions.oneQueue());
       case MANY_ACCOUNTS -> FloodFrames.unsolicited(transactions.manyAccounts());
       case FUTURE_SEQUENCES -> FloodFrames.unsolicited(transactions.future());
+      case UNSIGNED_PROPOSALS ->
+          FloodFrames.requests(
+              List.of(new PeerMessage.TransactionGossip(List.of(governance.unsigned()))),
+              FrameKind.GOODBYE,
+              0);
+      case UNSIGNED_PROPOSALS_REST -> FloodConnections.forgedBroadcasts(governance.unsigned());
+      case MEMBER_PROPOSALS -> new FloodFrames(governance.proposals(), FrameKind.GOODBYE, 0);
+      case VOTE_CHANGES -> new FloodFrames(governance.voteChanges(), FrameKind.PONG, 0);
       case ENDPOINTS -> FloodFrames.unsolicited(statements.endpoints());
       case ATTESTATIONS_OF_STRANGERS ->
           FloodFrames.unsolicited(statements.attestations(victims().getFirst().key()));

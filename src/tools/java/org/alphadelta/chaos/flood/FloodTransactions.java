@@ -37,10 +37,10 @@ final class FloodTransactions {
     this.accounts = List.copyOf(accounts);
   }
 
-  static List<KeyPair> accounts(long seed) {
+  static List<KeyPair> keys(long seed, int count) {
     Random random = new Random(seed);
     List<KeyPair> accounts = new ArrayList<>();
-    for (int i = 0; i < ACCOUNTS; i++) {
+    for (int i = 0; i < count; i++) {
       byte[] bytes = new byte[KeyPair.SEED_LENGTH];
       random.nextBytes(bytes);
       accounts.add(KeyPair.ofSeed(Bytes.of(bytes)));

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.alphadelta.harness.Waiting;
 
 /**
- * A running network of four validators, against which one kind of flood after another is run.
+ * A running network of four real validators, against which one kind of flood after another is run.
  *
  * <p>Each flood attacks in short bursts. During the first burst, a new node joins and clients query
  * the attacked nodes. After that, bursts alternate with quiet periods of the same length. Unrelated
@@ -63,9 +63,9 @@ final class FloodTrial implements AutoCloseable {
     FloodTrial trial = new FloodTrial(resources, whole, log);
     Runtime.getRuntime().addShutdownHook(trial.shutdownHook);
     resources.network().archiveClasses();
-    resources.victims().forEach(resources.network()::start);
+    resources.victims().forEach(resources::start);
     if (whole) {
-      resources.network().start(resources.fourth());
+      resources.start(resources.fourth());
     }
     FloodMeter meter = trial.meter;
     boolean begun =
@@ -82,6 +82,7 @@ final class FloodTrial implements AutoCloseable {
               ? "nodes exited before the flood started: " + String.join(", ", exited)
               : "the network did not decide its first blocks within " + TIMEOUT.toSeconds() + " s");
     }
+    resources.simulated().introduced();
     trial.reference = meter.pace(RECOVERY_STEP);
     return trial;
   }
@@ -194,6 +195,7 @@ final class FloodTrial implements AutoCloseable {
 
   @Override
   public void close() {
+    resources.simulated().close();
     resources.network().close();
     Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }

@@ -48,15 +48,17 @@ final class FullBlocks {
   static final int TRANSFERS = BlockLimits.MAX_TRANSACTIONS;
 
   private final Signer author;
+  private final SimulatedValidators simulated;
   private final SimStore store = new SimStore();
   private final AlphaView alpha;
   private ChainHead head;
   private List<SignedTransaction> transfers = List.of();
   private Optional<PeerMessage> proposal = Optional.empty();
 
-  FullBlocks(Genesis genesis, Signer author) {
+  FullBlocks(Genesis genesis, Signer author, SimulatedValidators simulated) {
     ChainOrigin origin = GenesisGenerator.origin(genesis);
     this.author = author;
+    this.simulated = simulated;
     this.head = ChainHead.genesis(origin);
     this.alpha = new StoredAlphaView(origin, store);
     store.initialize(origin);
@@ -87,26 +89,37 @@ final class FullBlocks {
    * is not the proposer of round 0.
    */
   synchronized Optional<PeerMessage> proposal() {
-    boolean due =
-        Proposers.ROTATING
-            .proposer(head.nextHeight(), 0, head.committee())
-            .equals(author.publicKey());
-    if (due && proposal.isEmpty()) {
+    Optional<Signer> proposer = proposal.isEmpty() ? proposer() : Optional.empty();
+    if (proposer.isPresent()) {
       transfers = transfers.isEmpty() ? sign() : transfers;
       proposal =
           BlockBuilder.build(head, alpha, author.publicKey(), 0, transfers, TRUSTING)
                   instanceof BuiltBlock.Built built
-              ? Optional.of(message(built.block()))
+              ? Optional.of(message(built.block(), proposer.get()))
               : Optional.empty();
     }
     return proposal;
   }
 
-  private PeerMessage message(Block block) {
+  /**
+   * Returns the key with which the attacker proposes the next block. In a large committee it
+   * borrows the turns of simulated validators, so that it still proposes every fourth block.
+   */
+  private Optional<Signer> proposer() {
+    long height = head.nextHeight();
+    if (Proposers.ROTATING.proposer(height, 0, head.committee()).equals(author.publicKey())) {
+      return Optional.of(author);
+    }
+    return height % FloodPlan.PROCESSES == 0 ? simulated.lend(height) : Optional.empty();
+  }
+
+  private PeerMessage message(Block block, Signer proposer) {
+    simulated.proposed(ChainKind.ALPHA, block.hash(), block.canonical());
     BlockProposal value =
-        new BlockProposal(block.height(), 0, block.hash(), Optional.empty(), author.publicKey());
+        new BlockProposal(block.height(), 0, block.hash(), Optional.empty(), proposer.publicKey());
     SignedProposal signed =
-        new SignedProposal(value, author.sign(value.signingBytes(head.chain())), Optional.empty());
+        new SignedProposal(
+            value, proposer.sign(value.signingBytes(head.chain())), Optional.empty());
     return new PeerMessage.ConsensusFrame(
         ChainKind.ALPHA,
         new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical())));

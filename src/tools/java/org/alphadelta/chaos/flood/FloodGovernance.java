@@ -1,0 +1,187 @@
+package org.alphadelta.chaos.flood;
+
+import com.google.common.base.Suppliers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Creates the upgrade proposals and votes for governance floods. Every proposal names the largest
+ * target committee that could be approved, so that it has as many keys to validate as possible.
+ */
+final class FloodGovernance {
+  /** As many votes as a mempool holds of one sender. */
+  private static final int VOTES = 20;
+
+  private static final long FRESH_MILLIS = 100;
+  private static final Cid PARAMETERS = Cid.ofContent(Bytes.utf8("parameters that nobody has"));
+
+  private final LiveNetwork network;
+  private final ChainId chain;
+  private final KeyPair member;
+  private final ProposalTerms valid;
+
+  /** Terms that only the last key of their target committee makes invalid. */
+  private final ProposalTerms invalid;
+
+  /**
+   * Prepares the terms.
+   *
+   * @param member the key of the Byzantine validator
+   * @param outsiders the keys from which the target committee's new members are taken
+   */
+  FloodGovernance(LiveNetwork network, KeyPair member, List<KeyPair> outsiders) throws IOException {
+    GenesisPair genesis = network.genesis();
+    this.network = network;
+    this.chain = network.pair().chain(ChainKind.ALPHA);
+    this.member = member;
+    List<Member> target = new ArrayList<>(genesis.committee().members());
+    while (target.size() < Committee.MAX_MEMBERS
+        && Quorum.agreementNeeded(target.size() + 1) <= genesis.committee().size()) {
+      target.add(new Member(outsiders.get(target.size()).publicKey(), Role.PUBLIC));
+    }
+    long activation = genesis.alpha().parameters().chain().horizon();
+    this.valid = terms(chain, Committee.of(target), activation);
+    target.set(
+        target.size() - 1, new Member(PublicKey.ofHex("ff".repeat(PublicKey.LENGTH)), Role.PUBLIC));
+    this.invalid = terms(chain, Committee.of(target), activation);
+  }
+
+  private static ProposalTerms terms(ChainId source, Committee target, long activation) {
+    GenesisHeader alpha = header(source, target, Optional.empty());
+    GenesisHeader delta = header(source, target, Optional.of(new Anchor(0, alpha.hash())));
+    return new ProposalTerms(
+        source.network(),
+        alpha.network(),
+        alpha.generation(),
+        activation,
+        alpha.hash(),
+        PARAMETERS,
+        delta.hash(),
+        PARAMETERS,
+        ChainTiming.DELTA_GATE,
+        1,
+        0,
+        false,
+        alpha,
+        delta,
+        target);
+  }
+
+  private static GenesisHeader header(ChainId source, Committee target, Optional<Anchor> anchor) {
+    return new GenesisHeader(
+        source.network(),
+        source.generation() + 1,
+        anchor.isPresent() ? ChainKind.DELTA : ChainKind.ALPHA,
+        Optional.of(source.genesis()),
+        PARAMETERS.digest(),
+        target.hash(),
+        PARAMETERS.digest(),
+        ChainTiming.DELTA_GATE,
+        anchor);
+  }
+
+  /** Returns a proposal in the first validator's name that is valid except for its signature. */
+  SignedTransaction unsigned() {
+    Transaction proposal =
+        new Transaction(
+            chain, network.members().getFirst().key(), 0, new Payload.SubmitProposal(valid));
+    return SignedTransaction.sign(proposal, member);
+  }
+
+  /**
+   * Returns the member's next valid proposal, its withdrawal, and a proposal with an invalid key.
+   */
+  Supplier<FloodBatch> proposals() {
+    return following(
+        next ->
+            List.of(
+                sign(member, next, new Payload.SubmitProposal(valid)),
+                sign(
+                    member,
+                    next + 1,
+                    new Payload.WithdrawProposal(valid.id(chain, member.publicKey(), next))),
+                sign(member, next + 2, new Payload.SubmitProposal(invalid))));
+  }
+
+  /**
+   * Returns a proposal of the second validator, and the member's next votes, No and Abstain in
+   * turn.
+   */
+  Supplier<FloodBatch> voteChanges() {
+    KeyPair proposer = network.members().get(1).validatorKeys();
+    SignedTransaction proposal = sign(proposer, 0, new Payload.SubmitProposal(valid));
+    Hash id = valid.id(chain, proposer.publicKey(), 0);
+    return following(
+        next ->
+            Stream.concat(
+                    Stream.of(proposal),
+                    LongStream.range(next, next + VOTES)
+                        .mapToObj(
+                            i ->
+                                sign(
+                                    member,
+                                    i,
+                                    new Payload.CastVote(
+                                        id, i % 2 == 0 ? Ballot.NO : Ballot.ABSTAIN))))
+                .toList());
+  }
+
+  /** Signs the transactions anew every few milliseconds, from the member's next sequence number. */
+  private Supplier<FloodBatch> following(LongFunction<List<SignedTransaction>> transactions) {
+    return Suppliers.memoizeWithExpiration(
+        () -> {
+          List<SignedTransaction> signed = transactions.apply(nextSequence());
+          return FloodBatch.forging(
+              new PeerMessage.TransactionGossip(signed), signed.size(), List.of());
+        },
+        Duration.ofMillis(FRESH_MILLIS));
+  }
+
+  private long nextSequence() {
+    Address address = new Address(chain.network(), member.publicKey());
+    return network
+        .members()
+        .getFirst()
+        .ask("/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT + "/" + address)
+        .flatMap(json -> Json.readEntry(json.toString(), StateApi.AccountJson.class).value())
+        .map(StateApi.AccountJson::nextSequence)
+        .orElse(0L);
+  }
+
+  private SignedTransaction sign(KeyPair key, long sequence, Payload payload) {
+    return SignedTransaction.sign(new Transaction(chain, key.publicKey(), sequence, payload), key);
+  }
+}
