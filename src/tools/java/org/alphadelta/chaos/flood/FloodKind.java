@@ -53,12 +53,12 @@ public enum FloodKind {
    * A flood of upgrade proposals in a member's name, with a wrong signature. The test counts how
    * often the nodes disconnect an attacker.
    */
-  UNSIGNED_PROPOSALS(Network.WHOLE, 4, 0, 1),
+  UNSIGNED_PROPOSALS(Network.WITHOUT_FOURTH, 4, 0, 1),
   /**
    * The proposals of {@link #UNSIGNED_PROPOSALS}, posted to the public HTTP port. The test counts
    * the responses that refuse the signature.
    */
-  UNSIGNED_PROPOSALS_REST(Network.WHOLE, 2, 0, 5),
+  UNSIGNED_PROPOSALS_REST(Network.WITHOUT_FOURTH, 2, 0, 5),
   /**
    * A flood of address announcements for nodes that do not exist, with both valid and forged
    * signatures. The test counts the announcements that the attacked nodes have read.
