@@ -34,7 +34,28 @@ import org.junit.jupiter.api.Test;
 class WallClockTest {
   /** Who may look at the wall clock, each with what for. */
   private static final Map<String, String> READERS =
-      Map.ofEntries(Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),Map.entry("org.alphadelta.actor.peer.PeerSettings", "which of a validator's addresses is newest"),Map.entry("org.alphadelta.actor.JournaledBehavior", "when an event was recorded, for people"),Map.entry("org.alphadelta.api.http.Answer", "the Date field of an answer"),Map.entry("org.alphadelta.app.NodeProcess", "hands the machine's clock to those above"),Map.entry("org.alphadelta.chaos.flood.SimulatedChain", "the time of a block"),Map.entry("org.alphadelta.cli.journal.JournalPrune", "when an operator deleted records, for people"),Map.entry("org.alphadelta.swap.cli.NodeChecks", "this machine's clock against other validators'"),Map.entry("org.alphadelta.swap.cli.PreflightCommand", "hands the machine's clock to the checks"),Map.entry("org.alphadelta.testnet.InitNetworkCommand", "the name of a new network's directory"),Map.entry("org.alphadelta.testnet.RunCommand", "the name of a new run's directory"));
+      Map.ofEntries(
+          Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),
+          Map.entry(
+              "org.alphadelta.actor.peer.PeerSettings",
+              "which of a validator's addresses is newest"),
+          Map.entry(
+              "org.alphadelta.actor.JournaledBehavior", "when an event was recorded, for people"),
+          Map.entry("org.alphadelta.api.http.Answer", "the Date field of an answer"),
+          Map.entry("org.alphadelta.app.NodeProcess", "hands the machine's clock to those above"),
+          Map.entry("org.alphadelta.chaos.flood.SimulatedChain", "the time of a block"),
+          Map.entry(
+              "org.alphadelta.cli.journal.JournalPrune",
+              "when an operator deleted records, for people"),
+          Map.entry(
+              "org.alphadelta.swap.cli.NodeChecks",
+              "this machine's clock against other validators'"),
+          Map.entry(
+              "org.alphadelta.swap.cli.PreflightCommand",
+              "hands the machine's clock to the checks"),
+          Map.entry(
+              "org.alphadelta.testnet.InitNetworkCommand", "the name of a new network's directory"),
+          Map.entry("org.alphadelta.testnet.RunCommand", "the name of a new run's directory"));
 
   private static final Set<String> CLOCK_METHODS =
       Set.of(
