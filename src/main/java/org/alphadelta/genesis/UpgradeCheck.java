@@ -116,7 +116,11 @@ final class UpgradeCheck {
   }
 
   private Optional<Rejection> checkVotes() {
-    verifier.expect(certificate.yesVotes(), SignedTransaction::verify);
+    verifier.expect(
+        certificate.yesVotes().stream()
+            .filter(vote -> certificate.committee().contains(vote.transaction().sender()))
+            .toList(),
+        SignedTransaction::verify);
     for (SignedTransaction signed : certificate.yesVotes()) {
       Transaction vote = signed.transaction();
       Optional<Rejection> wrong =
