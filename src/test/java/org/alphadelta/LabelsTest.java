@@ -85,7 +85,8 @@ class LabelsTest {
   @Test
   void theNumbersInBytesStay() {
     assertThat(numbers(Correlation.Subject.values())).isEqualTo("PROPOSAL=1 UPGRADE=2 JOIN=3");
-    assertThat(numbers(TimeoutKind.values())).isEqualTo("PROPOSE=1 PREVOTE=2 PRECOMMIT=3 REPAIR=4");
+    assertThat(numbers(TimeoutKind.values()))
+        .isEqualTo("PROPOSE=1 PREVOTE=2 PRECOMMIT=3 REPAIR=4 PAUSE=5");
     assertThat(numbers(ProposalStatus.values()))
         .isEqualTo("OPEN=1 WITHDRAWN=2 REJECTED=3 LAPSED=4 APPROVED=5");
     assertThat(numbers(Ballot.values())).isEqualTo("YES=1 NO=2 ABSTAIN=3");

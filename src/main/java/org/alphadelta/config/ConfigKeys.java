@@ -108,7 +108,10 @@ public final class ConfigKeys {
               + "follows upgrade certificates from the generation in the pin file to the "
               + "newest. With chain, it stays on the pinned generation.");
   public static final Setting<Duration> PROPOSE_TIMEOUT =
-      time("propose-timeout", "1s", "How long to wait for a proposal in round 0.");
+      time(
+          "propose-timeout",
+          "1s",
+          "How long to wait for a proposal in round 0, in addition to the block interval.");
   public static final Setting<Duration> PREVOTE_TIMEOUT =
       time(
           "prevote-timeout",

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.engine.EngineStories;
+import org.alphadelta.consensus.engine.PauseStories;
 import org.alphadelta.consensus.message.CrashStories;
 import org.alphadelta.consensus.message.HeightStories;
 import org.alphadelta.consensus.round.DriverStories;
@@ -20,6 +21,7 @@ record Storyboard(Method test) {
           EngineStories.class,
           CrashStories.class,
           HeightStories.class,
+          PauseStories.class,
           LineStories.class);
 
   /** Returns all stories, ordered by class and name. */

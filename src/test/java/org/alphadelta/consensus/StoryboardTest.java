@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 class StoryboardTest {
   private static final Pattern RULE = Pattern.compile("^rule(\\d+)_");
 
-  /**
-   * The number of the last consensus rule. The next rule is about governance and is tested there.
-   */
-  private static final int LAST_RULE = 28;
+  private static final int LAST_RULE = 30;
+
+  /** This rule is tested with the package {@code governance}. */
+  private static final int GOVERNANCE_RULE = 29;
 
   @Test
   void everyRuleHasAStory() {
@@ -28,7 +28,11 @@ class StoryboardTest {
           .forEach(told::add);
     }
     assertThat(told)
-        .containsExactlyElementsOf(IntStream.rangeClosed(1, LAST_RULE).boxed().toList());
+        .containsExactlyElementsOf(
+            IntStream.rangeClosed(1, LAST_RULE)
+                .filter(rule -> rule != GOVERNANCE_RULE)
+                .boxed()
+                .toList());
   }
 
   @Test

@@ -37,7 +37,7 @@ final class ChainParameterFlags {
       names = "--min-block-interval-ms",
       paramLabel = "MS",
       description =
-          "Minimum time between two Alpha blocks (default: 95 percent of the block interval, or 0 "
+          "Minimum time between two Alpha blocks (default: 95 percent of the block interval, or 20 per validator "
               + "if the chains slow down while the validators vote).")
   private Optional<Long> minBlockInterval = Optional.empty();
 
@@ -127,11 +127,14 @@ final class ChainParameterFlags {
   /**
    * Returns the chain parameters as options for {@code adn genesis create}. If {@code paced} is
    * set, the test triggers each block itself by sending a transfer. The block interval is then set
-   * to its maximum, so that few blocks appear otherwise, and there is no minimum by default.
+   * to its maximum, so that few blocks appear otherwise. The default minimum is then a quarter of
+   * the time between those transfers, which does not slow the test.
    */
   List<String> arguments(int validators, boolean paced) {
     long minimum =
-        paced ? 0 : ChainParameters.defaultMinBlockIntervalMillis(blockInterval(validators));
+        paced
+            ? blockInterval(validators) / 4
+            : ChainParameters.defaultMinBlockIntervalMillis(blockInterval(validators));
     return List.of(
         "--block-interval-ms", String.valueOf(paced ? MOST_INTERVAL_MS : blockInterval(validators)),
         "--min-block-interval-ms", String.valueOf(minBlockInterval.orElse(minimum)),

@@ -16,7 +16,8 @@ import org.alphadelta.core.chain.Committee;
  * milliseconds.
  *
  * <p>An active validator sends at least one consensus message per period. The period is the round's
- * propose timeout or its resend timeout, whichever is longer.
+ * propose timeout or its resend timeout, whichever is longer. The propose timeout of round 0
+ * includes the minimum block interval.
  *
  * <p>A validator counts as absent after two periods without a message. If it has never been seen,
  * it gets three periods, because the network may be starting. The chain counts as stalled after
@@ -81,7 +82,9 @@ final class ChainMonitor {
   }
 
   private long longest(int round) {
+    long pause = round == 0 ? timeouts.pauseMillis() : 0;
     return Math.max(
-        timeouts.millis(TimeoutKind.PROPOSE, round), timeouts.millis(TimeoutKind.REPAIR, round));
+        pause + timeouts.millis(TimeoutKind.PROPOSE, round),
+        timeouts.millis(TimeoutKind.REPAIR, round));
   }
 }

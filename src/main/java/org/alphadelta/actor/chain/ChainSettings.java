@@ -45,16 +45,19 @@ public record ChainSettings(
     };
   }
 
-  /**
-   * Returns the consensus timeouts. The propose timeout is extended by the time that a proposer may
-   * wait for a transaction.
-   */
+  /** Returns the consensus timeouts, which allow for the chain's block intervals. */
   Timeouts timeouts(ChainKind kind, ChainParameters parameters) {
-    return new Timeouts(
-        timeouts.proposeMillis() + emptyBlockInterval(kind, parameters).toMillis(),
-        timeouts.prevoteMillis(),
-        timeouts.precommitMillis(),
-        timeouts.repairMillis(),
-        timeouts.growthMillis());
+    return timeouts.withBlockInterval(
+        minBlockIntervalMillis(kind, parameters), emptyBlockInterval(kind, parameters).toMillis());
+  }
+
+  /**
+   * Returns the minimum time between blocks. Delta has none, because no period counts its blocks.
+   */
+  static long minBlockIntervalMillis(ChainKind kind, ChainParameters parameters) {
+    return switch (kind) {
+      case ALPHA -> parameters.minBlockIntervalMillis();
+      case DELTA -> 0;
+    };
   }
 }

@@ -83,8 +83,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   /**
    * The progress of consensus, in reply to {@link AskProgress}.
    *
-   * @param round the current round; 0 if no height is in progress, and -1 if the height's first
-   *     round has not started
+   * @param round the current round; 0 if no round is in progress, and -1 while a validator that has
+   *     just started waits for the other validators' votes
    * @param heard the validators that have sent a consensus message since the previous {@link
    *     AskProgress}
    */
@@ -188,7 +188,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
         .filter(connection -> heard.contains(connection.name()))
         .forEach(connection -> connection.validator().ifPresent(validators::add));
     heard.clear();
-    return new Progress(engine.view().map(v -> v.round().orElse(-1)).orElse(0), validators);
+    int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
+    return new Progress(round, validators);
   }
 
   private void start(Start start) {

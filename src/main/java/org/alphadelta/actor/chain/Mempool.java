@@ -33,10 +33,11 @@ import org.alphadelta.ledger.pool.TransactionPool.Source;
  * Holds one chain's pending transactions, signs this validator's own transactions, and decides when
  * the proposer builds a block.
  *
- * <p>The proposer normally builds a block as soon as a transaction is pending. If none arrives
- * within the block interval, it builds an empty block. Under load, it waits briefly until about as
- * many transactions have arrived as the last block held, like a group commit in a database. Clients
- * tend to send more transactions right after a block, and one larger block is cheaper than two.
+ * <p>Consensus asks for transactions once the minimum block interval has passed. The proposer then
+ * normally builds a block as soon as a transaction is pending. If none arrives within the block
+ * interval, it builds an empty block. Under load, it waits briefly until about as many transactions
+ * have arrived as the last block held, like a group commit in a database. Clients tend to send more
+ * transactions right after a block, and one larger block is cheaper than two.
  *
  * <p>Transactions from peers arrive in small batches through {@link TransactionRelay}.
  */
@@ -144,7 +145,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /**
    * The time since which the pending transactions have been waiting for a block. It is reset by
-   * each block, and when a transaction enters an empty mempool.
+   * each block, and when a transaction enters an empty mempool. The minimum block interval does not
+   * count as waiting, so this time may lie in the future.
    */
   private long waitingSinceMillis;
 
@@ -282,7 +284,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
     if (!fresh.isEmpty()) {
       boolean alone = pool.orElseThrow().size() == fresh.size();
-      waitingSinceMillis = alone ? clock.millis() : waitingSinceMillis;
+      waitingSinceMillis =
+          alone ? Math.max(clock.millis(), waitingSinceMillis) : waitingSinceMillis;
       listener.ifPresent(to -> to.tell(new Fresh(fresh, batch.source(), alone)));
       gathering.ifPresent(this::gather);
     }
@@ -325,9 +328,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     boolean resumed = next.isEmpty() && advanced.next().height() > 1;
     next = Optional.of(advanced.next());
     lingerMillis = Math.min(MAX_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
-    waitingSinceMillis = clock.millis();
+    waitingSinceMillis =
+        clock.millis()
+            + ChainSettings.minBlockIntervalMillis(
+                advanced.next().chain().kind(), advanced.next().parameters());
     advancedAtMillis =
-        waitingSinceMillis
+        clock.millis()
             - (resumed ? Math.min(emptyBlockInterval.toMillis(), MAX_SKIPPED.toMillis()) : 0);
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
     pool.ifPresentOrElse(

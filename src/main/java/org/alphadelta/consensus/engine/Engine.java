@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
 import org.alphadelta.consensus.message.Step;
 import org.alphadelta.consensus.round.Driver;
 import org.alphadelta.consensus.round.DriverInput;
@@ -176,6 +177,7 @@ public final class Engine {
     current = Optional.of(height);
     replay.of(height);
     validateAgain(height);
+    startPauseTimer(height);
     if (height.decision.isPresent()) {
       writer.announce(height);
     } else if (member && !signer.get().hasSigned() && !height.exchanged(signer.get().key())) {
@@ -184,11 +186,46 @@ public final class Engine {
       writer.drive(height, new DriverInput.Act(false));
       query(height);
     } else {
-      act(height);
+      height.pause();
+      actAfterPause(height);
     }
     for (EngineInput.Receive kept : nextHeight.take(in.height())) {
       receive(kept);
     }
+  }
+
+  /**
+   * Starts to measure the minimum block interval (consensus rule 30). It is measured from the start
+   * of the height, when the previous block is known to be final. No message can move that moment
+   * earlier. {@code docs/consensus.md} derives the bound on the block rate.
+   */
+  private void startPauseTimer(HeightState height) {
+    if (config.timeouts().pauseMillis() == 0) {
+      height.elapsePause();
+    } else if (!height.isPauseOver()) {
+      writer.schedule(height, TimeoutKind.PAUSE, 0);
+    }
+  }
+
+  /**
+   * Starts the rounds if the pause is over. A polka ends the pause early, because it contains the
+   * prevote of an honest validator that has waited. A slow validator therefore still votes.
+   */
+  private void actAfterPause(HeightState height) throws IOException, SafetyViolation {
+    if (!height.is(HeightState.Phase.PAUSING)) {
+      return;
+    }
+    if (!height.isPauseOver()) {
+      Optional<PolkaCertificate> polka = height.driver.anyPolka();
+      if (polka.isEmpty()) {
+        return;
+      }
+      // Before the first round, prevotes count only towards a round skip. As a certificate, they
+      // also make the driver request the block and keep the polka for later rounds.
+      writer.append(new LogEntry.PolkaReceived(polka.get()));
+      writer.drive(height, new DriverInput.PolkaSeen(polka.get()));
+    }
+    act(height);
   }
 
   /**
@@ -230,8 +267,9 @@ public final class Engine {
     } else {
       validator.receive(height, in, nextHeight);
       if (height.is(HeightState.Phase.EXCHANGING) && height.exchanged(signer.orElseThrow().key())) {
-        act(height);
+        height.pause();
       }
+      actAfterPause(height);
     }
   }
 
@@ -244,7 +282,10 @@ public final class Engine {
     if (timeout.round() != height.timedRound()) {
       return;
     }
-    if (timeout.kind() == TimeoutKind.REPAIR) {
+    if (timeout.kind() == TimeoutKind.PAUSE) {
+      height.elapsePause();
+      actAfterPause(height);
+    } else if (timeout.kind() == TimeoutKind.REPAIR) {
       repair(height);
     } else if (height.is(HeightState.Phase.ACTING) && height.driver.awaits(timeout)) {
       writer.append(new LogEntry.Elapsed(timeout));

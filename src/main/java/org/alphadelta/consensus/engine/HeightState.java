@@ -33,10 +33,12 @@ import org.alphadelta.core.chain.Committee;
  *   <li>REPLAYING to EXCHANGING: this validator has signed nothing since it started. It first asks
  *       other committee members for the votes that they hold, to detect any vote of its own that
  *       its disk has lost (consensus rule 25).
- *   <li>REPLAYING to ACTING: in all other cases.
- *   <li>EXCHANGING to ACTING: other members with more than a third of the weight have responded.
+ *   <li>REPLAYING to PAUSING: in all other cases.
+ *   <li>EXCHANGING to PAUSING: other members with more than a third of the weight have responded.
+ *   <li>PAUSING to ACTING: the minimum block interval is over (consensus rule 30). On a chain
+ *       without a minimum, this follows at once.
  *   <li>EXCHANGING to OVERTAKEN: the height is decided, or block sync delivers its block.
- *   <li>ACTING to CLOSED: the height is decided, or block sync delivers its block.
+ *   <li>PAUSING or ACTING to CLOSED: the height is decided, or block sync delivers its block.
  * </ul>
  *
  * <p>CLOSED and OVERTAKEN are final.
@@ -50,6 +52,11 @@ final class HeightState {
      * its own that its disk has lost. It signs nothing in this phase.
      */
     EXCHANGING,
+    /**
+     * The node waits for the minimum block interval to pass. It collects messages and validates
+     * blocks, but signs nothing and runs no timer of a round.
+     */
+    PAUSING,
     /** Runs consensus rounds, as a committee member or as an observer. */
     ACTING,
     /**
@@ -103,6 +110,7 @@ final class HeightState {
   private final SortedMap<Hash, ValidationRequest> validating = new TreeMap<>();
   Driver driver;
   private Phase phase = Phase.REPLAYING;
+  private boolean pauseElapsed;
   private Optional<SortedSet<String>> answering = Optional.empty();
   Optional<CommitCertificate> decision = Optional.empty();
 
@@ -130,11 +138,30 @@ final class HeightState {
   }
 
   /**
-   * Enters the ACTING phase, in which the node runs consensus rounds. This follows either the
-   * replay of the write-ahead log or the start-up exchange of votes with other validators.
+   * Enters the PAUSING phase. This follows either the replay of the write-ahead log or the start-up
+   * exchange of votes with other validators.
    */
+  void pause() {
+    leave(phase == Phase.EXCHANGING ? phase : Phase.REPLAYING, Phase.PAUSING);
+  }
+
+  /** Enters the ACTING phase, in which the node runs consensus rounds. */
   void act() {
-    leave(phase == Phase.EXCHANGING ? phase : Phase.REPLAYING, Phase.ACTING);
+    leave(Phase.PAUSING, Phase.ACTING);
+  }
+
+  /** Records that the minimum block interval has passed since this node started the height. */
+  void elapsePause() {
+    pauseElapsed = true;
+  }
+
+  /**
+   * Returns whether this node has waited for the minimum block interval (consensus rule 30). Either
+   * this node's timer has expired, or a round in the write-ahead log shows that the pause ended
+   * before a restart.
+   */
+  boolean isPauseOver() {
+    return pauseElapsed || driver.round().round().isPresent();
   }
 
   /** Closes the height because it was decided or block sync delivered its block. */

@@ -58,8 +58,8 @@ public final class Driver {
   /**
    * This node's participation in the height.
    *
-   * @param acting true if the node runs the rounds; false while it only collects messages after a
-   *     restart
+   * @param acting true if the node runs the rounds; false while it only collects messages, after a
+   *     restart or during the pause before the first round
    * @param awaitingValue the round for which a block has been requested but not yet built
    */
   public record Participation(boolean acting, Optional<Integer> awaitingValue) {}
@@ -128,7 +128,7 @@ public final class Driver {
       case PROPOSE -> round.step() == Step.PROPOSE;
       case PREVOTE -> round.step() == Step.PREVOTE;
       case PRECOMMIT -> round.step() != Step.DECIDED;
-      case REPAIR -> false;
+      case REPAIR, PAUSE -> false;
     };
   }
 
@@ -174,6 +174,18 @@ public final class Driver {
 
   public boolean knowsPolka(int of, Hash value) {
     return polka(of, value).isPresent();
+  }
+
+  /** Returns a polka for a block in any round, or empty if none is known. */
+  public Optional<PolkaCertificate> anyPolka() {
+    return polkas.values().stream()
+        .flatMap(List::stream)
+        .findFirst()
+        .or(
+            () ->
+                votes.quorums(VoteType.PREVOTE).stream()
+                    .findFirst()
+                    .flatMap(quorum -> polka(quorum.round(), quorum.value())));
   }
 
   /**

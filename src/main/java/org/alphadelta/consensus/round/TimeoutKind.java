@@ -4,14 +4,16 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * The kinds of consensus timer: Tendermint's propose, prevote and precommit timeouts, and REPAIR.
+ * The kinds of consensus timer: Tendermint's propose, prevote and precommit timeouts, and two more.
  * While a round is stalled, REPAIR makes the node resend its own messages and ask peers for theirs.
+ * PAUSE ends the minimum block interval with which a height begins (consensus rule 30).
  */
 public enum TimeoutKind implements Numbered {
   PROPOSE,
   PREVOTE,
   PRECOMMIT,
-  REPAIR;
+  REPAIR,
+  PAUSE;
 
   /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<TimeoutKind> TYPE =

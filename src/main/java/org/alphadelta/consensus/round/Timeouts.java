@@ -1,18 +1,23 @@
 package org.alphadelta.consensus.round;
 
 /**
- * The durations of the consensus timers. Each grows by {@code growthMillis} per round, so that
- * rounds eventually outlast any network delay (consensus rule 11).
+ * The durations of the consensus timers. Each timer of a round grows by {@code growthMillis} per
+ * round, so that rounds eventually outlast any network delay (consensus rule 11).
+ *
+ * @param proposeMillis the time that a proposer has. In round 0, this time includes the pause.
+ * @param pauseMillis the minimum block interval: how long a validator waits before round 0 of each
+ *     height (consensus rule 30). It is 0 for no pause, and less than {@code proposeMillis}.
  */
 public record Timeouts(
     long proposeMillis,
     long prevoteMillis,
     long precommitMillis,
     long repairMillis,
-    long growthMillis) {
+    long growthMillis,
+    long pauseMillis) {
   /**
-   * The maximum duration of a timer. After an hour without progress, operators must intervene
-   * anyway.
+   * The maximum duration of a round's timer. After an hour without progress, operators must
+   * intervene anyway.
    */
   public static final long MAX_MILLIS = 3_600_000;
 
@@ -27,17 +32,52 @@ public record Timeouts(
       throw new IllegalArgumentException(
           "every timeout and its growth per round must be at least 1 millisecond");
     }
+    if (pauseMillis < 0 || pauseMillis >= proposeMillis) {
+      throw new IllegalArgumentException(
+          "the pause must be at least 0 and shorter than the propose timeout, found "
+              + pauseMillis);
+    }
+  }
+
+  /** Creates the timeouts of a chain without a minimum block interval. */
+  public Timeouts(
+      long proposeMillis,
+      long prevoteMillis,
+      long precommitMillis,
+      long repairMillis,
+      long growthMillis) {
+    this(proposeMillis, prevoteMillis, precommitMillis, repairMillis, growthMillis, 0);
+  }
+
+  /**
+   * Returns these timeouts for a chain whose proposers wait before they propose. The propose
+   * timeout is extended by the longest such wait.
+   *
+   * @param leastMillis the minimum block interval, which every validator waits
+   * @param mostMillis the time after which a proposer stops waiting for a transaction
+   */
+  public Timeouts withBlockInterval(long leastMillis, long mostMillis) {
+    return new Timeouts(
+        proposeMillis + mostMillis,
+        prevoteMillis,
+        precommitMillis,
+        repairMillis,
+        growthMillis,
+        leastMillis);
   }
 
   /** Returns the duration of a timer of this kind in this round, in milliseconds. */
   public long millis(TimeoutKind kind, int round) {
-    long base =
-        switch (kind) {
-          case PROPOSE -> proposeMillis;
-          case PREVOTE -> prevoteMillis;
-          case PRECOMMIT -> precommitMillis;
-          case REPAIR -> repairMillis;
-        };
+    return switch (kind) {
+      case PAUSE -> pauseMillis;
+      case PROPOSE -> grown(round == 0 ? proposeMillis - pauseMillis : proposeMillis, round);
+      case PREVOTE -> grown(prevoteMillis, round);
+      case PRECOMMIT -> grown(precommitMillis, round);
+      case REPAIR -> grown(repairMillis, round);
+    };
+  }
+
+  private long grown(long base, int round) {
     long growth = Math.min(MAX_MILLIS, growthMillis) * Math.min(round, MAX_MILLIS);
     return Math.min(MAX_MILLIS, base + growth);
   }

@@ -27,9 +27,11 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.TermsBuilder;
+import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
@@ -343,6 +345,22 @@ class MempoolTest extends ActorSystemTest {
     assertThat(add(pay(3, 1))).isEqualTo("accepted");
     nanos.addAndGet(Mempool.CONGESTED_AFTER.multipliedBy(2).toNanos());
     assertThat(add(pay(3, 2))).as("the next block is late too").isEqualTo("mempool-full");
+  }
+
+  @Test
+  void aBlockIsNotLateDuringTheMinimumBlockInterval() {
+    chains.alphaBlock();
+    BlockContext next = chains.alpha.next(Optional.empty());
+    ChainParameters slow = new ChainParameters(2_000, 5, 20, 2, 100, 3, 1, 1_900, 0, 0);
+    BlockContext paused =
+        new BlockContext(next.chain(), slow, 0, next.committee(), next.height(), next.anchor());
+    mempool.tell(new Mempool.Advanced(chains.alpha.state(), paused, List.of()));
+    aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
+
+    nanos.addAndGet(Mempool.CONGESTED_AFTER.plusMillis(1_900).toNanos());
+    assertThat(add(pay(3, 0))).isEqualTo("accepted");
+    nanos.addAndGet(Duration.ofMillis(1).toNanos());
+    assertThat(add(pay(3, 1))).isEqualTo("mempool-full");
   }
 
   /** This happens on an observer whose transactions have reached no validator. */

@@ -30,6 +30,18 @@ class SimulationTest {
     assertThat(result.heights()).isEqualTo((long) SEEDS * HEIGHTS);
   }
 
+  /**
+   * Simulated proposers never wait for a transaction, as under constant traffic, and Byzantine
+   * validators ignore the pause. Seed 30 has a sole validator.
+   */
+  @Test
+  void noFaultOrHurryingValidatorMakesABlockFinalWithinTheMinimumInterval() {
+    Campaign.Seeds seeds = new Campaign.Seeds(30, 4, false, 1_800);
+    Campaign.Result result = new Campaign(seeds, 12, Engines.REAL, false, EventLog.NONE).run();
+    assertThat(result.bad()).isEmpty();
+    assertThat(result.heights()).isEqualTo(4L * 12);
+  }
+
   @Test
   void bothChainsSplitOnceAndNoValidatorSignsAboveItsTerminalMark() {
     Campaign.Result result =

@@ -54,6 +54,7 @@ public final class EngineStage {
   public final List<LogEntry> buffered = new ArrayList<>();
   final List<PublicKey> verified = new ArrayList<>();
   private final int self;
+  private final Timeouts timeouts;
   private long logHeight;
   private long height = 1;
   private Optional<SignRecord> record;
@@ -69,6 +70,11 @@ public final class EngineStage {
    *     key
    */
   public EngineStage(int validators, int self) {
+    this(validators, self, Timeouts.STANDARD);
+  }
+
+  EngineStage(int validators, int self, Timeouts timeouts) {
+    this.timeouts = timeouts;
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < validators; i++) {
       members.add(new Member(KeeperTraces.key("member " + i), Role.GOVERNOR));
@@ -83,7 +89,7 @@ public final class EngineStage {
 
   private Engine engine() {
     EngineConfig config =
-        new EngineConfig(CHAIN, Timeouts.STANDARD, (h, r, c) -> c.keys().get(r % c.size()));
+        new EngineConfig(CHAIN, timeouts, (h, r, c) -> c.keys().get(r % c.size()));
     return new Engine(
         config,
         new Engine.Storage(new Log(), new State()),

@@ -4,6 +4,7 @@ import static org.alphadelta.consensus.engine.HeightState.Phase.ACTING;
 import static org.alphadelta.consensus.engine.HeightState.Phase.CLOSED;
 import static org.alphadelta.consensus.engine.HeightState.Phase.EXCHANGING;
 import static org.alphadelta.consensus.engine.HeightState.Phase.OVERTAKEN;
+import static org.alphadelta.consensus.engine.HeightState.Phase.PAUSING;
 import static org.alphadelta.consensus.engine.HeightState.Phase.REPLAYING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -30,9 +31,15 @@ class HeightStateTest {
 
   @ParameterizedTest
   @EnumSource
-  void aHeightActsAfterTheReplayOrTheExchange(Phase phase) {
+  void aHeightPausesAfterTheReplayOrTheExchange(Phase phase) {
     boolean may = phase == REPLAYING || phase == EXCHANGING;
-    goes(phase, HeightState::act, may ? Optional.of(ACTING) : NOWHERE);
+    goes(phase, HeightState::pause, may ? Optional.of(PAUSING) : NOWHERE);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aHeightActsAfterThePauseOnly(Phase phase) {
+    goes(phase, HeightState::act, phase == PAUSING ? Optional.of(ACTING) : NOWHERE);
   }
 
   @ParameterizedTest
@@ -69,7 +76,11 @@ class HeightStateTest {
     switch (phase) {
       case REPLAYING -> {}
       case EXCHANGING -> height.exchange();
-      case ACTING -> height.act();
+      case PAUSING -> height.pause();
+      case ACTING -> {
+        height.pause();
+        height.act();
+      }
       case CLOSED -> height.close();
       case OVERTAKEN -> {
         height.exchange();

@@ -232,6 +232,21 @@ public enum SeededBugs {
       "28",
       "a key signs one height above its terminal mark",
       edit(SignRecord.class, "height > last)", "height > last + 1)")),
+  NO_PAUSE(
+      "30",
+      "validators vote before the minimum block interval has passed",
+      edit(HeightState.class, "return pauseElapsed ||", "return true ||")),
+  PROPOSAL_ENDS_PAUSE(
+      "30",
+      "only proposers keep the minimum block interval",
+      edit(
+          HeightState.class,
+          "return pauseElapsed ||",
+          "return pauseElapsed || !bodies.isEmpty() ||")),
+  POLKA_DOES_NOT_END_PAUSE(
+      "30",
+      "a slow validator pauses while the others decide",
+      edit(Engine.class, "height.driver.anyPolka()", "Optional.empty()")),
   NO_REPAIR(
       "liveness", "lost messages are never asked for", edit(Engine.class, "repair(height);", ""));
 

@@ -7,6 +7,7 @@ import static org.alphadelta.consensus.message.Stage.VALUE_A;
 import static org.alphadelta.consensus.message.Stage.VALUE_B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.alphadelta.consensus.message.Stage;
@@ -189,7 +190,7 @@ public class LineStories {
 
   @Test
   void rule11_timersGrowWithTheRoundUpToABound() {
-    for (TimeoutKind kind : TimeoutKind.values()) {
+    for (TimeoutKind kind : EnumSet.complementOf(EnumSet.of(TimeoutKind.PAUSE))) {
       long before = 0;
       for (int round = 0; round < 100; round++) {
         assertThat(Timeouts.STANDARD.millis(kind, round)).isGreaterThan(before);

@@ -332,6 +332,7 @@ public final class RoundTraces {
       case PREVOTE -> "PrevoteTimeout";
       case PRECOMMIT -> "PrecommitTimeout";
       case REPAIR -> "repair";
+      case PAUSE -> "pause";
     };
   }
 }

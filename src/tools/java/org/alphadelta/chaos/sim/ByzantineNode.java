@@ -64,7 +64,7 @@ final class ByzantineNode implements SimPeer {
     engine =
         Optional.of(
             new Engine(
-                world.config(),
+                world.config(index),
                 new Engine.Storage(ports, ports),
                 world.cache,
                 world.cache::names,

@@ -39,9 +39,13 @@ record Campaign(Seeds seeds, int heights, Engines engines, boolean split, EventL
 
   /**
    * A range of consecutive seeds. If {@code clustered} is set, each honest validator runs on
-   * several machines.
+   * several machines. {@code minBlockIntervalMillis} applies to Alpha, and is 0 for no minimum.
    */
-  record Seeds(long first, int count, boolean clustered) {}
+  record Seeds(long first, int count, boolean clustered, long minBlockIntervalMillis) {
+    Seeds(long first, int count, boolean clustered) {
+      this(first, count, clustered, 0);
+    }
+  }
 
   Campaign(long firstSeed, int seeds, int heights, Engines engines) {
     this(new Seeds(firstSeed, seeds, false), heights, engines, false, EventLog.NONE);
@@ -68,7 +72,9 @@ record Campaign(Seeds seeds, int heights, Engines engines, boolean split, EventL
 
   private Simulation.Outcome run(long seed, boolean caching, EventLog log) {
     SimulationPlan plan =
-        SimulationPlan.of(seed, split ? 1 : heights).onMachines(seeds.clustered());
+        SimulationPlan.of(seed, split ? 1 : heights)
+            .onMachines(seeds.clustered())
+            .withMinBlockInterval(seeds.minBlockIntervalMillis());
     return split
         ? SplitSimulation.run(SplitPlan.of(plan), caching, engines, log)
         : Simulation.run(plan, caching, engines, log);

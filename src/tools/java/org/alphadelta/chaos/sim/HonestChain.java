@@ -144,7 +144,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     world.observer.onRecovered(index, blocks, record.flatMap(SignRecord::last));
     Engine engine =
         world.engines.create(
-            world.config(),
+            world.config(index),
             new Engine.Storage(log, signState),
             world.cache,
             world.cache::names,
@@ -324,6 +324,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
 
   private void store(LedgerStep.Applied applied) {
     StoredBlock block = StoredBlock.of(applied.block());
+    world.checkBlockInterval(block.certificate().height());
     home.shared().share(world.chain, applied.block());
     home.append(block);
     world.note(index, () -> "stores block " + block.brief());

@@ -59,6 +59,9 @@ final class SimWorld {
   /** The virtual time before which no honest node starts consensus on this chain. */
   long opensAtMillis;
 
+  private long newestHeight;
+  private long newestAtMillis;
+
   /** Called with every consensus message as it leaves a node. */
   BiConsumer<PublicKey, ConsensusMessage> tap = (author, message) -> {};
 
@@ -188,8 +191,32 @@ final class SimWorld {
     return IntStream.range(0, plan.validators()).filter(other -> other != node);
   }
 
-  EngineConfig config() {
-    return new EngineConfig(chain, TIMEOUTS, Proposers.ROTATING);
+  /** Returns a node's engine configuration. Byzantine nodes ignore the minimum block interval. */
+  EngineConfig config(int node) {
+    long pause = byzantine(node) ? 0 : minBlockIntervalMillis();
+    return new EngineConfig(
+        chain, TIMEOUTS.withBlockInterval(pause, minBlockIntervalMillis()), Proposers.ROTATING);
+  }
+
+  private long minBlockIntervalMillis() {
+    return kind == ChainKind.ALPHA ? plan.minBlockIntervalMillis() : 0;
+  }
+
+  /**
+   * Called when an honest node stores a block. The first such call for a height must come at least
+   * the minimum block interval after the first call for the height before (consensus rule 30).
+   */
+  void checkBlockInterval(long height) {
+    if (height <= newestHeight) {
+      return;
+    }
+    long interval = time.now() - newestAtMillis;
+    if (interval < (height - newestHeight) * minBlockIntervalMillis()) {
+      observer.violation(
+          "block " + height + " was final only " + interval + " ms after block " + newestHeight);
+    }
+    newestHeight = height;
+    newestAtMillis = time.now();
   }
 
   void broadcast(int from, ConsensusMessage message) {

@@ -24,6 +24,9 @@ import picocli.CommandLine.Spec;
             + "produces the same run.",
     mixinStandardHelpOptions = true)
 public final class SimulateCommand implements Callable<Integer> {
+  /** A longer interval would be mistaken for a stalled chain. */
+  private static final long MAX_BLOCK_INTERVAL_MILLIS = 10_000;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(names = "--seeds", description = "Number of seeds to run (default ${DEFAULT-VALUE}).")
@@ -58,6 +61,14 @@ public final class SimulateCommand implements Callable<Integer> {
   private boolean cluster;
 
   @Option(
+      names = "--min-block-interval-ms",
+      paramLabel = "MS",
+      description =
+          "Minimum time between Alpha blocks, from 0 to 10000 (default ${DEFAULT-VALUE}). "
+              + "Byzantine validators ignore it, and a block that comes sooner is a violation.")
+  private long minBlockInterval;
+
+  @Option(
       names = "--log",
       paramLabel = "FILE",
       description =
@@ -69,6 +80,9 @@ public final class SimulateCommand implements Callable<Integer> {
   public Integer call() {
     if (seeds < 1 || heights < 1) {
       return refuse("--seeds and --heights must be at least 1.");
+    }
+    if (minBlockInterval < 0 || minBlockInterval > MAX_BLOCK_INTERVAL_MILLIS) {
+      return refuse("--min-block-interval-ms must be from 0 to " + MAX_BLOCK_INTERVAL_MILLIS + ".");
     }
     if (log.isPresent() && seed.isEmpty()) {
       return refuse("--log needs --seed, because the events of several seeds would be mixed.");
@@ -94,7 +108,8 @@ public final class SimulateCommand implements Callable<Integer> {
   private int run(EventLog events) {
     Campaign campaign =
         new Campaign(
-            new Campaign.Seeds(seed.orElse(firstSeed), seed.isPresent() ? 1 : seeds, cluster),
+            new Campaign.Seeds(
+                seed.orElse(firstSeed), seed.isPresent() ? 1 : seeds, cluster, minBlockInterval),
             heights,
             Engines.REAL,
             split,
@@ -118,6 +133,7 @@ public final class SimulateCommand implements Callable<Integer> {
                 + bad.seed()
                 + (split ? " --split" : " --heights " + heights)
                 + (cluster ? " --cluster" : "")
+                + (minBlockInterval > 0 ? " --min-block-interval-ms " + minBlockInterval : "")
                 + " (add --log FILE to record its events)");
   }
 

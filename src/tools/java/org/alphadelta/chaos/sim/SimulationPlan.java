@@ -7,6 +7,9 @@ import java.util.Random;
 /**
  * The scenario that a seed selects: the number of validators, the Byzantine behaviours, the fault
  * rates, and whether an honest validator is restored from an old backup.
+ *
+ * @param minBlockIntervalMillis the minimum interval between Alpha blocks, or 0 for none. Byzantine
+ *     validators ignore it.
  */
 public record SimulationPlan(
     long seed,
@@ -20,7 +23,8 @@ public record SimulationPlan(
     int crashPercent,
     int diskErrorPercent,
     boolean restores,
-    boolean clustered) {
+    boolean clustered,
+    long minBlockIntervalMillis) {
   private static final int[] SIZES = {4, 5, 6, 7, 10, 13};
 
   /** One in this many seeds has only one to three validators, all of them honest. */
@@ -92,7 +96,8 @@ public record SimulationPlan(
         random.nextInt(41),
         random.nextInt(4) == 0 ? 10 : 0,
         restores,
-        false);
+        false,
+        0);
   }
 
   private static SimulationPlan hiddenLockScenario(long seed, int heights) {
@@ -108,12 +113,13 @@ public record SimulationPlan(
         10,
         0,
         false,
-        false);
+        false,
+        0);
   }
 
   /** Returns this plan with only the first {@code most} Byzantine validators. */
   SimulationPlan withByzantine(int most) {
-    return changed(most, clustered);
+    return changed(most, clustered, minBlockIntervalMillis);
   }
 
   /**
@@ -121,10 +127,14 @@ public record SimulationPlan(
    * machines, and otherwise on one.
    */
   SimulationPlan onMachines(boolean several) {
-    return changed(byzantine.size(), several);
+    return changed(byzantine.size(), several, minBlockIntervalMillis);
   }
 
-  private SimulationPlan changed(int most, boolean several) {
+  SimulationPlan withMinBlockInterval(long millis) {
+    return changed(byzantine.size(), clustered, millis);
+  }
+
+  private SimulationPlan changed(int most, boolean several, long intervalMillis) {
     return new SimulationPlan(
         seed,
         heights,
@@ -137,7 +147,8 @@ public record SimulationPlan(
         crashPercent,
         diskErrorPercent,
         restores,
-        several);
+        several,
+        intervalMillis);
   }
 
   private static int size(long seed) {
