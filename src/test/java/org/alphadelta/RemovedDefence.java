@@ -206,11 +206,166 @@ enum RemovedDefence {
       "actor.genesis.DishonestStatePeerTest#aCertifiedSnapshotThatMisplacesChunksGivesWayToALowerOne",
       edit("actor.genesis.SnapshotSearch", "download.mismatch(part, chunk)", "Optional.empty()")),
 
-// Proofs and certificates
+  // Proofs and certificates
 
-// Proposals
+  // Proposals
 
-;
+  PROPOSAL_CAN_PASS(
+      "governance.ProposalRulesTest",
+      edit("governance.ProposalRules", "if (!rule.ok())", "if (false)")),
+
+  PROPOSAL_NEEDS_A_GOVERNOR(
+      "governance.ProposalRulesTest",
+      edit("governance.ProposalRules", "if (terms.minGovernorValidators() < 1)", "if (false)")),
+
+  PROPOSAL_KEYS_ARE_VALID(
+      "governance.ProposalRulesTest",
+      edit("governance.ProposalRules", "key -> !Ed25519.isValid(key)", "key -> false")),
+
+  PROPOSAL_DELTA_CAN_START(
+      "governance.ProposalRulesTest",
+      edit(
+          "governance.ProposalRules",
+          "return terms.deltaMinAlphaBlocks() > MAX_DELTA_MIN_ALPHA_BLOCKS",
+          "return false")),
+
+  PROPOSAL_ALPHA_HEADER(
+      "governance.ProposalRulesTest",
+      edit("governance.ProposalRules", ".or(() -> checkAlphaHeader(terms, source))", "")),
+
+  PROPOSAL_DELTA_HEADER(
+      "governance.ProposalRulesTest",
+      edit("governance.ProposalRules", ".or(() -> checkDeltaHeader(terms, source))", "")),
+
+  PROPOSAL_ACTIVATION_HEIGHT(
+      "governance.ProposalRulesTest",
+      edit(
+          "governance.ProposalRules",
+          "if (activation < earliest || activation > latest)",
+          "if (false)")),
+
+  PROPOSAL_HEIGHT_OVERFLOW(
+      "governance.ProposalRulesTest",
+      edit(
+          "governance.ProposalRules",
+          "Math.addExact(created, parameters.horizon())",
+          "created + parameters.horizon()")),
+
+  PROPOSAL_SIZE(
+      "governance.ProposalRulesTest",
+      edit(
+          "governance.ProposalTerms",
+          "\"proposal terms\", Committee.MAX_BYTES",
+          "\"proposal terms\", Integer.MAX_VALUE")),
+
+  PROPOSAL_TARGET_IS_CHECKED(
+      "governance.ProposalRulesTest",
+      edit(
+          "governance.ProposalRules",
+          "if (!Progression.allows(",
+          "if (false && !Progression.allows(")),
+
+  PROPOSAL_TARGET_TABLE(
+      "governance.ProgressionTest",
+      edit("governance.Progression", "&& source != NetworkId.MAINNET", "")),
+
+  PROPOSER_IS_A_MEMBER(
+      "governance.ProposalRulesTest",
+      edit("governance.Governance", "if (!context.committee().contains(proposer))", "if (false)")),
+
+  ONE_OPEN_PROPOSAL(
+      "governance.ProposalRulesTest",
+      edit("governance.Governance", "if (open.isPresent())", "if (false)")),
+
+  RESUBMISSION_PAUSE(
+      "governance.ProposalRulesTest",
+      edit("governance.Governance", "context.height() - closed < pause", "false")),
+
+  GOVERNORS_APPROVE(
+      "governance.ApprovalTest",
+      edit("governance.Approval", "\"governors_yes\", needed(governors)", "\"governors_yes\", 0")),
+
+  YES_NEEDS_THE_ALPHA_FILE(
+      "governance.GovernorStateTest",
+      edit(
+          "governance.GovernorState",
+          "if (!pinned.containsKey(terms.alphaParams()))",
+          "if (false)")),
+
+  YES_NEEDS_THE_DELTA_FILE(
+      "governance.GovernorStateTest",
+      edit(
+          "governance.GovernorState",
+          "if (!pinned.containsKey(terms.deltaParams()))",
+          "if (false)")),
+
+  YES_NEEDS_THE_ALPHA_HASH(
+      "governance.GovernorStateTest",
+      edit(
+          "governance.GovernorState",
+          "return alpha.equals(terms.alphaExpectedHash()) &&",
+          "return")),
+
+  YES_NEEDS_THE_DELTA_HASH(
+      "governance.GovernorStateTest",
+      edit("governance.GovernorState", "&& delta.equals(terms.deltaExpectedHash())", "")),
+
+  TALLY_IS_RECOMPUTED(
+      "inspect.verify.JournalVerifierTest#locatesImpossibleEvents",
+      edit(
+          "inspect.verify.GovernorCheck",
+          "e.governors().equals(governors) && e.publics().equals(publics)",
+          "true")),
+
+  OTHER_PROPOSALS_LAPSE(
+      "governance.GovernanceTest",
+      edit(
+          "governance.Governance",
+          "after = after.closed(proposal, ProposalStatus.LAPSED, height);",
+          "")),
+
+  NO_PROPOSAL_AFTER_APPROVAL(
+      "governance.GovernanceTest",
+      edit("governance.Governance", "if (approved.isPresent())", "if (false)")),
+
+  VOTE_CHANGE_LIMIT(
+      "governance.GovernanceTest",
+      edit("governance.Governance", "before.changes() >= CastBallot.MAX_CHANGES", "false")),
+
+  REPEATED_VOTE(
+      "governance.GovernanceTest",
+      edit("governance.Governance", "if (before.ballot() == ballot)", "if (false)")),
+
+  REPEATED_READINESS(
+      "governance.GovernanceTest",
+      edit("governance.Governance", "if (before.isPresent())", "if (false)")),
+
+  REFUSED_VOTE_IS_NOT_RESENT(
+      "governance.GovernorStateTest",
+      edit(
+          "governance.GovernorState",
+          "Governance.checkChange(cast, v.ballot())",
+          "Optional.of(cast).filter(c -> c.ballot() == v.ballot())")),
+
+  FEE_IN_BLOCKS(
+      "ledger.FeesTest",
+      edit("ledger.WorkingState", "transfer.memo().length(), existing.isEmpty()", "0, false")),
+
+  FEE_IN_THE_MEMPOOL(
+      "ledger.FeesTest",
+      edit("ledger.pool.TransactionPool", "transfer.memo().length(), newAccount", "0, false")),
+
+  CLOSED_PROPOSALS_ARE_SKIPPED(
+      "ledger.ClosedProposalsTest",
+      edit(
+          "governance.GovernanceState",
+          "for (Closing closing : closedSince(earlier))",
+          "for (Closing closing : closedSince(EMPTY))")),
+
+  CLOSED_PROPOSALS_ARE_PAGED(
+      "api.routes.GovernanceRoutesTest",
+      edit("api.routes.GovernanceRoutes", ".limit(MAX_CLOSED)", "")),
+  ;
 
   private final String test;
   private final List<SourceEdit> edits;

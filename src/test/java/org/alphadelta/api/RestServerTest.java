@@ -67,6 +67,7 @@ class RestServerTest {
     "/network/program/credits.alpha/mapping/account/ZERO, 404, unknown-key",
     "/network/genesis?chain=gamma, 400, unknown-chain",
     "/network/genesis?color=red, 400, unknown-query",
+    "/v1/proposals?skip=-1, 400, malformed-skip",
     "/v1/proposals/12, 400, malformed-proposal",
     "/v1/proposals/ZERO/tally, 404, unknown-proposal",
     "/v1/upgrades/ZERO, 404, unknown-upgrade",

@@ -99,6 +99,13 @@ class GovernorStateTest {
   }
 
   @Test
+  void theDeltaFileAloneIsNotEnoughForAYes() {
+    observe();
+    take(state.decide(new GovernorCommand.PinParameters(CHAIN, terms.deltaParams(), 9)));
+    assertThat(code(decideVote(Ballot.YES))).isEqualTo("parameters-not-pinned");
+  }
+
+  @Test
   void aYesJournalsTheGenesisOfThisBuildWhereAnEarlierOneComputedAnother() {
     observe();
     pinAndRebuild(id, id);

@@ -70,11 +70,14 @@ public final class GovernanceRoutes {
 
   private CompletionStage<Answer> proposals(Call call) {
     long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
-    return client.chain(call, ChainKind.ALPHA, view -> Answer.ok(proposals(view, skip)));
+    return client.chain(
+        call,
+        ChainKind.ALPHA,
+        view -> Answer.ok(page(view.state().governance(), view.height(), skip)));
   }
 
-  private static ProposalsJson proposals(LedgerView view, long skip) {
-    GovernanceState state = view.state().governance();
+  /** Returns the page of proposals that leaves out the {@code skip} most recently closed ones. */
+  static ProposalsJson page(GovernanceState state, long height, long skip) {
     SortedMap<Hash, Proposal> page = new TreeMap<>();
     if (skip == 0) {
       state.open().forEach(open -> page.put(open.id(), open));
@@ -85,9 +88,9 @@ public final class GovernanceRoutes {
         .skip(skip)
         .limit(MAX_CLOSED)
         .map(Closing::proposal)
-        .forEach(id -> page.put(id, proposal(view, id)));
+        .forEach(id -> page.put(id, state.proposal(id).orElseThrow()));
     Optional<Long> next = Optional.of(skip + MAX_CLOSED).filter(n -> n < state.closures().size());
-    return new ProposalsJson(view.height(), Json.list(page.values(), ProposalJson::of), next);
+    return new ProposalsJson(height, Json.list(page.values(), ProposalJson::of), next);
   }
 
   /**
