@@ -16,6 +16,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.governance.CastBallot;
 
 /**
  * Renders a journal event as JSON, with one field per Java record component. Bytes, hashes, keys
@@ -44,6 +45,7 @@ public final class EventJson {
       case Boolean truth -> JSON.booleanNode(truth);
       case Optional<?> optional -> optional.map(EventJson::of).orElse(JSON.nullNode());
       case Iterable<?> list -> array(list);
+      case CastBallot cast -> object(cast).without("changes"); // the journal does not record it
       case Record record -> object(record);
       default -> JSON.textNode(value.toString());
     };
