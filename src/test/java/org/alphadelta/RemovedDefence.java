@@ -90,7 +90,7 @@ enum RemovedDefence {
           "if (true) { return Optional.empty();")),
   GENESIS_PARAMETERS_FROM_PEERS(
       "actor.genesis.GenesisStoreTest#aLyingPeersParametersAreNotStoredAndAnHonestPeersAre",
-      edit("actor.genesis.ParameterFetches", "answer.cid().names(answer.content())", "true")),
+      edit("actor.genesis.GenesisStore", "answer.cid().names(answer.content())", "true")),
   GENESIS_PARAMETERS_FROM_DISK(
       "store.disk.CachesTest#parametersAreFoundByTheirContentIdAndCheckedOnEveryRead",
       edit("store.genesis.ParameterStore", "if (cid.names(content))", "if (true)")),
@@ -365,6 +365,52 @@ enum RemovedDefence {
   CLOSED_PROPOSALS_ARE_PAGED(
       "api.routes.GovernanceRoutesTest",
       edit("api.routes.GovernanceRoutes", ".limit(MAX_CLOSED)", "")),
+
+  PROPOSAL_CHUNKS_ON_ARRIVAL(
+      "actor.genesis.ProposalFilesIT#aTreeOfJunkEndsAtItsFirstChunkAndLeavesNothing",
+      edit(
+          "actor.genesis.AccountsDownload",
+          "newCheck().add(chunk)",
+          "Optional.<Rejection>empty()")),
+  PROPOSAL_DECLARED_SIZE(
+      "actor.genesis.ProposalFilesIT#aTreeWithMoreAccountsThanDeclaredEndsAtTheDeclaredSize",
+      edit("actor.genesis.AccountsDownload", "treeBytes > allowedBytes()", "false")),
+  PROPOSAL_OUTLINE_WIDTH(
+      "actor.genesis.ProposalFilesIT#aWideOutlineIsNotStoredAndAFalseCountDoesNotBlockTheTrueOne",
+      edit("actor.genesis.AccountsDownload", "SPARE_PARTS = 64", "SPARE_PARTS = 64_000")),
+  PROPOSAL_NO_SHARED_SLOTS(
+      "actor.genesis.ProposalFilesIT#treesThatNobodyHasDoNotDelayAnotherProposal",
+      edit(
+          "actor.genesis.StateFetcher",
+          "first.values().forEach(this::start);",
+          "first.values().stream().limit(Math.max(0, 8 - downloads.size())).forEach(this::start);")),
+  PROPOSAL_DOWNLOADS_CANCELLED(
+      "actor.genesis.ProposalFilesIT#aClosedProposalCausesNoMoreRequests",
+      edit("actor.genesis.StateFetcher", "forProposals.clear();", "")),
+  PROPOSAL_DISK_BUDGET(
+      "actor.genesis.ProposalFilesIT#accountsBeyondTheBudgetAreRequestedOnlyAfterAYes",
+      edit("actor.ProposalBudget", "needed <= mib", "true")),
+  PROPOSAL_TREES_DELETED(
+      "actor.genesis.ProposalFilesIT#theFilesOfAProposalThatClosedWhileTheNodeWasDownAreDeleted",
+      edit("actor.genesis.StateFetcher", "files.markFetched(named.root());", "")),
+  PROPOSAL_FILES_DELETED(
+      "actor.genesis.ProposalFilesIT#theFilesOfAProposalThatClosedWhileTheNodeWasDownAreDeleted",
+      edit("actor.genesis.ProposalFiles", "files.discard(cid);", "")),
+  PROPOSAL_HEAP(
+      "actor.governance.GovernorTest#doesNotBuildAGenesisThatIsTooLargeForTheHeap",
+      edit("actor.governance.FollowUpEvents", "if (tooLarge.isPresent())", "if (false)")),
+  PROPOSAL_TRUE_REFUSAL(
+      "actor.governance.GovernorTest#aRefusedYesAndAWarningGiveTheObstacleThatTheStoreReports",
+      edit("actor.governance.Governor", "return unprepared ?", "return false ?")),
+  PROPOSAL_FILE_LIMIT(
+      "actor.genesis.GenesisStoreTest#aParameterFileOverTheCapIsRefused",
+      edit("actor.genesis.ProposalFiles", "content.length() > Limits.PARAMETERS_BYTES", "false")),
+  PROPOSAL_YES_NEEDS_REBUILD(
+      "governance.GovernorStateTest",
+      edit("governance.GovernorState", "if (unprepared.isPresent())", "if (false)")),
+  PROPOSAL_CLOSED_FORGOTTEN(
+      "governance.GovernorStateTest",
+      edit("governance.GovernorState", "pinned.minusAll(unused)", "pinned")),
   ;
 
   private final String test;

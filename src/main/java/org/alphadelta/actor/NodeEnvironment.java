@@ -16,6 +16,7 @@ import org.alphadelta.store.disk.HomeLayout;
  * @param validator the validator key, or empty if this node is not a validator
  * @param pins the operator's trust settings: the network to join and the validators that may vouch
  *     for its genesis
+ * @param budget limits the resources that an upgrade proposal may use
  */
 public record NodeEnvironment(
     Disk disk,
@@ -23,7 +24,8 @@ public record NodeEnvironment(
     SignatureVerifier verifier,
     SignatureChecks checks,
     Optional<Signer> validator,
-    Pins pins) {
+    Pins pins,
+    ProposalBudget budget) {
 
   public NodeEnvironment(
       Disk disk,
@@ -37,6 +39,11 @@ public record NodeEnvironment(
         verifier,
         new SignatureChecks(verifier, MonotonicClock.system()),
         validator,
-        pins);
+        pins,
+        ProposalBudget.STANDARD);
+  }
+
+  public NodeEnvironment with(ProposalBudget other) {
+    return new NodeEnvironment(disk, home, verifier, checks, validator, pins, other);
   }
 }

@@ -20,6 +20,7 @@ import java.util.function.Function;
 import org.alphadelta.actor.AnchorWriter;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainSettings;
@@ -305,7 +306,13 @@ final class NodeProcess {
   }
 
   private NodeSetup setup(PeerSettings peers, List<String> recovered) {
-    NodeEnvironment environment = new NodeEnvironment(disk, home, verifier, validator, pins);
+    ProposalBudget budget =
+        new ProposalBudget(
+            config.settings().get(ConfigKeys.PROPOSAL_MIB),
+            Runtime.getRuntime().maxMemory(),
+            freeSpace::warning);
+    NodeEnvironment environment =
+        new NodeEnvironment(disk, home, verifier, validator, pins).with(budget);
     Journaling journaling = new Journaling(context.codecs(), clock, anchor, states);
     return new NodeSetup(
         environment,

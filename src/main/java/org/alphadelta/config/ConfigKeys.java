@@ -171,6 +171,15 @@ public final class ConfigKeys {
           ValueFormat.integer(32, 100_000_000),
           "Free disk space, in MiB, below which the status, the log and the metrics "
               + "show a warning. The node stops below 32 MiB.");
+  public static final int STANDARD_PROPOSAL_MIB = 256;
+  public static final Setting<Integer> PROPOSAL_MIB =
+      Setting.of(
+          "adn.governance.proposal-mib",
+          Integer.toString(STANDARD_PROPOSAL_MIB),
+          ValueFormat.integer(4, 100_000_000),
+          "Disk space, in MiB, for the files of one open upgrade proposal. Each account "
+              + "counts as 128 bytes. The node does not download the accounts of a larger "
+              + "proposal, and cannot vote Yes on it.");
   public static final Setting<Boolean> JOURNAL_NATIVE =
       Setting.of(
           "adn.journal.native",
@@ -229,6 +238,7 @@ public final class ConfigKeys {
           KEPT_BLOCKS,
           SNAPSHOT_HEIGHTS,
           DISK_WARN,
+          PROPOSAL_MIB,
           JOURNAL_NATIVE,
           JOURNAL_SNAPSHOT_EVENTS);
 

@@ -42,13 +42,13 @@ public final class AccountsCheck {
       Address.parse(network, entry.key().utf8());
     } catch (IllegalArgumentException e) {
       return impossible(
-          "account " + count + " with an invalid address (" + e.getMessage() + ")",
+          "an account with an invalid address of " + entry.key().length() + " bytes",
           "an address of " + network);
     }
     if (!(Account.CODEC.decode(entry.value()) instanceof Decoded.Ok<Account>(Account account))
         || account.nextSequence() != 0) {
       return impossible(
-          "account " + entry.key().utf8() + " with value " + entry.value(),
+          "account " + entry.key().utf8() + " with a value of " + entry.value().length() + " bytes",
           "a balance with sequence number 0");
     }
     if (account.balance() > Long.MAX_VALUE - supply) {
@@ -66,6 +66,11 @@ public final class AccountsCheck {
     return count == expected.count()
         ? Optional.empty()
         : impossible(count + " accounts", expected.toString());
+  }
+
+  /** Returns the rejection of a tree that has more accounts than the genesis declares. */
+  public Optional<Rejection> tooMany() {
+    return impossible("more than " + expected.count() + " accounts", expected.toString());
   }
 
   private static Optional<Rejection> impossible(String found, String wanted) {

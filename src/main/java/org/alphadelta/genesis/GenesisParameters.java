@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -36,7 +37,13 @@ public record GenesisParameters(
     List<GenesisAccount> accounts,
     Optional<AccountsRoot> stored)
     implements Canonical {
-  /** The maximum number of accounts that a parameter file can list. */
+  /**
+   * The maximum size in bytes of a parameter file that adn writes, stores or exchanges. It is also
+   * the largest block that IPFS exchanges, and holds about 50,000 accounts.
+   */
+  public static final int MAX_FILE_BYTES = 2 << 20;
+
+  /** The maximum number of accounts that a genesis can list. */
   public static final int MAX_ACCOUNTS = 200_000;
 
   public static final Codec<GenesisParameters> CODEC =
@@ -102,6 +109,16 @@ public record GenesisParameters(
     Optional<AccountsRoot> root = Optional.of(others);
     return new GenesisParameters(
         network, generation, kind, chain, deltaMinAlphaBlocks, committee, List.of(), root);
+  }
+
+  /** Returns the refusal of a parameter file of this size, which is above the limit. */
+  public static Rejection tooLarge(long bytes) {
+    return Rejection.of(
+        "parameters-too-large",
+        lenientFormat(
+            "The parameter file has %s bytes, and the limit is %s (2 MiB). Give the accounts to"
+                + " 'adn genesis create --accounts FILE', which puts only their root in the file.",
+            bytes, MAX_FILE_BYTES));
   }
 
   public Cid cid() {

@@ -13,9 +13,9 @@ import org.alphadelta.governance.GovernorEvent.VoteRecorded;
 
 /**
  * Converts a {@link GovernorState} back into events that rebuild it: one for each proposal, vote,
- * readiness report, closing of a proposal, and stored parameter file. Two event fields get
- * placeholder values because the state does not keep them: a voter's role, and the chain that a
- * parameter file was stored for.
+ * readiness report, closing of a proposal, and stored parameter file. Three event fields get
+ * placeholder values because the state does not keep them: a voter's role, the status of a proposal
+ * that closed without approval, and the chain that a parameter file was stored for.
  */
 final class CompactedEvents {
   private static final Hash NO_CHAIN = Hash.of(new byte[Hash.LENGTH]);
@@ -38,6 +38,14 @@ final class CompactedEvents {
           .map(end -> new StatusRecorded(chain, proposal.id(), end.height(), proposal.status()))
           .ifPresent(events);
     }
+    state
+        .closures()
+        .forEach(
+            (id, end) -> {
+              if (state.proposal(id).isEmpty()) {
+                events.add(new StatusRecorded(chain, id, end.height(), ProposalStatus.REJECTED));
+              }
+            });
     state
         .votes()
         .forEach(

@@ -20,7 +20,7 @@ final class GovernanceDiff {
   private final GovernanceState known;
   private final Observe now;
 
-  /** The proposals that the journal does not record as closed, or that are still open on chain. */
+  /** The proposals that the journal does not record as closed. */
   private final Collection<Proposal> changed;
 
   private final List<GovernorEvent> events = new ArrayList<>();
@@ -28,7 +28,10 @@ final class GovernanceDiff {
   private GovernanceDiff(GovernanceState known, Observe now) {
     this.known = known;
     this.now = now;
-    this.changed = now.state().changedSince(known);
+    this.changed =
+        now.state().changedSince(known).stream()
+            .filter(p -> known.closure(p.id()).isEmpty())
+            .toList();
   }
 
   static List<GovernorEvent> since(GovernanceState known, Observe now) {
@@ -56,7 +59,6 @@ final class GovernanceDiff {
   private void votes() {
     changed.stream()
         .flatMap(p -> now.state().votesOn(p.id()).entrySet().stream())
-        .filter(e -> known.closure(e.getKey().proposal()).isEmpty())
         .filter(e -> !e.getValue().recorded().equals(known.votes().get(e.getKey())))
         .sorted(Comparator.comparingLong(e -> e.getValue().height()))
         .forEach(
@@ -73,7 +75,6 @@ final class GovernanceDiff {
   private void readiness() {
     changed.stream()
         .flatMap(p -> now.state().readinessOn(p.id()).entrySet().stream())
-        .filter(e -> known.closure(e.getKey().proposal()).isEmpty())
         .filter(e -> !e.getValue().equals(known.readiness().get(e.getKey())))
         .sorted(Comparator.comparingLong(e -> e.getValue().height()))
         .forEach(

@@ -28,6 +28,9 @@ public final class GovernanceRejections {
   public static final String FROZEN = "readiness-frozen";
   public static final String ALREADY_ATTESTED = "already-attested";
   public static final String PARAMETERS_NOT_PINNED = "parameters-not-pinned";
+  public static final String ACCOUNTS_MISSING = "accounts-missing";
+  public static final String OVER_BUDGET = "proposal-over-budget";
+  public static final String UNUSABLE = "proposal-unusable";
   public static final String GENESIS_NOT_REBUILT = "genesis-not-rebuilt";
   public static final String ALREADY_DECIDED = "already-decided";
 
@@ -228,8 +231,25 @@ public final class GovernanceRejections {
         PARAMETERS_NOT_PINNED,
         lenientFormat(
             "This node has no copy of the %s parameter file %s. It requests the file from its"
-                + " peers; vote again once it has arrived.",
+                + " peers; vote again once it has arrived. A file above 2 MiB never arrives.",
             kind, cid));
+  }
+
+  /** Returns the refusal of a Yes while the proposal's {@code accounts} are being downloaded. */
+  public static Rejection accountsMissing(String accounts) {
+    return Rejection.of(
+        ACCOUNTS_MISSING,
+        lenientFormat(
+            "This node has the parameter files, but not yet the %s that they name. It requests"
+                + " the accounts from its peers; vote again once they have arrived.",
+            accounts));
+  }
+
+  /** Returns the refusal of a Yes on a proposal whose files can never yield a genesis. */
+  public static Rejection unusable(String why) {
+    return Rejection.of(
+        UNUSABLE,
+        "No genesis can be built from the proposal. " + why + ". Its proposer should withdraw it.");
   }
 
   static Rejection genesisNotRebuilt(Hash proposal) {

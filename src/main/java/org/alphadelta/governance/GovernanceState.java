@@ -207,14 +207,17 @@ public final class GovernanceState {
     return new GovernanceState(proposals, votes, readiness.plus(key, attested), closures, index);
   }
 
-  /** Returns this state without the votes and readiness reports of an upgrade proposal. */
-  GovernanceState withoutVotes(Hash proposal) {
+  /**
+   * Returns this state with nothing left of a proposal but its closing height. Only a node's own
+   * record of the chain ({@link GovernorState}) forgets proposals.
+   */
+  GovernanceState forgotten(Hash proposal, long height) {
     return new GovernanceState(
-        proposals,
+        proposals.minus(proposal),
         votes.minusAll(votesOn(proposal).keySet()),
         readiness.minusAll(readinessOn(proposal).keySet()),
-        closures,
-        index);
+        closures.plus(proposal, new Closure(height)),
+        index.without(proposal));
   }
 
   /** Returns this state with the proposal closed at {@code height} in the given status. */

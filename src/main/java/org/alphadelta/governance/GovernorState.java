@@ -24,8 +24,8 @@ import org.pcollections.TreePMap;
  * proposals and votes observed on each chain, and this validator's own decisions.
  *
  * <p>Only differences between the chain and this state become new events, so a repeated block or a
- * restart never produces an event twice. Votes on proposals that closed without approval are
- * dropped.
+ * restart never produces an event twice. Of a proposal that closed without approval, only the id
+ * and the closing height are kept, so that it barely adds to a snapshot or to the start-up time.
  *
  * <p>This validator can take these steps on an upgrade proposal:
  *
@@ -68,6 +68,22 @@ public final class GovernorState {
 
   public SortedMap<Cid, Long> pinned() {
     return pinned;
+  }
+
+  /** Returns the open and the approved proposals of all chains. Only they need their files. */
+  public List<Proposal> openOrApproved() {
+    return chains.values().stream()
+        .flatMap(chain -> Stream.concat(chain.open().stream(), chain.approved().stream()))
+        .toList();
+  }
+
+  /** Returns whether this validator has decided on a Yes, or a chain holds its Yes. */
+  public boolean hasVotedYes(Hash proposal, PublicKey self) {
+    return Stream.concat(
+            ownVote(proposal).map(VoteCast::ballot).stream(),
+            chains.values().stream()
+                .flatMap(chain -> chain.vote(proposal, self).map(CastBallot::ballot).stream()))
+        .anyMatch(Ballot.YES::equals);
   }
 
   public Optional<GenesisRebuilt> rebuilt(Hash proposal) {
@@ -118,7 +134,8 @@ public final class GovernorState {
       case GovernorEvent.TallyRecorded e ->
           seen(chain, recounted(chain, e.proposal(), e.governors(), e.publics()));
       case GovernorEvent.StatusRecorded e ->
-          seen(chain, closed(chain, e.proposal(), e.status(), e.height()));
+          seen(chain, closed(chain, e.proposal(), e.status(), e.height()))
+              .released(e, journaled(chain));
       case ParametersPinned e ->
           new GovernorState(chains, pinned.plus(e.cid(), e.size()), rebuilt, votes, attested);
       case GenesisRebuilt e ->
@@ -297,9 +314,22 @@ public final class GovernorState {
 
   private GovernanceState closed(Hash chain, Hash id, ProposalStatus status, long height) {
     GovernanceState state = journaled(chain);
-    GovernanceState end =
-        state.proposal(id).map(p -> state.closed(p, status, height)).orElse(state);
-    return status == ProposalStatus.APPROVED ? end : end.withoutVotes(id);
+    return status == ProposalStatus.APPROVED
+        ? state.proposal(id).map(p -> state.closed(p, status, height)).orElse(state)
+        : state.forgotten(id, height);
+  }
+
+  /** Returns this state without the facts that only a closed, unapproved proposal needed. */
+  private GovernorState released(GovernorEvent.StatusRecorded end, GovernanceState before) {
+    if (end.status() == ProposalStatus.APPROVED) {
+      return this;
+    }
+    Hash id = end.proposal();
+    List<Cid> unused = new ArrayList<>();
+    before.proposal(id).ifPresent(closed -> unused.addAll(closed.terms().parameterFiles()));
+    openOrApproved().forEach(other -> unused.removeAll(other.terms().parameterFiles()));
+    return new GovernorState(
+        chains, pinned.minusAll(unused), rebuilt.minus(id), votes.minus(id), attested.minus(id));
   }
 
   private GovernorState seen(Hash chain, GovernanceState state) {

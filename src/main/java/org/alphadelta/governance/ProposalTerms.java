@@ -2,6 +2,7 @@ package org.alphadelta.governance;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -78,6 +79,11 @@ public record ProposalTerms(
         "the generation, heights and minimums of a proposal must not be negative; its activation"
             + " height is %s",
         activationHeight);
+  }
+
+  /** Returns the content ids of Alpha's and Delta's parameter file. */
+  public List<Cid> parameterFiles() {
+    return List.of(alphaParams, deltaParams);
   }
 
   /**

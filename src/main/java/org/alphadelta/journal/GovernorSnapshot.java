@@ -24,7 +24,7 @@ public record GovernorSnapshot(
    * of this stream. Increase the number in the stream's name whenever a code change makes the same
    * events produce a different state. Old snapshots are then discarded.
    */
-  private static final LinkChain STATE = LinkChain.start("state-1");
+  private static final LinkChain STATE = LinkChain.start("state-2");
 
   private static final EventCodecs CODECS = NodeEvents.codecs();
 

@@ -6,6 +6,7 @@ import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.Block;
@@ -71,7 +72,7 @@ public final class Limits {
   /** The maximum encoded size of one upgrade certificate. */
   public static final int UPGRADE_CERTIFICATE_BYTES = UpgradeCertificate.MAX_BYTES;
 
-  public static final int PARAMETERS_BYTES = 8 * MIB;
+  public static final int PARAMETERS_BYTES = GenesisParameters.MAX_FILE_BYTES;
 
   /** The maximum encoded size of a consensus proposal with its block body and polka certificate. */
   public static final int PROPOSAL_MESSAGE_BYTES = ConsensusMessage.MAX_PROPOSAL_BYTES;

@@ -55,7 +55,7 @@ class GovernorStateTest {
     assertThat(observe()).isEmpty();
     assertThat(state.journaled(CHAIN))
         .as("nothing follows from the votes on a rejected proposal")
-        .isEqualTo(polls.state.withoutVotes(id));
+        .isEqualTo(polls.state.forgotten(id, 100));
   }
 
   @Test
@@ -197,6 +197,24 @@ class GovernorStateTest {
     assertThat(state.readinessToSend(CHAIN, polls.state, v(2), 11, 5)).hasSize(1);
     polls.attest(v(2), id);
     assertThat(state.readinessToSend(CHAIN, polls.state, v(2), 11, 5)).isEmpty();
+  }
+
+  @Test
+  void aClosedProposalLeavesOnlyItsClosingHeight() {
+    GovernanceState whileOpen = polls.state;
+    observe();
+    prepare();
+    polls.at(100).close();
+    observe();
+
+    assertThat(state.pinned()).isEmpty();
+    assertThat(state.rebuilt(id)).isEmpty();
+    assertThat(state.compacted()).singleElement().isInstanceOf(GovernorEvent.StatusRecorded.class);
+    state = GovernorState.EMPTY.after(state.compacted().findFirst().orElseThrow());
+    assertThat(observe()).isEmpty();
+    assertThat(state.decide(new GovernorCommand.Observe(CHAIN, 11, whileOpen, C)))
+        .as("a chain that is behind the journal")
+        .isEqualTo(new GovernorDecision.Decided(List.of()));
   }
 
   @Test

@@ -187,6 +187,7 @@ class PreflightTest {
     assertThat(
             new GenesisRebuild(environment.disk(), environment.home())
                 .rebuild(WORLD.sourceId().alpha(), terms)
+                .pair()
                 .isPresent())
         .as("rebuilt for a Yes")
         .isEqualTo(answer == Answer.OK);

@@ -139,9 +139,12 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     try {
       PairSnapshot snapshot = new PairSnapshot(snapshot(alpha), snapshot(delta));
       files.prepare(pair, snapshot);
-      write(alpha.state());
-      write(delta.state());
-      files.offer(pair, snapshot);
+      StateFiles.writing(
+          () -> {
+            write(alpha.state());
+            write(delta.state());
+            files.offer(pair, snapshot);
+          });
       getContext()
           .getLog()
           .info("snapshot written: alpha {}, delta {}", alpha.height(), delta.height());

@@ -17,7 +17,7 @@ import org.alphadelta.wire.PeerMessage;
 
 /**
  * Keeps the {@link GenesisStore}'s peer connections. It gossips attestations over them, and sends
- * the store's requests for certificates and parameter files.
+ * the store's requests for certificates.
  */
 final class GenesisGossip {
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
@@ -97,10 +97,6 @@ final class GenesisGossip {
             of -> !of.inbound() || of.validator().filter(source.committee()::contains).isPresent())
         .forEach(
             of -> of.send(new GenesisMessage.CertificatesRequest(id.network(), id.generation())));
-  }
-
-  void ask(List<GenesisMessage.ParametersRequest> requests) {
-    requests.forEach(request -> connections.forEach(connection -> connection.send(request)));
   }
 
   /**

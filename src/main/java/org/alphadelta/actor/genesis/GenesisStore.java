@@ -25,7 +25,9 @@ import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
@@ -63,7 +65,26 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   public record FindSuccessor(GenesisPairId source) implements Command {}
 
-  /** Fetches a parameter file. The reply is {@link Stored}, once the file is available. */
+  /**
+   * Lists the proposals whose files this node needs, replacing the previous list. The store fetches
+   * the files of the open proposals within the budget. It deletes the files that it has fetched for
+   * any other proposal, unless that was approved.
+   *
+   * @param approved the parameter files of all approved proposals
+   */
+  public record Track(List<OpenProposal> open, Set<Cid> approved, ActorRef<Report> replyTo)
+      implements Command {}
+
+  /**
+   * An open proposal and its two parameter files. {@code supported} is true if this validator has
+   * voted Yes; no budget applies then.
+   */
+  public record OpenProposal(Hash id, List<Cid> files, boolean supported) {}
+
+  /**
+   * Fetches a parameter file and its accounts for an upgrade that this validator supports,
+   * regardless of the budget. The reply is {@link Stored}, once they are available.
+   */
   public record Fetch(Cid cid, ActorRef<Stored> replyTo) implements Command {}
 
   /**
@@ -79,7 +100,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   record FetchState(StateFetcher.Command wanted) implements Command {}
 
   /** The accounts that a parameter file references have been downloaded, or have proved invalid. */
-  private record AccountsFetched(boolean usable) implements Command {}
+  private record AccountsChecked(StateFetcher.Checked result) implements Command {}
 
   public record Served(GenesisPairId pair, ActorRef<Optional<ServedGenesis>> replyTo)
       implements Command {}
@@ -110,8 +131,18 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** Two valid upgrade certificates of the same chain conflict. Both are kept as evidence. */
   public record CertificatesContradict(String reason) implements Notification {}
 
-  /** A parameter file has been verified against its content id and stored. */
-  public record Stored(Cid cid, long size) implements LocalMessage {}
+  /** The replies to {@link Track}. */
+  public sealed interface Report extends LocalMessage {}
+
+  /** A parameter file and the accounts that it names have been verified and stored. */
+  public record Stored(Cid cid, long size) implements Report {}
+
+  /** The open proposals whose parameter files are stored but whose accounts are not, and why. */
+  public record Obstacles(Map<Hash, Rejection> byProposal) implements Report {
+    public Obstacles {
+      byProposal = Map.copyOf(byProposal);
+    }
+  }
 
   /**
    * Evidence that a governor (a validator that vouches for the genesis) signed two different
@@ -126,13 +157,14 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
-  private static final Duration FETCH_EVERY = Duration.ofMillis(500);
+  private static final Duration FETCH_EVERY = Duration.ofMillis(ParameterRequests.TICK_MILLIS);
 
   private static final int MAX_FOLLOWERS = 8;
 
   private final ActorRef<Peers.Command> peers;
   private final ActorRef<Notification> node;
-  private final ParameterFetches parameters;
+  private final ParameterRequests requests = new ParameterRequests();
+  private final ProposalFiles files;
   private final HeldCertificates certificates;
   private final AttestationPool pool;
   private final GenesisGossip gossip;
@@ -165,13 +197,12 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     this.pool = new AttestationPool(environment);
     this.gossip = new GenesisGossip(pool, this::offer, this::accuse);
     this.fetcher = spawn(StateFetcher.create(environment), "state-fetcher");
-    this.parameters =
-        new ParameterFetches(
+    this.files =
+        new ProposalFiles(
             environment,
+            requests,
             fetcher,
-            context.messageAdapter(
-                StateFetcher.Fetched.class,
-                fetched -> new AccountsFetched(fetched.unusable().isEmpty())));
+            context.messageAdapter(StateFetcher.Checked.class, AccountsChecked::new));
     this.certificates = new HeldCertificates(environment);
     this.server = spawn(GenesisServer.create(environment), "server");
     timers.startTimerWithFixedDelay(new FetchDue(), FETCH_EVERY);
@@ -199,28 +230,34 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Event event -> onEvent(event.event());
-      case Hold hold -> gossip.hold(hold);
+      case Hold hold -> {
+        gossip.hold(hold);
+        updateFiles(() -> files.keep(hold.pair()));
+      }
       case Certified certified -> certified(certified.certificates());
       case FindSuccessor(GenesisPairId source) ->
           pool.ofAlpha(source.alpha()).ifPresent(gossip::findSuccessor);
       case Checked(CheckedAttestations checked) -> gossip.checked(checked);
       case Contradicted known -> gossip.publish(known.evidence());
-      case Fetch fetch -> gossip.ask(parameters.fetch(fetch.cid(), fetch.replyTo()));
-      case Keep keep -> parameters.keep(keep.pinned());
+      case Track track -> updateFiles(() -> files.track(track));
+      case Fetch fetch -> updateFiles(() -> files.require(fetch.cid(), fetch.replyTo()));
+      case Keep keep -> files.keep(keep.pinned());
       case FetchState(StateFetcher.Command wanted) -> fetcher.tell(wanted);
-      case AccountsFetched(boolean usable) ->
-          gossip.ask(usable ? parameters.requests() : List.of());
+      case AccountsChecked(StateFetcher.Checked result) -> updateFiles(() -> files.checked(result));
       case FollowCertificates follow -> {
         follow(certificateFollowers, follow.replyTo());
         follow.replyTo().tell(new CertificatesHeld(certificates.all()));
       }
       case FollowContradictions follow -> follow(contradictionFollowers, follow.replyTo());
-      case Pin pin -> pin.replyTo().tell(parameters.pin(pin.content()));
+      case Pin pin -> {
+        pin.replyTo().tell(files.pin(pin.content()));
+        toleratingDiskFailure(files::update);
+      }
       case Served served ->
           served.replyTo().tell(pool.served(served.pair(), certificates.proven()));
       case FetchDue due -> {
         writeCertificates();
-        gossip.ask(parameters.tick()); // a peer may have the files by now
+        updateFiles(files::tick);
       }
     }
     return this;
@@ -232,10 +269,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case PeerConnection.Opened opened -> {
         gossip.opened(connection);
         fetcher.tell(new StateFetcher.Opened(connection));
-        parameters.requests().forEach(connection::send);
+        requests.opened(connection);
       }
       case PeerConnection.Closed closed -> {
         gossip.closed(connection);
+        requests.closed(connection);
         fetcher.tell(new StateFetcher.Closed(connection));
         server.tell(new GenesisServer.Gone(connection));
       }
@@ -257,7 +295,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         case GenesisMessage.Attestations attestations ->
             check(received, attestations.attestations());
         case GenesisMessage.ParametersResponse answer -> {
-          toleratingDiskFailure(() -> take(received.connection(), answer));
+          take(received.connection(), answer);
           received.done();
         }
         case GenesisMessage.Certificates found -> {
@@ -287,9 +325,19 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   }
 
   private void take(PeerConnection from, GenesisMessage.ParametersResponse answer) {
-    if (!parameters.take(answer)) {
+    if (answer.content().isEmpty() || !requests.contains(answer.cid())) {
+      requests.lacks(from, answer.cid()); // or the response is late
+    } else if (answer.cid().names(answer.content())) {
+      updateFiles(() -> files.take(answer.cid(), answer.content()));
+    } else {
       from.close(GoodbyeReason.MISBEHAVED, "the parameter file does not match its content id");
     }
+  }
+
+  /** Records a change that concerns the files of proposals, and acts on it. */
+  private void updateFiles(Runnable change) {
+    toleratingDiskFailure(change);
+    toleratingDiskFailure(files::update);
   }
 
   /**

@@ -14,7 +14,7 @@ import org.alphadelta.store.genesis.ParameterStore;
 
 /**
  * Detects parameter files (the inputs from which a genesis is generated) that have disappeared from
- * disk, so that they can be fetched again. Files of finished upgrades are checked too, because the
+ * disk, so that they can be fetched again. Files of approved upgrades are checked too, because the
  * journal refers to them and a validator that is behind may still need them.
  */
 final class KeptParameters {
@@ -44,6 +44,14 @@ final class KeptParameters {
     sizes.put(cid, size);
   }
 
+  boolean contains(Cid cid) {
+    return sizes.containsKey(cid);
+  }
+
+  void forget(Cid cid) {
+    sizes.remove(cid);
+  }
+
   /**
    * Checks the next few parameter files, round-robin, and returns those that are missing or have
    * the wrong size.
@@ -61,7 +69,7 @@ final class KeptParameters {
    * Returns whether a file is missing or has the wrong size. Other damage is detected when the file
    * is next read.
    */
-  boolean isLost(Cid cid) {
+  private boolean isLost(Cid cid) {
     Long kept = sizes.get(cid);
     return kept != null
         && (!disk.exists(home.parameters(cid))

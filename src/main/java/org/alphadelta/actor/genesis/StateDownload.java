@@ -52,6 +52,30 @@ final class StateDownload {
    */
   private static final int FORGIVEN_TICKS = 6 * PERIOD_TICKS;
 
+  /** Limits what a download stores. It is asked only about data that matches the tree's root. */
+  interface Admission {
+    Admission ALL = new Admission() {};
+
+    /** Returns whether to use an outline. If not, its sender is not asked again. */
+    default boolean admits(StateOutline outline) {
+      return true;
+    }
+
+    /**
+     * Returns whether to store a chunk. If not, the caller must end the download.
+     *
+     * @param treeBytes the size of the tree's stored chunks, including this one
+     */
+    default boolean admits(StateChunk chunk, long treeBytes) {
+      return true;
+    }
+  }
+
+  private final Admission admission;
+
+  /** The peers whose outline was not admitted. */
+  private final Set<PeerConnection> excluded = new HashSet<>();
+
   private final StateFiles files;
   private final Hash tree;
   private Optional<StateOutline> outline;
@@ -70,12 +94,19 @@ final class StateDownload {
 
   private final Set<StatePart> proven = new HashSet<>();
 
+  private boolean refused;
+  private long treeBytes;
   private long arrived;
   private long arrivedBefore;
   private int ticks;
   private int turn;
 
   StateDownload(StateFiles files, Hash tree) {
+    this(files, tree, Admission.ALL);
+  }
+
+  StateDownload(StateFiles files, Hash tree, Admission admission) {
+    this.admission = admission;
     this.files = files;
     this.tree = tree;
     this.outline = files.outline(tree);
@@ -87,6 +118,7 @@ final class StateDownload {
    * chunks) if that is unknown, and otherwise the missing chunks.
    */
   private ChunkRequests<PeerConnection, Hash> requests() {
+    treeBytes = outline.map(files::bytes).orElse(0L);
     parts =
         outline.stream()
             .flatMap(all -> files.missing(all).stream())
@@ -98,14 +130,23 @@ final class StateDownload {
   /**
    * Advances time by {@link ChunkRequests#TICK_MILLIS} and requests missing data from these peers.
    */
-  void tick(Collection<PeerConnection> peers) {
+  void tick(Collection<PeerConnection> connected) {
+    List<PeerConnection> peers = usable(connected);
     if (++ticks % PERIOD_TICKS == 0) {
       if (outline.isPresent() && !requests.complete() && arrived - arrivedBefore < LITTLE_BYTES) {
         askForAnother(peers);
       }
       arrivedBefore = arrived;
     }
-    ask(requests.tick(List.copyOf(peers)));
+    ask(requests.tick(peers));
+  }
+
+  private List<PeerConnection> usable(Collection<PeerConnection> peers) {
+    return peers.stream().filter(peer -> !excluded.contains(peer)).toList();
+  }
+
+  boolean hasOutline() {
+    return outline.isPresent();
   }
 
   /**
@@ -153,6 +194,7 @@ final class StateDownload {
 
   void closed(PeerConnection connection) {
     askedForAnother.remove(connection);
+    excluded.remove(connection);
     requests.forget(connection);
   }
 
@@ -173,6 +215,7 @@ final class StateDownload {
         files.chunk(part).filter(one -> mismatch(part, one).isEmpty() || one.hashesTo(part.hash()));
     if (chunk.isEmpty()) {
       files.remove(part);
+      treeBytes = outline.map(files::bytes).orElse(0L);
       proven.remove(part);
       parts.put(part.hash(), part);
       requests.lost(part.hash());
@@ -217,10 +260,15 @@ final class StateDownload {
                   : Optional.empty();
           case StateMessage other -> Optional.empty();
         };
+    if (refused) {
+      return wrong;
+    }
     if (wrong.isPresent()) {
       requests.forget(from);
     }
-    ask(requests.request(peers.stream().filter(p -> wrong.isEmpty() || !p.equals(from)).toList()));
+    ask(
+        requests.request(
+            usable(peers).stream().filter(p -> wrong.isEmpty() || !p.equals(from)).toList()));
     return wrong;
   }
 
@@ -247,6 +295,11 @@ final class StateDownload {
       agreeing.add(from.nodeKey());
       return Optional.empty();
     }
+    if (!admission.admits(all)) {
+      excluded.add(from);
+      requests.forget(from);
+      return Optional.empty();
+    }
     files.write(all);
     askedForAnother.clear();
     proven.clear();
@@ -270,6 +323,11 @@ final class StateDownload {
           yield Optional.of(why);
         }
         if (requests.delivered(from, hash)) {
+          treeBytes += content.length();
+          refused |= !admission.admits(chunk, treeBytes);
+          if (refused) {
+            yield Optional.empty();
+          }
           files.write(part, chunk);
           checked.node().ifPresent(right -> proven.add(part));
           arrived += content.length();

@@ -7,33 +7,41 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.genesis.AccountsCheck;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.tree.StateChunk;
-import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.StateMessage;
 
 /**
  * Downloads genesis accounts and state snapshots from peers. It verifies one chunk per actor
  * message, because it shares its thread with the actors that serve peers.
+ *
+ * <p>All wanted trees are downloaded side by side, so a tree that nobody has delays no other. Their
+ * number is bounded by the open proposals, which name at most two each.
  */
 final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command> {
   sealed interface Command extends LocalMessage {}
@@ -49,6 +57,22 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Search(GenesisPair pair, boolean needsPeers, ActorRef<Fetched> replyTo)
       implements Command {}
 
+  /**
+   * Replaces the list of accounts to download for proposals. Other downloads for proposals are
+   * cancelled. Each download that ends is reported with {@link Checked}.
+   */
+  record Download(List<AccountsDownload.Wanted> accounts, ActorRef<Checked> replyTo)
+      implements Command {}
+
+  /** Deletes all trees that were downloaded for proposals, except those with these roots. */
+  record Retain(Set<Hash> roots) implements Command {}
+
+  /** Makes a tree permanent, even if it was downloaded for a proposal. */
+  record Keep(Hash root) implements Command {}
+
+  /** The accounts of a proposal are stored, or have proved invalid. */
+  record Checked(NamedAccounts accounts, Optional<Rejection> invalid) implements LocalMessage {}
+
   /** A peer's response to a request for a snapshot or for a part of a state tree. */
   record Answered(PeerConnection.Received message, StateMessage answer) implements Command {}
 
@@ -57,6 +81,9 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Closed(PeerConnection connection) implements Command {}
 
   private record TickDue() implements Command {}
+
+  /** The pause after a disk failure is over. */
+  private record RetryDue() implements Command {}
 
   /**
    * A message to this actor itself, to verify the next downloaded chunk of the state tree with root
@@ -73,49 +100,43 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
    */
   record Fetched(Hash root, Optional<Rejection> unusable) implements LocalMessage {}
 
-  /**
-   * The maximum number of Merkle trees of accounts that are downloaded at once. Further requests
-   * are dropped and must be repeated.
-   */
-  private static final int MAX_FETCHED = 8;
-
   private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
 
-  /** Identifies the initial accounts of a genesis by their network and Merkle root. */
-  private record Named(NetworkId network, AccountsRoot accounts) {
-    static Named in(Fetch wanted) {
-      return new Named(wanted.network(), wanted.accounts());
-    }
-  }
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-  /** The progress of downloading and verifying the accounts of one genesis. */
-  private static final class Work {
-    final StateDownload download;
-    final Fetch wanted;
-    final Set<ActorRef<Fetched>> requesters = new LinkedHashSet<>();
-    AccountsCheck check;
-    Optional<List<StatePart>> unchecked = Optional.empty();
-
-    Work(StateDownload download, Fetch wanted) {
-      this.download = download;
-      this.wanted = wanted;
-      this.requesters.add(wanted.replyTo());
-      this.check = new AccountsCheck(wanted.network(), wanted.accounts());
-    }
-  }
+  /**
+   * Decides which of several claims about one root is downloaded first: the greatest. A download
+   * with too small a count may refuse every outline, and would then block the true claim.
+   */
+  private static final Comparator<AccountsDownload.Wanted> PRIORITY =
+      Comparator.comparing((AccountsDownload.Wanted wanted) -> !wanted.budgeted())
+          .thenComparingLong(wanted -> wanted.named().count());
 
   private final NodeEnvironment environment;
+  private final SnapshotFiles snapshots;
   private final StateFiles files;
   private final TimerScheduler<Command> timers;
-  private final Map<Hash, Work> works = new LinkedHashMap<>();
+  private final RateLimitedLog diskLog = new RateLimitedLog(MonotonicClock.system());
+  private final Map<Hash, AccountsDownload> downloads = new LinkedHashMap<>();
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
   private final Set<PublicKey> badPeers = new LinkedHashSet<>();
 
-  /**
-   * The sets of genesis accounts that were downloaded but turned out to be invalid. They are
-   * remembered so that they are not downloaded again.
-   */
-  private final Map<Named, Fetched> unusable = new LinkedHashMap<>();
+  /** The accounts of the genesis that this node joins, with the actors that wait for them. */
+  private final Map<NamedAccounts, Set<ActorRef<Fetched>>> forGenesis = new LinkedHashMap<>();
+
+  private final List<AccountsDownload.Wanted> forProposals = new ArrayList<>();
+  private Optional<ActorRef<Checked>> proposalFiles = Optional.empty();
+
+  /** The trees for which a {@link CheckDue} is in the mailbox. */
+  private final Set<Hash> checking = new HashSet<>();
+
+  private final Set<Hash> permanent = new HashSet<>();
+
+  /** The roots of the last {@link Retain}, until the other trees have been deleted. */
+  private Optional<Set<Hash>> sweepDue = Optional.empty();
+
+  /** True if the downloads must be compared with the wanted accounts again. */
+  private boolean scheduleDue;
 
   private Optional<SnapshotSearch> snapshot = Optional.empty();
   private Runnable searched = () -> {};
@@ -130,14 +151,50 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     super(context);
     this.timers = timers;
     this.environment = environment;
-    this.files = new StateFiles(environment.disk(), environment.home().state());
+    this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
+    this.files = snapshots.trees();
   }
 
   @Override
   public Behavior<Command> onMessage(Command command) {
+    try {
+      handle(command);
+      settle();
+    } catch (DiskFailure failure) {
+      // A proposal must not stop the running chains. Without its genesis, a node cannot run at all.
+      if (failure.isOfSync() || !forGenesis.isEmpty() || snapshot.isPresent()) {
+        throw failure;
+      }
+      retryLater(failure);
+    }
+    updateTimer();
+    return this;
+  }
+
+  private void handle(Command command) {
     switch (command) {
-      case Fetch fetch -> fetch(fetch);
-      case Answered answered -> answered(answered.message(), answered.answer());
+      case Fetch fetch -> {
+        forGenesis
+            .computeIfAbsent(
+                new NamedAccounts(fetch.network(), fetch.accounts()), key -> new LinkedHashSet<>())
+            .add(fetch.replyTo());
+        keep(fetch.accounts().root());
+      }
+      case Download download -> {
+        forProposals.clear();
+        forProposals.addAll(download.accounts());
+        proposalFiles = Optional.of(download.replyTo());
+        scheduleDue = true;
+      }
+      case Retain(Set<Hash> roots) -> sweepDue = Optional.of(roots);
+      case Keep(Hash root) -> keep(root);
+      case Answered answered -> {
+        try {
+          answered(answered.message().connection(), answered.answer());
+        } finally {
+          answered.message().done();
+        }
+      }
       case Search search -> search(search);
       case Opened(PeerConnection connection) -> {
         if (!badPeers.contains(connection.nodeKey())) {
@@ -147,28 +204,99 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       }
       case Closed(PeerConnection connection) -> closed(connection);
       case TickDue due -> tick();
-      case CheckDue(Hash tree) -> Optional.ofNullable(works.get(tree)).ifPresent(this::check);
+      case RetryDue due -> {}
+      case CheckDue(Hash tree) -> {
+        checking.remove(tree);
+        Optional.ofNullable(downloads.get(tree))
+            .filter(AccountsDownload::isChecking)
+            .ifPresent(AccountsDownload::checkNext);
+      }
     }
-    return this;
   }
 
-  private void fetch(Fetch wanted) {
-    Hash tree = wanted.accounts().root();
-    Optional<Fetched> known = Optional.ofNullable(unusable.get(Named.in(wanted)));
-    if (known.isPresent()) {
-      wanted.replyTo().tell(known.get());
-    } else if (files.has(wanted.network(), wanted.accounts())) {
-      wanted.replyTo().tell(new Fetched(tree, Optional.empty()));
-    } else if (works.containsKey(tree)) {
-      works.get(tree).requesters.add(wanted.replyTo());
-    } else if (works.size() < MAX_FETCHED) {
-      StateDownload download = new StateDownload(files, tree);
-      Work work = new Work(download, wanted);
-      works.put(tree, work);
-      timers.startTimerWithFixedDelay(new TickDue(), TICK);
-      download.tick(connections);
-      proceed(work);
+  private void keep(Hash root) {
+    permanent.add(root);
+    scheduleDue = true;
+  }
+
+  /** Ends the finished downloads, starts the wanted ones and deletes unneeded trees. */
+  private void settle() {
+    for (AccountsDownload download : List.copyOf(downloads.values())) {
+      if (download.isOver()) {
+        finish(download.wanted().named(), download.invalid());
+      }
     }
+    if (timers.isTimerActive(new RetryDue())) {
+      return;
+    }
+    while (scheduleDue) {
+      scheduleDue = false;
+      schedule();
+    }
+    downloads.forEach(
+        (tree, download) -> {
+          if (download.isChecking() && checking.add(tree)) {
+            getContext().getSelf().tell(new CheckDue(tree));
+          }
+        });
+    sweepDue = sweepDue.filter(needed -> !snapshots.discardFetchedExcept(needed));
+  }
+
+  private void schedule() {
+    permanent.forEach(files::keep);
+    Map<Hash, AccountsDownload.Wanted> first = new LinkedHashMap<>();
+    Stream.concat(
+            forGenesis.keySet().stream().map(named -> new AccountsDownload.Wanted(named, false)),
+            forProposals.stream())
+        .forEach(one -> first.merge(one.named().root(), one, BinaryOperator.maxBy(PRIORITY)));
+    downloads.entrySet().removeIf(one -> !one.getValue().wanted().equals(first.get(one.getKey())));
+    first.keySet().removeAll(downloads.keySet());
+    first.values().forEach(this::start);
+  }
+
+  private void start(AccountsDownload.Wanted wanted) {
+    NamedAccounts named = wanted.named();
+    if (files.has(named.network(), named.accounts())) {
+      finish(named, Optional.empty());
+      return;
+    }
+    if (!permanent.contains(named.root())) {
+      files.markFetched(named.root());
+    }
+    AccountsDownload download = new AccountsDownload(files, wanted);
+    downloads.put(named.root(), download);
+    download.tick(sources(download));
+  }
+
+  private void finish(NamedAccounts named, Optional<Rejection> invalid) {
+    downloads.remove(named.root());
+    scheduleDue = true;
+    Optional.ofNullable(forGenesis.remove(named))
+        .ifPresent(waiting -> waiting.forEach(to -> to.tell(new Fetched(named.root(), invalid))));
+    if (forProposals.removeIf(wanted -> wanted.named().equals(named))) {
+      proposalFiles.ifPresent(to -> to.tell(new Checked(named, invalid)));
+    }
+  }
+
+  /** Drops the downloads, whose state may no longer match the disk. They resume after a pause. */
+  private void retryLater(DiskFailure failure) {
+    downloads.clear();
+    scheduleDue = true;
+    timers.startSingleTimer(new RetryDue(), RETRY_DELAY);
+    if (diskLog.isDue()) {
+      getContext()
+          .getLog()
+          .warn(
+              "{}; the download will be retried (logged at most once a minute)",
+              failure.getMessage());
+    }
+  }
+
+  /** Returns the peers that a download may ask: none while the disk is too full for its budget. */
+  private Set<PeerConnection> sources(AccountsDownload download) {
+    return download.wanted().budgeted() && environment.budget().checkDisk().isPresent()
+        ? Set.of()
+        : connections;
   }
 
   private void search(Search wanted) {
@@ -177,32 +305,31 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     snapshot = Optional.of(begun);
     Fetched end = new Fetched(wanted.pair().id().alpha(), Optional.empty());
     searched = () -> wanted.replyTo().tell(end);
-    timers.startTimerWithFixedDelay(new TickDue(), TICK);
   }
 
   private void tick() {
-    works.values().forEach(work -> work.download.tick(connections));
+    downloads.values().forEach(download -> download.tick(sources(download)));
     if (snapshot.filter(search -> search.tick(connections)).isPresent()) {
       snapshot = Optional.empty();
       searched.run();
-      stopTimerIfIdle();
     }
   }
 
-  private void stopTimerIfIdle() {
-    if (works.isEmpty() && snapshot.isEmpty()) {
+  private void updateTimer() {
+    if (downloads.isEmpty() && snapshot.isEmpty() && sweepDue.isEmpty()) {
       timers.cancel(new TickDue());
+    } else if (!timers.isTimerActive(new TickDue())) {
+      timers.startTimerWithFixedDelay(new TickDue(), TICK);
     }
   }
 
   private void closed(PeerConnection connection) {
     connections.remove(connection);
     snapshot.ifPresent(search -> search.closed(connection));
-    works.values().forEach(work -> work.download.closed(connection));
+    downloads.values().forEach(download -> download.closed(connection));
   }
 
-  private void answered(PeerConnection.Received message, StateMessage answer) {
-    PeerConnection from = message.connection();
+  private void answered(PeerConnection from, StateMessage answer) {
     switch (answer) {
       case StateMessage.OutlineResponse outline -> take(from, outline.tree(), answer);
       case StateMessage.ChunkResponse chunk -> take(from, chunk.tree(), answer);
@@ -212,15 +339,13 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
               .ifPresent(why -> disconnect(from, why));
       case StateMessage request -> {}
     }
-    message.done();
   }
 
   private void take(PeerConnection from, Hash tree, StateMessage answer) {
-    Optional<Work> work = Optional.ofNullable(works.get(tree));
-    work.flatMap(one -> one.download.take(from, answer, connections))
+    Optional.ofNullable(downloads.get(tree))
+        .flatMap(download -> download.take(from, answer, sources(download)))
         .or(() -> snapshot.flatMap(search -> search.take(from, tree, answer, connections)))
         .ifPresent(why -> disconnect(from, why));
-    work.ifPresent(this::proceed);
   }
 
   private void disconnect(PeerConnection from, Rejection why) {
@@ -234,52 +359,5 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     badPeers.add(from.nodeKey());
     closed(from);
     from.close(GoodbyeReason.MISBEHAVED, why.sentence());
-  }
-
-  /** Starts verifying downloaded genesis accounts, if their last chunk has arrived. */
-  private void proceed(Work work) {
-    if (work.unchecked.isEmpty()) {
-      work.unchecked = work.download.complete().map(outline -> outline.parts());
-      work.unchecked.ifPresent(parts -> checkNext(work));
-    }
-  }
-
-  private void checkNext(Work work) {
-    getContext().getSelf().tell(new CheckDue(work.wanted.accounts().root()));
-  }
-
-  private void check(Work work) {
-    Hash tree = work.wanted.accounts().root();
-    List<StatePart> parts = work.unchecked.orElseThrow();
-    if (parts.isEmpty()) {
-      finish(tree, work.check.end());
-      return;
-    }
-    Optional<StateChunk> chunk = work.download.stored(parts.getFirst());
-    if (chunk.isEmpty()) {
-      work.unchecked = Optional.empty();
-      work.check = new AccountsCheck(work.wanted.network(), work.wanted.accounts());
-      return;
-    }
-    Optional<Rejection> wrong =
-        work.download.mismatch(parts.getFirst(), chunk.get()).or(() -> work.check.add(chunk.get()));
-    if (wrong.isPresent()) {
-      finish(tree, wrong);
-    } else {
-      work.unchecked = Optional.of(parts.subList(1, parts.size()));
-      checkNext(work);
-    }
-  }
-
-  private void finish(Hash tree, Optional<Rejection> wrong) {
-    Work work = Objects.requireNonNull(works.remove(tree));
-    Fetched fetched = new Fetched(tree, wrong);
-    stopTimerIfIdle();
-    if (wrong.isEmpty()) {
-      files.checked(work.wanted.network(), work.wanted.accounts());
-    } else {
-      unusable.put(Named.in(work.wanted), fetched);
-    }
-    work.requesters.forEach(to -> to.tell(fetched));
   }
 }

@@ -2,23 +2,29 @@ package org.alphadelta.actor.governance;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernorCommand;
 import org.alphadelta.governance.GovernorDecision;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.GenesisRebuild;
 import org.slf4j.Logger;
 
@@ -36,24 +42,29 @@ final class FollowUpEvents {
   private final GenesisRebuild rebuild;
   private final Logger log;
 
-  /**
-   * Open proposals whose parameter files do not yield a genesis. They are retried when a file
-   * arrives.
-   */
-  private Set<Hash> unbuildable = Set.of();
+  private final NodeEnvironment environment;
+
+  /** The open proposals whose genesis this process will not try to build again, and why. */
+  private final Map<Hash, Rejection> refused = new HashMap<>();
+
+  /** The open proposals whose files have been lost. They are retried when a file arrives. */
+  private final Set<Hash> incomplete = new HashSet<>();
 
   FollowUpEvents(NodeEnvironment environment, Logger log) {
+    this.environment = environment;
     this.self = environment.validator().map(Signer::publicKey);
     this.rebuild = new GenesisRebuild(environment.disk(), environment.home());
     this.log = log;
   }
 
-  /**
-   * Clears the list of proposals whose genesis could not be built, so that they are retried. Call
-   * this when a new parameter file has arrived.
-   */
-  void tryAgain() {
-    unbuildable = Set.of();
+  /** Allows another attempt to build a proposal's genesis, because one of its files has arrived. */
+  void tryAgain(Proposal proposal) {
+    incomplete.remove(proposal.id());
+  }
+
+  /** Returns the open proposals whose genesis cannot be built although their files are stored. */
+  Map<Hash, Rejection> refused() {
+    return Map.copyOf(refused);
   }
 
   /**
@@ -71,18 +82,20 @@ final class FollowUpEvents {
       state = state.after(event);
     }
     List<GovernorEvent> more = new ArrayList<>();
-    Set<Hash> failed = new HashSet<>();
+    Set<Hash> open = new HashSet<>();
     for (GovernanceSnapshot snapshot : chains) {
-      for (Proposal proposal : snapshot.state().proposals().values()) {
-        if (proposal.status() == ProposalStatus.OPEN && state.rebuilt(proposal.id()).isEmpty()) {
-          state = take(state, rebuild(state, snapshot, proposal, failed), more);
+      for (Proposal proposal : snapshot.state().open()) {
+        open.add(proposal.id());
+        if (state.rebuilt(proposal.id()).isEmpty()) {
+          state = take(state, recordRebuild(state, snapshot, proposal), more);
         }
       }
       if (self.isPresent()) {
         state = attest(state, snapshot, self.get(), more);
       }
     }
-    unbuildable = failed;
+    refused.keySet().retainAll(open);
+    incomplete.retainAll(open);
     return more;
   }
 
@@ -112,35 +125,58 @@ final class FollowUpEvents {
     return after;
   }
 
-  /** Builds the proposal's genesis pair from the parameter files that are stored now. */
-  Optional<GenesisPair> rebuild(GovernanceSnapshot snapshot, ProposalTerms terms) {
-    return rebuild.rebuild(snapshot.chain(), terms);
+  /**
+   * Builds an open proposal's genesis from the files that are stored now, and returns its hashes.
+   * Returns empty if a file is missing, or if the proposal is or becomes {@link #refused}.
+   */
+  Optional<GenesisPairId> rebuild(GovernanceSnapshot snapshot, Proposal proposal) {
+    if (refused.containsKey(proposal.id())) {
+      return Optional.empty();
+    }
+    Optional<Rejection> tooLarge =
+        environment.budget().checkRebuild(genesisBytes(snapshot, proposal.terms()));
+    if (tooLarge.isPresent()) {
+      refuse(proposal, tooLarge.get());
+      return Optional.empty();
+    }
+    GenesisRebuild.Result result = rebuild.rebuild(snapshot.chain(), proposal.terms());
+    if (result instanceof GenesisRebuild.Unusable(String why)) {
+      refuse(proposal, GovernanceRejections.unusable(why));
+    }
+    return result.pair().map(GenesisPair::id);
   }
 
-  /**
-   * Returns the command that records a rebuilt genesis. Adds the proposal to {@code failed} if its
-   * parameters do not yield a genesis.
-   */
-  private Optional<GovernorCommand> rebuild(
-      GovernorState state, GovernanceSnapshot snapshot, Proposal proposal, Set<Hash> failed) {
-    ProposalTerms terms = proposal.terms();
-    if (!state.pinned().containsKey(terms.alphaParams())
-        || !state.pinned().containsKey(terms.deltaParams())) {
+  /** Returns the size of the running genesis and the proposal's files, without reading them. */
+  private long genesisBytes(GovernanceSnapshot snapshot, ProposalTerms terms) {
+    HomeLayout home = environment.home();
+    return home.genesis(snapshot.pair()).toFile().length()
+        + terms.parameterFiles().stream()
+            .mapToLong(
+                cid ->
+                    Math.min(
+                        home.parameters(cid).toFile().length(), GenesisParameters.MAX_FILE_BYTES))
+            .sum();
+  }
+
+  private void refuse(Proposal proposal, Rejection why) {
+    refused.put(proposal.id(), why);
+    log.warn("cannot build the genesis of proposal {}: {}", proposal.id().brief(), why.sentence());
+  }
+
+  /** Returns the command that records a rebuilt genesis, if it can be built now. */
+  private Optional<GovernorCommand> recordRebuild(
+      GovernorState state, GovernanceSnapshot snapshot, Proposal proposal) {
+    if (!state.pinned().keySet().containsAll(proposal.terms().parameterFiles())
+        || incomplete.contains(proposal.id())) {
       return Optional.empty();
     }
-    if (unbuildable.contains(proposal.id())) {
-      failed.add(proposal.id());
-      return Optional.empty();
-    }
-    Optional<GenesisPair> pair = rebuild(snapshot, terms);
+    Optional<GenesisPairId> pair = rebuild(snapshot, proposal);
     if (pair.isEmpty()) {
-      failed.add(proposal.id());
-      log.warn(
-          "cannot build a genesis from the parameter files of proposal {}", proposal.id().brief());
+      incomplete.add(proposal.id());
     }
     return pair.map(
-        p ->
+        id ->
             new GovernorCommand.RecordRebuild(
-                snapshot.chain(), proposal.id(), p.alpha().hash(), p.delta().hash()));
+                snapshot.chain(), proposal.id(), id.alpha(), id.delta()));
   }
 }

@@ -9,8 +9,12 @@ import akka.persistence.typed.javadsl.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
@@ -25,7 +29,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.governance.GovernanceSnapshot;
@@ -33,7 +36,8 @@ import org.alphadelta.governance.GovernorCommand;
 import org.alphadelta.governance.GovernorDecision;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
-import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.Linked;
 
 /**
@@ -59,6 +63,9 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   /** A parameter file has been verified against its content id and stored. */
   public record ParametersStored(Cid cid, long size) implements Command {}
 
+  /** The genesis store has reported why the accounts of some open proposals are not stored. */
+  private record Obstructed(Map<Hash, Rejection> byProposal) implements Command {}
+
   /**
    * Retries an operator's Yes vote that was waiting for the proposal's parameter files. Sent when
    * the proposed genesis has been built from these files, or after {@link #YES_TIMEOUT}.
@@ -80,6 +87,12 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   public record Recovered() implements Notification {}
 
   /**
+   * The warnings about open proposals that are too large for this node or unusable. Each message
+   * replaces the previous one.
+   */
+  public record Warnings(List<String> sentences) implements Notification {}
+
+  /**
    * The actors that the governor talks to. {@code upgrade} is empty in a build without upgrade
    * code.
    */
@@ -99,6 +112,8 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private final TimerScheduler<Command> timers;
   private final ActorRef<Command> selfRef;
   private Optional<EarlyYes> early = Optional.empty();
+  private Map<Hash, Rejection> obstructed = Map.of();
+  private List<String> warnings = List.of();
 
   /**
    * The maximum number of Alpha chains that are tracked. Each upgrade adds one. Evicting an old
@@ -136,8 +151,13 @@ public final class Governor extends GovernorJournal<Governor.Command> {
             environment.validator().map(Signer::publicKey),
             links,
             context.messageAdapter(
-                GenesisStore.Stored.class,
-                stored -> new ParametersStored(stored.cid(), stored.size())));
+                GenesisStore.Report.class,
+                report ->
+                    switch (report) {
+                      case GenesisStore.Stored(Cid cid, long size) ->
+                          new ParametersStored(cid, size);
+                      case GenesisStore.Obstacles found -> new Obstructed(found.byProposal());
+                    }));
     this.environment = environment;
     this.followUps = new FollowUpEvents(environment, context.getLog());
   }
@@ -166,6 +186,11 @@ public final class Governor extends GovernorJournal<Governor.Command> {
               .map(yes -> cast(journal, yes, refused -> refuse(yes, refused)))
               .orElseGet(() -> Effect().none());
       case ParametersStored stored -> stored(journal, stored);
+      case Obstructed(Map<Hash, Rejection> now) -> {
+        obstructed = now;
+        warn();
+        yield Effect().none();
+      }
     };
   }
 
@@ -214,15 +239,44 @@ public final class Governor extends GovernorJournal<Governor.Command> {
             cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty()),
         after -> duties.sendVote(chain.get(), cast),
         refused -> {
-          if (refused.code().equals(GovernanceRejections.GENESIS_NOT_REBUILT)) {
+          Rejection reason = cause(cast.proposal(), refused);
+          if (reason.code().equals(GovernanceRejections.GENESIS_NOT_REBUILT)) {
             duties.fetchBoth(snapshot, cast.proposal());
           }
-          whenRefused.accept(refused);
+          whenRefused.accept(reason);
         });
   }
 
+  /** Replaces a refusal for lack of files or of a genesis with its cause, if that is known. */
+  private Rejection cause(Hash proposal, Rejection refused) {
+    boolean unprepared =
+        refused.code().equals(GovernanceRejections.PARAMETERS_NOT_PINNED)
+            || refused.code().equals(GovernanceRejections.GENESIS_NOT_REBUILT);
+    return unprepared ? obstacles().getOrDefault(proposal, refused) : refused;
+  }
+
+  private SortedMap<Hash, Rejection> obstacles() {
+    SortedMap<Hash, Rejection> all = new TreeMap<>(obstructed);
+    all.putAll(followUps.refused());
+    return all;
+  }
+
+  /** Tells the node about the obstacles that do not go away by waiting, if they have changed. */
+  private void warn() {
+    List<String> now =
+        obstacles().entrySet().stream()
+            .filter(one -> !one.getValue().code().equals(GovernanceRejections.ACCOUNTS_MISSING))
+            .map(one -> "proposal " + one.getKey().brief() + ": " + one.getValue().sentence())
+            .toList();
+    if (!now.equals(warnings)) {
+      warnings = now;
+      links.node().tell(new Warnings(now));
+    }
+  }
+
   private void waitOrRefuse(Cast cast, Rejection refused) {
-    if (refused.code().equals(GovernanceRejections.PARAMETERS_NOT_PINNED)) {
+    if (refused.code().equals(GovernanceRejections.PARAMETERS_NOT_PINNED)
+        || refused.code().equals(GovernanceRejections.ACCOUNTS_MISSING)) {
       early = Optional.of(new EarlyYes(cast, refused));
       timers.startSingleTimer(new YesDue(), YES_TIMEOUT);
     } else {
@@ -245,23 +299,20 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     return snapshot
         .state()
         .proposal(proposal)
-        .flatMap(p -> followUps.rebuild(snapshot, p.terms()))
-        .map(GenesisPair::id);
+        .filter(p -> p.status() == ProposalStatus.OPEN)
+        .flatMap(p -> followUps.rebuild(snapshot, p));
   }
 
   private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> stored(
       Journaled<GovernorEvent, GovernorState> journal, ParametersStored stored) {
     Optional<GovernanceSnapshot> asking =
         snapshots().stream()
-            .filter(
-                snapshot ->
-                    snapshot.state().proposals().values().stream()
-                        .anyMatch(p -> names(p.terms(), stored.cid())))
+            .filter(snapshot -> !naming(snapshot, stored.cid()).isEmpty())
             .findFirst();
     if (asking.isEmpty()) {
       return Effect().none(); // a later proposal that names the file will request it
     }
-    followUps.tryAgain();
+    naming(asking.get(), stored.cid()).forEach(followUps::tryAgain);
     return decided(
         journal,
         new GovernorCommand.PinParameters(asking.get().chain(), stored.cid(), stored.size()),
@@ -288,7 +339,14 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       case GovernorDecision.Decided decided -> {
         List<GovernorEvent> events = new ArrayList<>(decided.events());
         events.addAll(followUps.of(journal.state(), events, snapshots()));
-        yield persist(journal, events, then);
+        yield persist(
+            journal,
+            events,
+            after -> {
+              duties.track(after, snapshots().stream().map(GovernanceSnapshot::pair).toList());
+              warn();
+              then.accept(after);
+            });
       }
     };
   }
@@ -303,8 +361,11 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         .findFirst();
   }
 
-  private static boolean names(ProposalTerms terms, Cid cid) {
-    return terms.alphaParams().equals(cid) || terms.deltaParams().equals(cid);
+  /** Returns the open or approved proposals of a chain that name a parameter file. */
+  private static List<Proposal> naming(GovernanceSnapshot chain, Cid cid) {
+    return Stream.concat(chain.state().open().stream(), chain.state().approved().stream())
+        .filter(proposal -> proposal.terms().parameterFiles().contains(cid))
+        .toList();
   }
 
   private static void refuse(Cast cast, Rejection rejection) {

@@ -1,9 +1,11 @@
 package org.alphadelta.actor.governance;
 
 import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.actor.BoundedMap;
+import java.util.Set;
 import org.alphadelta.actor.chain.Submission;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.Governor.Links;
@@ -11,6 +13,7 @@ import org.alphadelta.actor.governance.Governor.Observe;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
@@ -25,17 +28,11 @@ import org.alphadelta.ledger.Payload;
  * upgrade actor which proposals this validator supports.
  */
 final class GovernorDuties {
-  private static final int MAX_REQUESTED = 1_024;
   private final Links links;
-  private final ActorRef<GenesisStore.Stored> parameters;
+  private final ActorRef<GenesisStore.Report> parameters;
   private final SentTransactions sent = new SentTransactions();
 
-  /**
-   * The parameter files that this process has already requested from the genesis store. If the map
-   * overflows and forgets a file, that file is simply requested again.
-   */
-  private final BoundedMap<Cid, Boolean> requested = new BoundedMap<>(MAX_REQUESTED);
-
+  private Optional<GenesisStore.Track> tracked = Optional.empty();
   private final Optional<PublicKey> validator;
 
   /**
@@ -43,7 +40,7 @@ final class GovernorDuties {
    * notified when a requested parameter file has been stored.
    */
   GovernorDuties(
-      Optional<PublicKey> validator, Links links, ActorRef<GenesisStore.Stored> parameters) {
+      Optional<PublicKey> validator, Links links, ActorRef<GenesisStore.Report> parameters) {
     this.validator = validator;
     this.links = links;
     this.parameters = parameters;
@@ -60,41 +57,56 @@ final class GovernorDuties {
   }
 
   /**
-   * Reacts to a new state of an Alpha chain. Fetches the missing parameter files of open upgrade
-   * proposals. On a validator, also sends its governance transactions that are not on chain yet,
-   * and tells the upgrade actor which proposals it supports.
+   * Reacts to a new state of an Alpha chain. On a validator, sends its governance transactions that
+   * are not on chain yet, and tells the upgrade actor which proposals it supports.
    */
   void proceed(GovernorState state, Observe chain) {
-    for (Proposal proposal : chain.snapshot().state().proposals().values()) {
-      if (proposal.status() == ProposalStatus.OPEN) {
-        fetchMissing(state, proposal.terms());
-      }
-    }
     validator.ifPresent(self -> act(state, chain, self));
   }
 
   /** Fetches both parameter files again, in case a local copy was lost. */
   void fetchBoth(GovernanceSnapshot snapshot, Hash proposal) {
     ProposalTerms terms = snapshot.state().proposal(proposal).orElseThrow().terms();
-    List.of(terms.alphaParams(), terms.deltaParams()).forEach(this::fetch);
+    terms.parameterFiles().forEach(this::fetch);
   }
 
   /**
-   * Requests a proposal's two parameter files from the genesis store. A file that the journal
-   * records as stored is still requested once per process, because the journal may have moved to a
-   * machine that lacks the file.
+   * Tells the genesis store which proposals need their files, if that has changed. The list comes
+   * from the journal, so it covers all chains, and no file is deleted before the journal records
+   * why.
+   *
+   * @param running the chain pairs that this node runs
    */
-  private void fetchMissing(GovernorState state, ProposalTerms terms) {
-    for (Cid cid : List.of(terms.alphaParams(), terms.deltaParams())) {
-      if (requested.get(cid).isEmpty() || !state.pinned().containsKey(cid)) {
-        requested.put(cid, true);
-        fetch(cid);
+  void track(GovernorState state, List<GenesisPairId> running) {
+    List<GenesisStore.OpenProposal> open = new ArrayList<>();
+    Set<Cid> approved = new HashSet<>();
+    for (Proposal proposal : state.openOrApproved()) {
+      List<Cid> files = proposal.terms().parameterFiles();
+      if (proposal.status() == ProposalStatus.APPROVED) {
+        approved.addAll(files);
+      } else if (running.stream().noneMatch(pair -> supersedes(pair, proposal.terms()))) {
+        boolean yes = validator.filter(self -> state.hasVotedYes(proposal.id(), self)).isPresent();
+        open.add(new GenesisStore.OpenProposal(proposal.id(), files, yes));
       }
+    }
+    GenesisStore.Track next = new GenesisStore.Track(open, approved, parameters);
+    if (!tracked.equals(Optional.of(next))) {
+      tracked = Optional.of(next);
+      links.genesisStore().tell(next);
     }
   }
 
+  /**
+   * Returns whether this node already runs the generation that a proposal would create. A node that
+   * followed an upgrade certificate never sees the proposals of its old chain close.
+   */
+  private static boolean supersedes(GenesisPairId running, ProposalTerms terms) {
+    return running.network() == terms.targetNetwork()
+        && running.generation() >= terms.targetGeneration();
+  }
+
   private void fetch(Cid cid) {
-    links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters));
+    links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters.narrow()));
   }
 
   private void act(GovernorState state, Observe chain, PublicKey self) {

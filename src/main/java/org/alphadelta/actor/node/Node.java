@@ -17,6 +17,7 @@ import akka.persistence.typed.internal.JournalFailureException;
 import com.typesafe.config.ConfigFactory;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
@@ -231,6 +232,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private void onGovernor(Governor.Notification notification) {
     switch (notification) {
       case Governor.Recovered recovered -> launcher.update(StartGate::governorRecovered);
+      case Governor.Warnings(List<String> sentences) -> board.proposals(sentences);
     }
   }
 

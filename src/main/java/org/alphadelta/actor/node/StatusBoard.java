@@ -43,6 +43,7 @@ final class StatusBoard {
   private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
   private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
   private GenesisProgress genesis;
+  private List<String> aboutProposals = List.of();
   private NodePhase phase = NodePhase.UNKNOWN;
   private List<UpgradeProgress> upgrades = List.of();
   private final Map<ChainKind, List<Evidence>> evidence = new EnumMap<>(ChainKind.class);
@@ -98,6 +99,10 @@ final class StatusBoard {
 
   void foreseen(UpgradeProtocol.Foreseen now) {
     foreseen.put(now.source(), now.obstacles());
+  }
+
+  void proposals(List<String> warnings) {
+    aboutProposals = warnings;
   }
 
   void noUpgrade() {
@@ -250,6 +255,7 @@ final class StatusBoard {
         .forEach(
             (proposal, voters) ->
                 voters.forEach(voter -> warnings.add(divergent(proposal, voter))));
+    warnings.addAll(aboutProposals);
     current.map(foreseen::get).ifPresent(warnings::addAll);
     current.map(this::hopeless).ifPresent(warnings::addAll);
     for (ChainPair.Advanced chain : chains.values()) {

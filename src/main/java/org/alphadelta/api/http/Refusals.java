@@ -27,6 +27,8 @@ public final class Refusals {
           GovernanceRejections.FROZEN,
           GovernanceRejections.ALREADY_ATTESTED,
           GovernanceRejections.PARAMETERS_NOT_PINNED,
+          GovernanceRejections.ACCOUNTS_MISSING,
+          GovernanceRejections.OVER_BUDGET,
           GovernanceRejections.GENESIS_NOT_REBUILT,
           GovernanceRejections.ALREADY_DECIDED,
           LedgerRejections.WRONG_SEQUENCE,

@@ -62,6 +62,7 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
         files.outline(accounts.root()).orElseThrow(() -> damaged("the chunk list of " + accounts));
     NetworkId network = chains.getFirst().network();
     AccountsCheck check = new AccountsCheck(network, accounts);
+    copy.ifPresent(to -> to.keep(accounts.root()));
     // Write the outline (the list of chunks) first, because a running node deletes chunks that no
     // outline lists.
     copy.ifPresent(to -> to.write(outline));

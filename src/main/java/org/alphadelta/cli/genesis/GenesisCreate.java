@@ -215,6 +215,7 @@ final class GenesisCreate extends AdnCommand {
               chain.deltaMinAlphaBlocks(),
               committee,
               stored.isPresent() ? List.of() : accounts());
+      ParameterFiles.requireFits(kind.label() + ".params", parameters.canonical().length());
       return stored.map(parameters::with).orElse(parameters);
     } catch (IllegalArgumentException e) {
       throw new OperatorError(ExitCode.USAGE, "parameters: " + e.getMessage());

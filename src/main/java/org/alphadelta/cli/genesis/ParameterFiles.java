@@ -43,10 +43,31 @@ public final class ParameterFiles {
                     "The parameter file " + cid + " is malformed (" + why.sentence() + ")."));
   }
 
+  /**
+   * Reads the parameter file at this path. Fails with exit code 2 if it is too large, and with exit
+   * code 3 if it is malformed.
+   */
+  public static GenesisParameters read(Path file) throws IOException {
+    requireFits(file.toString(), file.toFile().length());
+    return InputFile.read(file, GenesisParameters.CODEC);
+  }
+
+  /** Fails with exit code 2 if a parameter file of this many bytes is too large. */
+  static void requireFits(String name, long bytes) {
+    if (bytes > Limits.PARAMETERS_BYTES) {
+      throw OperatorError.usage(name + ": " + GenesisParameters.tooLarge(bytes).message());
+    }
+  }
+
+  private static Bytes bytes(Path file) throws IOException {
+    requireFits(file.toString(), file.toFile().length());
+    return InputFile.bytes(file, Limits.PARAMETERS_BYTES);
+  }
+
   private static Optional<Bytes> find(Path directory, Cid cid) throws IOException {
     Path named = directory.resolve(cid.toString());
     if (Files.isRegularFile(named)) {
-      Bytes content = InputFile.bytes(named, Limits.PARAMETERS_BYTES);
+      Bytes content = bytes(named);
       if (cid.names(content)) {
         return Optional.of(content);
       }
@@ -56,7 +77,7 @@ public final class ParameterFiles {
     }
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".params")).sorted().toList()) {
-        Bytes content = InputFile.bytes(file, Limits.PARAMETERS_BYTES);
+        Bytes content = bytes(file);
         if (cid.names(content)) {
           return Optional.of(content);
         }

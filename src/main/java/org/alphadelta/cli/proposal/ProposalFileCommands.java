@@ -14,6 +14,7 @@ import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -141,10 +142,8 @@ final class ProposalFileCommands {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      GenesisParameters alpha =
-          InputFile.read(params.resolve("alpha.params"), GenesisParameters.CODEC);
-      GenesisParameters delta =
-          InputFile.read(params.resolve("delta.params"), GenesisParameters.CODEC);
+      GenesisParameters alpha = ParameterFiles.read(params.resolve("alpha.params"));
+      GenesisParameters delta = ParameterFiles.read(params.resolve("delta.params"));
       requireKind(alpha, ChainKind.ALPHA);
       requireKind(delta, ChainKind.DELTA);
       SourceChain.Source from = source.source(context);

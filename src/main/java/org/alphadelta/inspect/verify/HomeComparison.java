@@ -27,8 +27,10 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorEvent.ParametersPinned;
 import org.alphadelta.governance.GovernorEvent.VoteRecorded;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent.ProposalApproved;
 import org.alphadelta.inspect.read.RecordedGovernance;
 import org.alphadelta.journal.JournalRecord;
@@ -62,6 +64,9 @@ final class HomeComparison implements SemanticCheck {
 
   private final SortedSet<Cid> parameters = new TreeSet<>();
 
+  /** The parameter files of the open and approved proposals. A node deletes those of the others. */
+  private final Map<Hash, List<Cid>> needed = new LinkedHashMap<>();
+
   /** The chain pairs in this home, each with the journal's events about its Alpha chain. */
   private final Map<GenesisSummary, ChainFacts> pairs = new LinkedHashMap<>();
 
@@ -84,9 +89,24 @@ final class HomeComparison implements SemanticCheck {
     if (event instanceof ParametersPinned pinned) {
       parameters.add(pinned.cid());
     }
+    if (event instanceof GovernorEvent.ProposalRecorded recorded) {
+      needed.put(recorded.proposal().id(), recorded.proposal().terms().parameterFiles());
+    }
+    if (event instanceof GovernorEvent.StatusRecorded end
+        && end.status() != ProposalStatus.APPROVED) {
+      release(end.proposal());
+    }
     if (event instanceof GenesisEvent.GenesisAccepted accepted) {
       pins.filter(trusted -> isOf(trusted, accepted.pair()))
           .ifPresent(trusted -> accepted(accepted, trusted, wrong));
+    }
+  }
+
+  private void release(Hash proposal) {
+    for (Cid cid : Objects.requireNonNullElse(needed.remove(proposal), List.<Cid>of())) {
+      if (needed.values().stream().noneMatch(files -> files.contains(cid))) {
+        parameters.remove(cid);
+      }
     }
   }
 
@@ -127,7 +147,9 @@ final class HomeComparison implements SemanticCheck {
     guarded(objections, () -> certificates(objections));
     CertificateStore store = new CertificateStore(new ReadOnlyDisk(), home);
     Stream.concat(
-            parameters.stream().map(home::parameters),
+            parameters.stream()
+                .filter(cid -> needed.values().stream().anyMatch(files -> files.contains(cid)))
+                .map(home::parameters),
             others.stream().flatMap(c -> c.certificates().stream()).map(store::path))
         .filter(file -> !Files.exists(file))
         .forEach(

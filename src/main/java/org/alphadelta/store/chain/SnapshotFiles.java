@@ -2,6 +2,7 @@ package org.alphadelta.store.chain;
 
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.Bytes;
@@ -82,6 +83,35 @@ public final class SnapshotFiles {
   }
 
   /**
+   * Deletes the trees that were downloaded only for proposals, except those in {@code needed} and
+   * those that a snapshot uses. Returns false, and deletes nothing, while a snapshot is being
+   * written.
+   */
+  public boolean discardFetchedExcept(Set<Hash> needed) {
+    List<Hash> unneeded = trees.fetched().stream().filter(root -> !needed.contains(root)).toList();
+    return unneeded.isEmpty()
+        || StateFiles.unlessWriting(
+            () -> {
+              Set<Hash> used = treesOfSnapshots();
+              unneeded.forEach(root -> trees.discard(root, used.contains(root)));
+            });
+  }
+
+  private Set<Hash> treesOfSnapshots() {
+    Set<Hash> used = new HashSet<>();
+    for (String name : disk.list(home.state())) {
+      if ((name.endsWith(OFFERED) || name.endsWith(BEGIN))
+          && file(name).read() instanceof CheckedFile.Content(Bytes content)) {
+        PairSnapshot.CODEC
+            .decode(content)
+            .toOptional()
+            .ifPresent(one -> one.trees().forEach(used::add));
+      }
+    }
+    return used;
+  }
+
+  /**
    * Copies to {@code to} the state that a joining node would download: the genesis accounts and the
    * snapshot that is served to peers. Anything that is not stored here is skipped.
    */
@@ -128,7 +158,10 @@ public final class SnapshotFiles {
   }
 
   private CheckedFile file(GenesisPairId pair, String suffix) {
-    return new CheckedFile(
-        disk, home.state().resolve(pair.alpha().hex() + suffix), PairSnapshot.MAX_BYTES);
+    return file(pair.alpha().hex() + suffix);
+  }
+
+  private CheckedFile file(String name) {
+    return new CheckedFile(disk, home.state().resolve(name), PairSnapshot.MAX_BYTES);
   }
 }

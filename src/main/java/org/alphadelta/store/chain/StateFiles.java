@@ -5,6 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.NetworkId;
@@ -16,6 +18,7 @@ import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FetchMarks;
 
 /**
  * Stores state trees as files in one directory. A tree is divided into parts (subtrees). Each part
@@ -35,8 +38,15 @@ public final class StateFiles {
    */
   private static final Object ONE_WRITER = new Object();
 
+  /**
+   * A snapshot's chunks are written before the outline that lists them. Its writer holds the read
+   * lock, so that they are not deleted as unlisted in between.
+   */
+  private static final ReadWriteLock UNLISTED = new ReentrantReadWriteLock();
+
   private final Disk disk;
   private final Path directory;
+  private final FetchMarks marks;
 
   /**
    * Opens a directory of state trees.
@@ -46,6 +56,7 @@ public final class StateFiles {
   public StateFiles(Disk disk, Path directory) {
     this.disk = disk;
     this.directory = directory;
+    this.marks = new FetchMarks(disk, directory);
   }
 
   public Path directory() {
@@ -57,12 +68,111 @@ public final class StateFiles {
    * network and number of accounts. This reads every chunk.
    */
   public boolean has(NetworkId network, AccountsRoot accounts) {
+    return isChecked(network, accounts)
+        && outline(accounts.root())
+            .filter(all -> missing(all).isEmpty() && unreadable(all).isEmpty())
+            .isPresent();
+  }
+
+  /**
+   * Returns whether these accounts were validated and are stored permanently, not just for an open
+   * proposal. This reads no chunk.
+   */
+  public boolean keeps(NetworkId network, AccountsRoot accounts) {
+    return isChecked(network, accounts) && !marks.has(accounts.root().hex());
+  }
+
+  private boolean isChecked(NetworkId network, AccountsRoot accounts) {
     return checkedFile(accounts.root())
         .read(Codec.SMALL_BYTES)
         .filter(checkedAs(network, accounts)::equals)
-        .flatMap(checked -> outline(accounts.root()))
-        .filter(all -> missing(all).isEmpty() && unreadable(all).isEmpty())
         .isPresent();
+  }
+
+  /**
+   * Records that a tree is about to be downloaded only because an open proposal names it. Does
+   * nothing if the tree is already here for another reason.
+   */
+  public void markFetched(Hash root) {
+    if (!disk.exists(outlineFile(root).path()) && !disk.exists(checkedFile(root).path())) {
+      marks.add(root.hex());
+    }
+  }
+
+  /** Returns the roots of the trees that were downloaded only for open proposals. */
+  public List<Hash> fetched() {
+    return marks.list().stream()
+        .filter(name -> name.matches("[0-9a-f]{64}"))
+        .map(Hash::ofHex)
+        .toList();
+  }
+
+  /** Makes a tree permanent, so that {@link #fetched} no longer lists it. */
+  public void keep(Hash root) {
+    marks.remove(root.hex());
+  }
+
+  /**
+   * Deletes a tree that {@link #fetched} lists, except for the chunks that other trees use. Call it
+   * from {@link #unlessWriting}.
+   *
+   * @param shared true if a snapshot uses the tree, which then becomes the snapshot's to delete
+   */
+  void discard(Hash root, boolean shared) {
+    checkedFile(root).delete();
+    if (!shared) {
+      synchronized (ONE_WRITER) {
+        disk.list(directory).stream()
+            .filter(AtomicFile::isLeftover)
+            .filter(name -> isOf(root, name))
+            .forEach(name -> disk.delete(directory.resolve(name)));
+      }
+      remove(Set.of(root));
+    }
+    marks.remove(root.hex());
+  }
+
+  private boolean isOf(Hash root, String name) {
+    return name.startsWith(root.hex())
+        || outline(root).stream()
+            .flatMap(all -> all.parts().stream())
+            .anyMatch(part -> name.startsWith(part.hash().hex()));
+  }
+
+  /**
+   * Deletes the chunks that no outline lists. Returns false, and deletes nothing, while a snapshot
+   * is being written.
+   */
+  public boolean removeUnlistedChunks() {
+    return unlessWriting(() -> remove(Set.of()));
+  }
+
+  /** Runs code that writes chunks before their outline. No unlisted chunk is deleted meanwhile. */
+  public static void writing(Runnable trees) {
+    UNLISTED.readLock().lock();
+    try {
+      trees.run();
+    } finally {
+      UNLISTED.readLock().unlock();
+    }
+  }
+
+  /** Runs a deletion and returns true, unless another thread is in {@link #writing}. */
+  static boolean unlessWriting(Runnable deletion) {
+    if (!UNLISTED.writeLock().tryLock()) {
+      return false;
+    }
+    try {
+      deletion.run();
+      return true;
+    } finally {
+      UNLISTED.writeLock().unlock();
+    }
+  }
+
+  /** Returns the total size in bytes of the stored chunk files that an outline lists. */
+  public long bytes(StateOutline outline) {
+    return outline.parts().stream().mapToLong(part -> chunkFile(part.hash()).size()).sum();
   }
 
   /**

@@ -42,7 +42,7 @@ public record AtomicFile(Disk disk, Path path) {
   void replaceBy(Content content) {
     Path directory = directory(path);
     disk.mkdirs(directory);
-    Path beside = path.resolveSibling(path.getFileName() + BESIDE);
+    Path beside = beside();
     disk.delete(beside);
     try (DiskFile file = disk.create(beside)) {
       content.writeTo(file);
@@ -50,6 +50,16 @@ public record AtomicFile(Disk disk, Path path) {
     }
     disk.rename(beside, path);
     disk.syncDirectory(directory);
+  }
+
+  /** Deletes the file, and the temporary file of a write that a crash interrupted. */
+  public void delete() {
+    disk.delete(beside());
+    disk.delete(path);
+  }
+
+  private Path beside() {
+    return path.resolveSibling(path.getFileName() + BESIDE);
   }
 
   /** Returns whether a file name is that of a temporary file, which a crash can leave behind. */

@@ -1,8 +1,11 @@
 package org.alphadelta.store.genesis;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
@@ -24,22 +27,55 @@ public final class GenesisRebuild {
     this.state = new StateFiles(disk, home.state());
   }
 
-  /**
-   * Builds the genesis pair. Returns empty if a parameter file or its accounts are missing or
-   * malformed, or if the two files do not form a valid pair.
-   */
-  public Optional<GenesisPair> rebuild(Hash source, ProposalTerms terms) {
-    Optional<GenesisParameters> alpha = parameters(terms.alphaParams());
-    Optional<GenesisParameters> delta = parameters(terms.deltaParams());
-    if (alpha.isEmpty() || delta.isEmpty() || alpha.get().kind() == delta.get().kind()) {
-      return Optional.empty();
+  /** The result of {@link #rebuild}. */
+  public sealed interface Result {
+    default Optional<GenesisPair> pair() {
+      return this instanceof Built(GenesisPair built) ? Optional.of(built) : Optional.empty();
+    }
+  }
+
+  public record Built(GenesisPair built) implements Result {}
+
+  /** A parameter file or its accounts are missing. */
+  public record Incomplete() implements Result {}
+
+  /** The files can never yield a genesis. {@code why} is a sentence without its full stop. */
+  public record Unusable(String why) implements Result {}
+
+  /** Builds the genesis pair that succeeds the Alpha chain with genesis hash {@code source}. */
+  public Result rebuild(Hash source, ProposalTerms terms) {
+    List<GenesisParameters> both = new ArrayList<>();
+    for (ChainKind kind : ChainKind.values()) {
+      Cid cid = kind == ChainKind.ALPHA ? terms.alphaParams() : terms.deltaParams();
+      if (!(store.read(cid) instanceof ParameterStore.Found found)) {
+        return new Incomplete();
+      }
+      Optional<GenesisParameters> parameters =
+          GenesisParameters.CODEC
+              .decode(found.content())
+              .toOptional()
+              .filter(one -> one.kind() == kind);
+      if (parameters.isEmpty()) {
+        return new Unusable("The file " + cid + " does not hold genesis parameters of " + kind);
+      }
+      both.add(parameters.get());
+    }
+    if (!both.stream().allMatch(this::hasAccounts)) {
+      return new Incomplete();
     }
     try {
-      return Optional.of(GenesisGenerator.pair(alpha.get(), delta.get(), Optional.of(source)))
-          .filter(pair -> GenesisGenerator.check(pair).isEmpty());
-    } catch (IllegalArgumentException wrongKind) {
-      return Optional.empty();
+      GenesisPair pair =
+          GenesisGenerator.pair(both.getFirst(), both.getLast(), Optional.of(source));
+      return GenesisGenerator.check(pair)
+          .<Result>map(why -> new Unusable("Its parameters are invalid: " + why.message()))
+          .orElseGet(() -> new Built(pair));
+    } catch (IllegalArgumentException impossible) {
+      return new Unusable("Its parameters are invalid: " + impossible.getMessage());
     }
+  }
+
+  private boolean hasAccounts(GenesisParameters parameters) {
+    return parameters.stored().map(named -> state.has(parameters.network(), named)).orElse(true);
   }
 
   /**
@@ -53,10 +89,7 @@ public final class GenesisRebuild {
 
   private Optional<GenesisParameters> parameters(Cid cid) {
     return store.read(cid) instanceof ParameterStore.Found found
-        ? GenesisParameters.CODEC
-            .decode(found.content())
-            .toOptional()
-            .filter(one -> one.stored().filter(named -> !state.has(one.network(), named)).isEmpty())
+        ? GenesisParameters.CODEC.decode(found.content()).toOptional().filter(this::hasAccounts)
         : Optional.empty();
   }
 }

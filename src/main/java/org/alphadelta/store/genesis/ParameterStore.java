@@ -9,11 +9,13 @@ import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.FetchMarks;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
@@ -32,6 +34,7 @@ public final class ParameterStore {
 
   private final Disk disk;
   private final HomeLayout home;
+  private final FetchMarks marks;
 
   /** The result of {@link #read}. */
   public sealed interface Reading {}
@@ -46,6 +49,35 @@ public final class ParameterStore {
   public ParameterStore(Disk disk, HomeLayout home) {
     this.disk = disk;
     this.home = home;
+    this.marks = new FetchMarks(disk, home.parameters());
+  }
+
+  /** Returns whether a file with this name exists, without verifying it. */
+  public boolean exists(Cid cid) {
+    return disk.exists(home.parameters(cid));
+  }
+
+  /** Records that a file is about to be stored only because an open proposal names it. */
+  public void markFetched(Cid cid) {
+    marks.add(cid.toString());
+  }
+
+  /** Returns the files that were stored only for open proposals. */
+  public List<Cid> fetched() {
+    return parse(marks.list());
+  }
+
+  /** Makes a file permanent, so that {@link #fetched} no longer lists it. */
+  public void keep(Cid cid) {
+    marks.remove(cid.toString());
+  }
+
+  /** Deletes a file that {@link #fetched} lists. */
+  public void discard(Cid cid) {
+    synchronized (ONE_AT_A_TIME) {
+      new AtomicFile(disk, home.parameters(cid)).delete();
+    }
+    marks.remove(cid.toString());
   }
 
   public Reading read(Cid cid) {
@@ -62,13 +94,16 @@ public final class ParameterStore {
     String fault;
     try (DiskFile file = disk.open(path)) {
       long size = file.size();
-      Bytes content = file.read(0, (int) Math.min(size, Limits.PARAMETERS_BYTES + 1L));
+      Bytes content = file.read(0, (int) Math.min(size, Limits.PARAMETERS_BYTES));
       if (cid.names(content)) {
         return new Found(content);
       }
       fault =
-          lenientFormat(
-              "found %s bytes with content id %s, expected %s", size, Cid.ofContent(content), cid);
+          size > Limits.PARAMETERS_BYTES
+              ? GenesisParameters.tooLarge(size).message()
+              : lenientFormat(
+                  "found %s bytes with content id %s, expected %s",
+                  size, Cid.ofContent(content), cid);
     }
     return new Damaged(fault, new Quarantine(disk, home).take(path));
   }
@@ -115,8 +150,12 @@ public final class ParameterStore {
 
   /** Returns the content ids of the stored files, without verifying them. */
   public List<Cid> list() {
+    return parse(disk.list(home.parameters()));
+  }
+
+  private static List<Cid> parse(List<String> names) {
     List<Cid> cids = new ArrayList<>();
-    for (String name : disk.list(home.parameters())) {
+    for (String name : names) {
       try {
         cids.add(Cid.parse(name));
       } catch (IllegalArgumentException somethingElse) {

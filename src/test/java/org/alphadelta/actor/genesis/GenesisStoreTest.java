@@ -55,7 +55,6 @@ import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersRequest;
 import org.alphadelta.wire.GenesisMessage.ParametersResponse;
 import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.Samples;
 import org.alphadelta.wire.StateMessage;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +114,12 @@ class GenesisStoreTest extends RestartedActorTest {
     await().atMost(ActorSystemRun.PATIENCE).until(() -> served(HELD), expected::equals);
   }
 
+  /** Waits until the store has handled all earlier messages, and then lets its timer fire. */
+  private void tick() {
+    assertThat(served(HELD)).isEmpty();
+    life.time.timePasses(TICK);
+  }
+
   private void fetch(Cid cid) {
     genesisStore.tell(new GenesisStore.Fetch(cid, stored.getRef()));
   }
@@ -164,7 +169,8 @@ class GenesisStoreTest extends RestartedActorTest {
     peer.says(new ParametersResponse(CID, FILE)).isHandled(1);
 
     Files.delete(folder);
-    life.time.timePasses(TICK);
+    tick();
+    tick();
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, FILE));
 
@@ -221,8 +227,8 @@ class GenesisStoreTest extends RestartedActorTest {
     fetch(CID);
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, Bytes.EMPTY));
-    assertThat(served(HELD)).isEmpty();
-    life.time.timePasses(TICK);
+    tick();
+    tick();
     peer.hears(ParametersRequest.class);
     peer.says(new ParametersResponse(CID, FILE));
     stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
@@ -298,18 +304,13 @@ class GenesisStoreTest extends RestartedActorTest {
   }
 
   @Test
-  void requestsAboveTheLimitMustBeRepeated() {
-    FakePeer peer = peer("asked");
-    for (int i = 0; i < ParameterFetches.MAX_WANTED; i++) {
+  void filesThatNobodyHasDoNotDelayAnother() {
+    for (int i = 0; i < 100; i++) {
       fetch(Cid.ofContent(Bytes.utf8("other " + i)));
-      peer.hears(ParametersRequest.class);
     }
     fetch(CID);
-    peer.hearsNothing();
-    peer.says(new ParametersResponse(Cid.ofContent(Bytes.utf8("other 0")), Bytes.utf8("other 0")));
-    stored.receiveMessage();
-    fetch(CID);
-    assertThat(peer.hears(ParametersRequest.class).cid()).isEqualTo(CID);
+    peer("having").says(new ParametersResponse(CID, FILE));
+    stored.expectMessage(new GenesisStore.Stored(CID, FILE.length()));
   }
 
   @Test
@@ -319,17 +320,6 @@ class GenesisStoreTest extends RestartedActorTest {
     genesisStore.tell(new GenesisStore.FindSuccessor(HELD.id()));
     assertThat(peer.hears(CertificatesRequest.class))
         .isEqualTo(new CertificatesRequest(HELD.id().network(), HELD.id().generation()));
-  }
-
-  @Test
-  void evictsRequestsThatAreNotRepeated() {
-    for (int i = 0; i < ParameterFetches.MAX_WANTED; i++) {
-      fetch(Cid.ofContent(Bytes.utf8("other " + i)));
-    }
-    assertThat(served(HELD)).isEmpty();
-    life.time.timePasses(TICK.multipliedBy(ParameterFetches.FORGOTTEN_TICKS));
-    fetch(CID);
-    assertThat(peer("asked").hears(ParametersRequest.class).cid()).isEqualTo(CID);
   }
 
   @Test
@@ -347,8 +337,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Test
   void aParameterFileOverTheCapIsRefused() {
     TestProbe<CommandResult> operator = life.probe();
-    genesisStore.tell(
-        new GenesisStore.Pin(Bytes.of(new byte[Limits.PARAMETERS_BYTES + 1]), operator.getRef()));
+    genesisStore.tell(new GenesisStore.Pin(Bytes.of(new byte[(2 << 20) + 1]), operator.getRef()));
     assertThat(operator.receiveMessage().toString()).contains("parameters-too-large");
   }
 

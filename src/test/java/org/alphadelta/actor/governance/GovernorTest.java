@@ -19,6 +19,7 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Deliveries;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.Submission;
@@ -26,11 +27,13 @@ import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
@@ -46,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GovernorTest extends RestartedActorTest {
   private static final GenesisPair SOURCE = Pairs.testnet(4);
   private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1000);
+  private static final List<Cid> FILES = Pairs.terms(SOURCE, TARGET, 40).parameterFiles();
   private static final int SELF = 2;
 
   private final TestChains chains = Pairs.chains(SOURCE);
@@ -130,6 +134,16 @@ class GovernorTest extends RestartedActorTest {
     }
   }
 
+  private GenesisStore.Track tracked() {
+    return (GenesisStore.Track)
+        ActorSystemRun.awaitMessage(told, GenesisStore.Track.class::isInstance);
+  }
+
+  private void observeASecondProposal() {
+    Pairs.propose(chains, 3, Pairs.terms(SOURCE, TARGET, 41));
+    observe();
+  }
+
   private Cid fetched() {
     return ((GenesisStore.Fetch) next()).cid();
   }
@@ -138,7 +152,7 @@ class GovernorTest extends RestartedActorTest {
   private Object order() {
     while (true) {
       Object order = next();
-      if (!(order instanceof GenesisStore.Fetch)) {
+      if (!(order instanceof GenesisStore.Command)) {
         return order;
       }
     }
@@ -179,12 +193,11 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void fetchesTheParametersOfAProposalAndTakesAYesOnlyWhenBothGenesisBlocksAreRebuilt() {
     observe();
-    assertThat(List.of(fetched(), fetched()))
-        .containsExactlyInAnyOrder(
-            TARGET.alpha().parameters().cid(), TARGET.delta().parameters().cid());
+    assertThat(tracked().open())
+        .containsExactly(new GenesisStore.OpenProposal(proposal, FILES, false));
     cast(proposal, Ballot.YES);
-    observe();
-    fetched(); // so the Yes has been received and is waiting
+    observeASecondProposal();
+    tracked(); // so the Yes has been received and is waiting
     life.time.timePasses(Governor.YES_TIMEOUT);
     assertThat(((CommandResult.Refused) order()).code()).isEqualTo("parameters-not-pinned");
     store(TARGET);
@@ -276,11 +289,48 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void pinsTheFilesThatTheStoreDelivers() {
     observe();
-    GenesisStore.Fetch ask = (GenesisStore.Fetch) next();
-    ask.replyTo().tell(new GenesisStore.Stored(ask.cid(), 100));
+    tracked().replyTo().tell(new GenesisStore.Stored(FILES.getFirst(), 100));
     orders();
     assertThat(life.journal(Streams.GOVERNOR))
-        .contains(new GovernorEvent.ParametersPinned(SOURCE.alpha().hash(), ask.cid(), 100));
+        .contains(new GovernorEvent.ParametersPinned(SOURCE.alpha().hash(), FILES.getFirst(), 100));
+  }
+
+  @Test
+  void aRefusedYesAndAWarningGiveTheObstacleThatTheStoreReports() {
+    observe();
+    Rejection why = GovernanceRejections.unusable("Junk");
+    tracked().replyTo().tell(new GenesisStore.Obstacles(Map.of(proposal, why)));
+
+    assertThat(((Governor.Warnings) next()).sentences())
+        .singleElement()
+        .asString()
+        .contains(why.code());
+    assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo(why.code());
+  }
+
+  @Test
+  void doesNotBuildAGenesisThatIsTooLargeForTheHeap() {
+    environment = environment.with(new ProposalBudget(4, 1 << 20, Optional::empty));
+    restart();
+    prepare();
+
+    assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("proposal-over-budget");
+    assertThat(life.journal(Streams.GOVERNOR))
+        .noneMatch(GovernorEvent.GenesisRebuilt.class::isInstance);
+  }
+
+  @Test
+  void aYesLiftsTheBudgetAndAWithdrawalReleasesTheFiles() {
+    prepare();
+    tracked();
+    cast(proposal, Ballot.YES);
+    assertThat(tracked().open())
+        .containsExactly(new GenesisStore.OpenProposal(proposal, FILES, true));
+
+    Pairs.include(chains, 1, new Payload.WithdrawProposal(proposal));
+    observe();
+
+    assertThat(tracked().open()).isEmpty();
   }
 
   @Test
@@ -366,7 +416,7 @@ class GovernorTest extends RestartedActorTest {
     orders();
     restart();
     observe();
-    assertThat(List.of(next(), next())).allMatch(GenesisStore.Fetch.class::isInstance);
+    assertThat(tracked().open()).hasSize(1);
     observe();
     assertThat(orders()).isEmpty();
   }

@@ -364,8 +364,9 @@ class PeerOverSocketsTest {
     PeerMessage answer =
         new GenesisMessage.ParametersResponse(
             Cid.ofContent(Bytes.EMPTY), Bytes.of(new byte[Limits.PARAMETERS_BYTES]));
-    connection.send(answer);
-    connection.send(answer);
+    for (int i = 0; i < 8; i++) {
+      connection.send(answer);
+    }
     await()
         .atMost(ListeningNode.PATIENCE)
         .until(

@@ -57,7 +57,7 @@ class PeerReaderTest {
     reader.sending(answer(Limits.PARAMETERS_BYTES));
     assertThat(pauses)
         .singleElement()
-        .satisfies(pause -> assertThat(pause).isGreaterThan(Duration.ofSeconds(1)));
+        .satisfies(pause -> assertThat(pause).isGreaterThan(Duration.ofMillis(150)));
   }
 
   @Test

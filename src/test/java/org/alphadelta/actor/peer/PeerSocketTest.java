@@ -122,18 +122,21 @@ class PeerSocketTest {
 
     awaitRest();
     node.chain.expectNoMessage(Duration.ZERO);
-    member.read(GenesisMessage.ParametersResponse.class);
+    for (int i = 0; i < 8; i++) {
+      member.read(GenesisMessage.ParametersResponse.class);
+    }
     node.next(PeerConnection.Received.class);
   }
 
-  /** Sends a file twice, which is more than the buffers of both sockets hold. */
+  /** Sends a file eight times, which is more than the buffers of both sockets hold. */
   private PeerMessage fillTheSockets() {
     byte[] content = new byte[Limits.PARAMETERS_BYTES];
     new Random(1).nextBytes(content);
     PeerMessage file =
         new GenesisMessage.ParametersResponse(Cid.ofContent(Bytes.EMPTY), Bytes.of(content));
-    connection.send(file);
-    connection.send(file);
+    for (int i = 0; i < 8; i++) {
+      connection.send(file);
+    }
     awaitRest();
     return file;
   }
@@ -142,7 +145,7 @@ class PeerSocketTest {
   void resumesWritingWhenThePeerReads() throws IOException {
     PeerMessage file = fillTheSockets();
 
-    for (int i = 0; i < 2; i++) {
+    for (int i = 0; i < 8; i++) {
       assertThat(member.read(GenesisMessage.ParametersResponse.class).equals(file)).isTrue();
     }
   }

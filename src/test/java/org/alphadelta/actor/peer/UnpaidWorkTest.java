@@ -71,8 +71,9 @@ class UnpaidWorkTest {
 
   @Test
   void pongsThatNobodyReadsDoNotPileUp() throws IOException {
-    connection.send(file(Limits.PARAMETERS_BYTES)); // fills the buffers of both sockets
-    connection.send(file(Limits.PARAMETERS_BYTES));
+    for (int i = 0; i < 8; i++) {
+      connection.send(file(Limits.PARAMETERS_BYTES)); // fills the buffers of both sockets
+    }
     String ping = Frames.encode(new PeerMessage.Ping(1)).hex();
 
     stranger.write(Bytes.ofHex(ping.repeat(4 * FrameWriter.MAX_UNTRUSTED_FRAMES)).toArray());
@@ -83,7 +84,7 @@ class UnpaidWorkTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void whoHasItselfAskedPaysForItsAnswer(boolean malformed) throws IOException {
-    int bytes = 3 << 20;
+    int bytes = Limits.PARAMETERS_BYTES;
     connection.send(new GenesisMessage.ParametersRequest(CID));
     stranger.read(GenesisMessage.ParametersRequest.class);
     byte[] frame = Frames.encode(file(bytes)).toArray();

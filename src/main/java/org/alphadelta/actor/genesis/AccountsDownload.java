@@ -1,0 +1,152 @@
+package org.alphadelta.actor.genesis;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.ProposalBudget;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.genesis.AccountsCheck;
+import org.alphadelta.ledger.tree.StateChunk;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.wire.StateMessage;
+
+/**
+ * Downloads and validates the accounts of one genesis. The download ends at the first chunk that
+ * holds an invalid account, or that makes the tree larger than its declared count allows. That
+ * chunk is not stored. When all chunks are stored, a second pass checks the count and the supply.
+ *
+ * <p>Only chunks that match the root can make the accounts invalid. A peer cannot.
+ */
+final class AccountsDownload implements StateDownload.Admission {
+  /**
+   * A budgeted tree may have one chunk for this many accounts, plus {@link #SPARE_PARTS}. The
+   * chunks of an honest tree hold at least 1,300 accounts on average.
+   */
+  private static final long ACCOUNTS_PER_PART = 1_000;
+
+  private static final long SPARE_PARTS = 64;
+
+  /** The timer ticks after which a tree that no peer has offered is requested less often. */
+  private static final int EAGER_TICKS = 100;
+
+  private static final int SLOWDOWN = 5;
+
+  /** The number of timer ticks between checks whether the operator has supplied the accounts. */
+  private static final int SUPPLIED_TICKS = 50;
+
+  /**
+   * The accounts to download. {@code budgeted} is true if only an open proposal needs them, and
+   * this validator has not voted Yes on it.
+   */
+  record Wanted(NamedAccounts named, boolean budgeted) {}
+
+  private final StateFiles files;
+  private final Wanted wanted;
+  private final StateDownload download;
+  private AccountsCheck check;
+  private Optional<List<StatePart>> unchecked = Optional.empty();
+  private Optional<Rejection> invalid = Optional.empty();
+  private boolean valid;
+  private long tidiedAt;
+  private long ticks;
+
+  AccountsDownload(StateFiles files, Wanted wanted) {
+    this.files = files;
+    this.wanted = wanted;
+    this.check = newCheck();
+    this.download = new StateDownload(files, wanted.named().root(), this);
+  }
+
+  Wanted wanted() {
+    return wanted;
+  }
+
+  boolean isOver() {
+    return valid || invalid.isPresent();
+  }
+
+  /** Returns the reason if the accounts have proved invalid. */
+  Optional<Rejection> invalid() {
+    return invalid;
+  }
+
+  /** Returns whether all chunks are stored, so that {@link #checkNext} has work to do. */
+  boolean isChecking() {
+    return !isOver() && download.complete().isPresent();
+  }
+
+  @Override
+  public boolean admits(StateOutline outline) {
+    return !wanted.budgeted()
+        || outline.parts().size() <= SPARE_PARTS + wanted.named().count() / ACCOUNTS_PER_PART;
+  }
+
+  @Override
+  public boolean admits(StateChunk chunk, long treeBytes) {
+    invalid =
+        invalid
+            .or(() -> newCheck().add(chunk))
+            .or(() -> treeBytes > allowedBytes() ? check.tooMany() : Optional.empty());
+    return invalid.isEmpty();
+  }
+
+  /** Advances time by one tick of {@link StateDownload}, and requests missing data. */
+  void tick(Collection<PeerConnection> peers) {
+    NamedAccounts named = wanted.named();
+    if (++ticks % SUPPLIED_TICKS == 0 && files.has(named.network(), named.accounts())) {
+      valid = true;
+    } else if (!wanted.budgeted()
+        || download.hasOutline()
+        || ticks <= EAGER_TICKS
+        || ticks % SLOWDOWN == 0) {
+      download.tick(peers);
+    }
+  }
+
+  /** Handles a response. Returns the reason if the peer must be dropped. */
+  Optional<Rejection> take(
+      PeerConnection from, StateMessage answer, Collection<PeerConnection> peers) {
+    Optional<Rejection> wrong = download.take(from, answer, peers);
+    // Peers can divide a tree in many ways, and each way leaves chunks behind.
+    if (download.arrived() - tidiedAt > allowedBytes() && files.removeUnlistedChunks()) {
+      tidiedAt = download.arrived();
+    }
+    return wrong;
+  }
+
+  void closed(PeerConnection connection) {
+    download.closed(connection);
+  }
+
+  /** Validates the next stored chunk. After the last one, records that the accounts are valid. */
+  void checkNext() {
+    List<StatePart> parts = unchecked.orElseGet(() -> download.complete().orElseThrow().parts());
+    if (parts.isEmpty()) {
+      invalid = check.end();
+      valid = invalid.isEmpty();
+      if (valid) {
+        files.checked(wanted.named().network(), wanted.named().accounts());
+      }
+      return;
+    }
+    Optional<StateChunk> chunk = download.stored(parts.getFirst());
+    if (chunk.isEmpty()) {
+      unchecked = Optional.empty();
+      check = newCheck();
+    } else {
+      invalid = download.mismatch(parts.getFirst(), chunk.get()).or(() -> check.add(chunk.get()));
+      unchecked = Optional.of(parts.subList(1, parts.size()));
+    }
+  }
+
+  private long allowedBytes() {
+    return ProposalBudget.bytesOf(wanted.named().count());
+  }
+
+  private AccountsCheck newCheck() {
+    return new AccountsCheck(wanted.named().network(), wanted.named().accounts());
+  }
+}
