@@ -220,7 +220,7 @@ enum RemovedDefence {
 
   PROPOSAL_KEYS_ARE_VALID(
       "governance.ProposalRulesTest",
-      edit("governance.ProposalRules", "key -> !Ed25519.isValid(key)", "key -> false")),
+      edit("governance.ProposalRules", "return Ed25519.isValid(key)", "return true")),
 
   PROPOSAL_DELTA_CAN_START(
       "governance.ProposalRulesTest",

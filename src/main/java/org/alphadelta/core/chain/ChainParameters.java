@@ -1,8 +1,5 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import com.google.common.math.LongMath;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -81,21 +78,28 @@ public record ChainParameters(
               + ", horizon "
               + horizon);
     }
-    checkArgument(
-        minBlockIntervalMillis >= 0 && minBlockIntervalMillis <= blockIntervalMillis,
-        "the minimum block interval must be from 0 to the block interval of %s ms, found %s ms",
-        blockIntervalMillis,
-        minBlockIntervalMillis);
-    checkArgument(
-        resubmissionPause >= 0,
-        "the resubmission pause must not be negative, found %s",
-        resubmissionPause);
-    checkArgument(
-        transferFee >= 0 && memoByteFee >= 0 && newAccountFee >= 0,
-        "fees must not be negative, found %s per transfer, %s per memo byte and %s per new account",
-        transferFee,
-        memoByteFee,
-        newAccountFee);
+    if (minBlockIntervalMillis < 0 || minBlockIntervalMillis > blockIntervalMillis) {
+      throw new IllegalArgumentException(
+          "the minimum block interval must be from 0 to the block interval of "
+              + blockIntervalMillis
+              + " ms, found "
+              + minBlockIntervalMillis
+              + " ms");
+    }
+    if (resubmissionPause < 0) {
+      throw new IllegalArgumentException(
+          "the resubmission pause must not be negative, found " + resubmissionPause);
+    }
+    if (transferFee < 0 || memoByteFee < 0 || newAccountFee < 0) {
+      throw new IllegalArgumentException(
+          "fees must not be negative, found "
+              + transferFee
+              + " per transfer, "
+              + memoByteFee
+              + " per memo byte and "
+              + newAccountFee
+              + " per new account");
+    }
   }
 
   /**
@@ -114,9 +118,12 @@ public record ChainParameters(
    * @param newAccount whether the recipient has no account when the transfer is executed
    */
   public long fee(int memoBytes, boolean newAccount) {
-    long stored = LongMath.saturatedMultiply(memoByteFee, memoBytes);
-    return LongMath.saturatedAdd(
-        LongMath.saturatedAdd(transferFee, stored), newAccount ? newAccountFee : 0);
+    try {
+      long forBytes = Math.addExact(transferFee, Math.multiplyExact(memoByteFee, memoBytes));
+      return Math.addExact(forBytes, newAccount ? newAccountFee : 0);
+    } catch (ArithmeticException tooLarge) {
+      return Long.MAX_VALUE;
+    }
   }
 
   @Override
