@@ -208,6 +208,119 @@ enum RemovedDefence {
 
   // Proofs and certificates
 
+  TRUST_CHAIN(
+      "ledger.ChainTrustTest", edit("ledger.ChainTrust", "header.chain().equals(chain)", "true")),
+  TRUST_COMMITTEE_OF_THE_HEIGHT(
+      "ledger.ChainTrustTest",
+      edit("ledger.ChainTrust", "header.committee().equals(committee.hash())", "true")),
+  TRUST_CERTIFIED_BLOCK(
+      "ledger.ChainTrustTest",
+      edit("ledger.ChainTrust", "&& certificate.value().equals(header.hash())", "")),
+  TRUST_CERTIFIED_HEIGHT(
+      "ledger.ChainTrustTest",
+      edit("ledger.ChainTrust", "certificate.height() == header.height() &&", "")),
+  TRUST_SPLIT_NAMES_STAYERS(
+      "ledger.ChainTrustTest",
+      edit("ledger.ChainTrust", "header.nextCommittee().equals(stayers.hash()) &&", "")),
+  TRUST_ONE_SPLIT(
+      "ledger.ChainTrustTest", edit("ledger.ChainTrust", "fits(header, split.header())", "true")),
+  TRUST_SPLIT_TREES(
+      "ledger.ChainTrustTest",
+      edit("ledger.ChainTrust", ".or(() -> checkTrees(split.header(), split.trees()))", "")),
+  PROOF_GOVERNANCE_AFTER_SPLIT(
+      "cli.node.ProofCommandTest#theRemainingValidatorCannotProveThatTheUpgradeWasRejected",
+      edit("ledger.ChainTrust", "checkGovernance(at, trees)", "Optional.empty()")),
+  PROOF_MERKLE_PATH(
+      "cli.node.ProofCommandTest#refusesAProofOfAnotherKeyStateOrGeneration",
+      edit("cli.client.ProvenEntry", "if (!proof.verify(root))", "if (false)")),
+  PROOF_FALSE_ABSENCE(
+      "ledger.ChainStateTest", edit("ledger.StateProof", "&& isPossible(path)", "")),
+  PROOF_HEIGHT_ZERO(
+      "cli.node.ProofCommandTest#heightZeroProvesTheGenesisAndNeverABlock",
+      edit("cli.node.SavedResponses", "if (!stated.equals(height))", "if (false)")),
+  PROOF_READABLE_FIELDS(
+      "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
+      edit("cli.node.SavedResponses", "else if (!shown.equals(proven))", "else if (false)")),
+  PROOF_UNKNOWN_FIELDS(
+      "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
+      edit(
+          "cli.node.SavedResponses",
+          "field : shown.properties()) {",
+          "field : shown.properties()) { if (!proven.has(field.getKey())) continue;")),
+  PROOF_REPEATED_FIELDS(
+      "cli.node.ProofCommandTest#refusesRepeatedFieldsAndInputThatIsNotAFewObjects",
+      edit("api.json.Json", ".enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)", "")),
+  PROOF_SIZE(
+      "cli.node.ProofCommandTest#refusesInputThatIsTooLarge",
+      edit("api.json.Json", ".maxTokenCount(MAX_SAVED_TOKENS)", "")),
+  PROOF_TRANSACTIONS(
+      "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
+      edit("cli.node.SavedResponses", "if (response.has(\"transactions\")", "if (false")),
+  PROOF_FURTHER_BLOCKS(
+      "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
+      edit(
+          "cli.node.SavedResponses",
+          "proven.trust().checkHeader(header, certificate, proven.split())",
+          "Optional.empty()")),
+  PROOF_KEY_SPELLING(
+      "cli.node.ProofCommandTest#refusesTheAbsenceOfAMisspelledKey",
+      edit(
+          "api.json.StateApi", "Mappings.normalKey(chain.network(), at).equals(at.key())", "true")),
+  PROOF_EXPECTED_KEY(
+      "cli.node.ProofCommandTest#refusesATrueProofOfAnotherKeyOrOfALowerHeight",
+      edit("cli.client.ProvenEntry", "if (!proof.at().equals(expected))", "if (false)")),
+  PROOF_LEAST_HEIGHT(
+      "cli.node.ProofCommandTest#refusesATrueProofOfAnotherKeyOrOfALowerHeight",
+      edit("cli.client.MinHeightOption", "if (height < least)", "if (false)")),
+  PROOF_OF_PROPOSAL_CERTIFIED(
+      "cli.proposal.ProposalVerifyTest#aBlockNeedsTheCertificateOfItsCommittee",
+      edit(
+          "cli.client.ProvenEntry",
+          "trust.checkState(header, certificate, proof.mappings(), split)",
+          "Optional.empty()")),
+  CERTIFICATE_LEADS_TO_FETCHED_GENESIS(
+      "cli.proposal.ProposalVerifyTest#oldPinsReachOnlyTheGenesisThatTheCertificatesName",
+      edit("cli.client.RemoteGenesis", "line.newest().equals(Optional.of(pair.id()))", "true")),
+  CERTIFICATE_SOURCE(
+      "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+      edit("genesis.UpgradeCheck", "return checkSource()", "return Optional.<Rejection>empty()")),
+  CERTIFICATE_ATTESTATIONS(
+      "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+      edit("genesis.UpgradeCheck", ".or(this::checkAttestations)", "")),
+  CERTIFICATE_PROPOSAL(
+      "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+      edit("genesis.UpgradeCheck", ".or(this::checkProposal)", "")),
+  CERTIFICATE_VOTES(
+      "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+      edit("genesis.UpgradeCheck", ".or(this::checkVotes)", "")),
+  CERTIFICATE_APPROVAL(
+      "genesis.UpgradeCertificatesTest#publicValidatorsAloneNeverMakeACertificate",
+      edit("genesis.UpgradeCheck", ".or(this::checkApproval)", "")),
+  CERTIFICATE_ACTIVATION(
+      "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+      edit("genesis.UpgradeCheck", ".or(this::checkActivation)", "")),
+  CERTIFICATE_COMMIT(
+      "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+      edit("genesis.UpgradeCheck", ".or(this::checkCommit)", "")),
+  CERTIFICATE_CONTRADICTION(
+      "cli.genesis.CertificateCommandTest",
+      edit("genesis.Succession", "if (next.isPresent() &&", "if (false &&")),
+  RETIRED_CERTIFICATE_IS_EVIDENCE(
+      "actor.genesis.HeldCertificatesTest",
+      edit("actor.genesis.HeldCertificates", "if (disputed.isEmpty())", "if (true)")),
+  RETIRED_CERTIFICATES_BOUNDED(
+      "actor.genesis.HeldCertificatesTest",
+      edit("actor.genesis.HeldCertificates", "rivals.size() < MAX_PER_RETIRED_GENERATION &&", "")),
+  RETIRED_CERTIFICATE_AND_JOURNAL(
+      "inspect.verify.HomeComparisonTest#aRivalCertificateOfRetiredKeysDoesNotDiscreditTheJournal",
+      edit("inspect.verify.HomeComparison", "if (!isEvidence)", "if (true)")),
+  RETIRED_CHAIN_CANNOT_STOP(
+      "actor.node.StopTest#aFaultOfChainsBeforeThePinnedOnesDoesNotStopTheNode",
+      edit("actor.node.Node", "!pins.retires(unsafe.pair())", "true")),
+  RETIRED_EVIDENCE_SHARE(
+      "actor.chain.EvidenceKeeperTest#evidenceOfARetiredChainLeavesRoomForTheCurrentOne",
+      edit("actor.chain.EvidenceKeeper", "retired ? 2 : 1", "1")),
+
   // Proposals
 
   PROPOSAL_CAN_PASS(

@@ -6,6 +6,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -28,12 +30,19 @@ public record Pins(NetworkId network, int generation, SortedSet<PublicKey> gover
   }
 
   /**
-   * Returns whether chains come before the pinned generation in the order of upgrades. The operator
-   * has then withdrawn all trust from their keys: nothing that they sign may stop this node or
-   * change its course.
+   * Returns whether a chain comes before the pinned generation in the order of upgrades. The
+   * operator has then withdrawn all trust from its keys: nothing that they sign may stop this node
+   * or change its course.
    */
+  public boolean retires(ChainId chain) {
+    return chain.network() == network
+        ? chain.generation() < generation
+        : chain.network().number() > network.number();
+  }
+
+  /** Returns whether both chains of a pair are retired; see {@link #retires(ChainId)}. */
   public boolean retires(GenesisPairId pair) {
-    return new GenesisPairId(network, generation, pair.alpha(), pair.delta()).isLaterThan(pair);
+    return retires(pair.chain(ChainKind.ALPHA));
   }
 
   /**

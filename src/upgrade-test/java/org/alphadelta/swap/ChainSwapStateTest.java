@@ -2,11 +2,14 @@ package org.alphadelta.swap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.UpgradeProtocol.Occasion;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.core.Hash;
@@ -15,9 +18,11 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
 import org.alphadelta.swap.ChainSwapEvent.AlphaGenesisVerified;
 import org.alphadelta.swap.ChainSwapEvent.AlphaStable;
@@ -31,6 +36,7 @@ import org.alphadelta.swap.ChainSwapEvent.Preflighted;
 import org.alphadelta.swap.ChainSwapEvent.Resumed;
 import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -251,6 +257,18 @@ class ChainSwapStateTest {
 
     assertThat(decision)
         .isEqualTo(new SwapDecision.Contradicted(WORLD.certificate, other.certificate));
+  }
+
+  @Test
+  void retiredKeysCannotDisputeAnUpgradeThatHasBeenActivated(@TempDir Path home) {
+    UpgradeCertificate rival = new SwapWorld(NetworkId.TESTNET, List.of(1, 2, 3, 5, 4)).certificate;
+    NodeEnvironment old = WORLD.machine(new FileDisk(), home, 1);
+    NodeEnvironment pinned = Records.with(old, "pins", Succession.successors(rival.terms()));
+    ChainSwapState state = at(WORLD, "alpha-started");
+    var command = new UpgradeProtocol.Activate(WORLD.sourceId(), rival);
+
+    assertThat(new SwapWork(old, network -> true).toDecide(state, command)).isPresent();
+    assertThat(new SwapWork(pinned, network -> true).toDecide(state, command)).isEmpty();
   }
 
   @Test

@@ -213,6 +213,9 @@ final class SwapWork {
       }
       case Activate c ->
           state.isActivatedBy(c.source(), c.certificate())
+                  // Retired keys cannot dispute an upgrade that this validator has carried out.
+                  || (environment.pins().retires(c.source())
+                      && state.leaving(c.source()).isPresent())
               ? Optional.empty()
               : Optional.of(
                   new SwapCommand.Activate(

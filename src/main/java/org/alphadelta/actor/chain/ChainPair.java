@@ -260,7 +260,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void onConsensus(Consensus.Notification notification) {
     switch (notification) {
       case Consensus.EvidenceFound found ->
-          links.keep(pair.id().chain(found.kind()), found.evidence());
+          links.keep(
+              pair.id().chain(found.kind()),
+              found.evidence(),
+              environment.node().pins().retires(pair.id()));
       case Consensus.Marked mark -> {
         marked.add(mark.kind());
         if (mark.kind() == ChainKind.ALPHA) {

@@ -35,8 +35,13 @@ public final class EvidenceKeeper
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Submits evidence that has not been verified yet. */
-  public record Keep(ChainId chain, Evidence evidence) implements Command {}
+  /**
+   * Submits evidence that has not been verified yet.
+   *
+   * @param retired whether the chain is older than the pinned generation; its keys may then use
+   *     only half of each limit, so that they cannot crowd out evidence about the current chains
+   */
+  public record Keep(ChainId chain, Evidence evidence, boolean retired) implements Command {}
 
   /**
    * Reports all stored evidence of misbehaviour on one chain to the node. Sent after the journal is
@@ -57,9 +62,10 @@ public final class EvidenceKeeper
 
     static final int MAX_TOTAL = 4_000;
 
-    boolean wants(Evidence found) {
-      return evidence.size() < MAX_TOTAL
-          && offenders.getOrDefault(found.offender(), 0) < Evidence.MAX_PER_OFFENDER
+    boolean wants(Evidence found, boolean retired) {
+      int share = retired ? 2 : 1;
+      return evidence.size() < MAX_TOTAL / share
+          && offenders.getOrDefault(found.offender(), 0) < Evidence.MAX_PER_OFFENDER / share
           && !essences.contains(found.essence());
     }
 
@@ -114,8 +120,10 @@ public final class EvidenceKeeper
   protected Effect<Linked<Offence>, Journaled<Offence, State>> onCommand(
       Journaled<Offence, State> journal, Command command) {
     return switch (command) {
-      case Keep(ChainId chain, Evidence found) ->
-          journal.state().wants(found) && chain.kind() == kind && found.proves(chain, verifier)
+      case Keep(ChainId chain, Evidence found, boolean retired) ->
+          journal.state().wants(found, retired)
+                  && chain.kind() == kind
+                  && found.proves(chain, verifier)
               ? persist(
                   journal,
                   List.of(new Offence(Optional.of(chain), found)),

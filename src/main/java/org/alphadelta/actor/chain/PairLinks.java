@@ -55,8 +55,8 @@ public record PairLinks(
   }
 
   /** Sends evidence of misbehaviour to the actor that journals it. */
-  void keep(ChainId chain, Evidence found) {
+  void keep(ChainId chain, Evidence found, boolean retired) {
     Optional.ofNullable(evidence.get(chain.kind()))
-        .ifPresent(keeper -> keeper.tell(new EvidenceKeeper.Keep(chain, found)));
+        .ifPresent(keeper -> keeper.tell(new EvidenceKeeper.Keep(chain, found, retired)));
   }
 }

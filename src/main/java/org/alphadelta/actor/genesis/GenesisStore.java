@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -128,7 +129,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** Notifications from the genesis store to the node. */
   public sealed interface Notification extends LocalMessage {}
 
-  /** Two valid upgrade certificates of the same chain conflict. Both are kept as evidence. */
+  /** Two valid upgrade certificates of the pinned or a later generation conflict. Both are kept. */
   public record CertificatesContradict(String reason) implements Notification {}
 
   /** The replies to {@link Track}. */
@@ -402,6 +403,15 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     offer();
     peers.tell(new Peers.Explain(held));
     certificateFollowers.forEach(to -> to.tell(new CertificatesHeld(held)));
+    List<Path> evidence = certificates.evidence();
+    if (!evidence.isEmpty()) {
+      getContext()
+          .getLog()
+          .warn(
+              "keys of a generation before the pinned one have signed contradicting upgrade"
+                  + " certificates; ignored and kept as evidence: {}",
+              evidence);
+    }
     certificates.contradiction().ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
   }
 

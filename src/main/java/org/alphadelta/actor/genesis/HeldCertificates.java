@@ -2,20 +2,23 @@ package org.alphadelta.actor.genesis;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
@@ -23,8 +26,15 @@ import org.alphadelta.store.signing.CertificateStore;
  * certificate is verified against the governors (the validators whose votes approve upgrades) of
  * the old chain. This node reads those governors from a genesis that it serves. Otherwise it starts
  * from the governors that the operator trusts, and follows the certificates of earlier upgrades.
+ *
+ * <p>The keys of a generation below the pinned one are <em>retired</em> and may have leaked. If
+ * they certify a second upgrade of their chain, the certificate is stored as evidence, and is
+ * neither used nor served.
  */
 final class HeldCertificates {
+  /** The most certificates that are stored for one retired generation. */
+  static final int MAX_PER_RETIRED_GENERATION = 4;
+
   private final NodeEnvironment environment;
   private final CertificateStore files;
   private List<UpgradeCertificate> held;
@@ -32,36 +42,104 @@ final class HeldCertificates {
   /** Verified certificates that have not been written to disk yet. */
   private final List<UpgradeCertificate> unwritten = new ArrayList<>();
 
+  /** The certificates in {@link #held} and {@link #unwritten} that are only evidence. */
+  private final List<UpgradeCertificate> evidence = new ArrayList<>();
+
   HeldCertificates(NodeEnvironment environment) {
     this.environment = environment;
     this.files = new CertificateStore(environment.disk(), environment.home());
     this.held = files.all();
+    setEvidenceAside();
   }
 
-  /** Returns the certificates that are on disk. */
+  /** Returns the certificates that are on disk, except mere evidence. */
   List<UpgradeCertificate> all() {
-    return held;
+    return held.stream().filter(one -> !isEvidence(one)).toList();
   }
 
   /**
-   * Returns all verified upgrade certificates, including those that are not on disk yet. An
+   * Returns all verified upgrade certificates, except mere evidence, even if not on disk yet. An
    * unwritten certificate is safe to use: the upgrade actor journals its own copy, and peers verify
    * every certificate that they receive.
    */
   List<UpgradeCertificate> proven() {
-    return Stream.concat(held.stream(), unwritten.stream()).toList();
+    return known().filter(one -> !isEvidence(one)).toList();
+  }
+
+  /** Returns the files with certificates by which retired keys contradict an upgrade. */
+  List<Path> evidence() {
+    return held.stream().filter(this::isEvidence).map(files::path).toList();
+  }
+
+  private Stream<UpgradeCertificate> known() {
+    return Stream.concat(held.stream(), unwritten.stream());
+  }
+
+  private boolean isEvidence(UpgradeCertificate certificate) {
+    return evidence.stream().anyMatch(one -> UpgradeCertificates.isSame(one, certificate));
+  }
+
+  private List<UpgradeCertificate> rivals(UpgradeCertificate certificate) {
+    return known().filter(one -> UpgradeCertificates.contradict(one, certificate)).toList();
+  }
+
+  /**
+   * Settles each dispute within a retired generation. The first certificate that leads to a genesis
+   * in this home stays in use, and all others become evidence.
+   */
+  private void setEvidenceAside() {
+    List<UpgradeCertificate> disputed =
+        proven().stream().filter(one -> isRetired(one) && !rivals(one).isEmpty()).toList();
+    if (disputed.isEmpty()) {
+      return;
+    }
+    List<GenesisPairId> own =
+        GenesisFiles.read(environment.disk(), environment.home()).pairs().stream()
+            .map(GenesisSummary::pair)
+            .toList();
+    List<UpgradeCertificate> used = new ArrayList<>();
+    for (UpgradeCertificate one : disputed) {
+      boolean isOwn =
+          own.contains(UpgradeCertificates.successor(one.terms()))
+              && used.stream().noneMatch(other -> UpgradeCertificates.contradict(one, other));
+      (isOwn ? used : evidence).add(one);
+    }
+  }
+
+  private boolean isRetired(UpgradeCertificate certificate) {
+    return environment.pins().retires(certificate.source().chain());
   }
 
   /**
    * Verifies an upgrade certificate and queues it for {@link #write}. Returns false if it is
-   * already known, or if it cannot be verified against any governors that this node knows.
+   * already known, if it cannot be verified against any governors that this node knows, or if there
+   * is enough evidence against its retired signers.
    */
   boolean keep(UpgradeCertificate certificate, AttestationPool pairs) {
     // Skip the signature checks for a known certificate.
-    boolean known = proven().stream().anyMatch(h -> UpgradeCertificates.isSame(h, certificate));
-    return !known
-        && (isOfHeldPair(certificate, pairs) || isOnLine(certificate, pairs))
-        && unwritten.add(certificate);
+    if (known().anyMatch(one -> UpgradeCertificates.isSame(one, certificate))) {
+      return false;
+    }
+    boolean valid =
+        isRetired(certificate)
+            ? isWantedOfRetired(certificate, pairs)
+            : isOfHeldPair(certificate, pairs) || isOnLine(certificate, pairs);
+    if (valid) {
+      unwritten.add(certificate);
+      setEvidenceAside();
+    }
+    return valid;
+  }
+
+  /** The governors of a retired generation are known from its genesis or its certificates. */
+  private boolean isWantedOfRetired(UpgradeCertificate certificate, AttestationPool pairs) {
+    List<UpgradeCertificate> rivals = rivals(certificate);
+    if (rivals.isEmpty()) {
+      return isOfHeldPair(certificate, pairs);
+    }
+    UpgradeCertificate rival = rivals.getFirst();
+    return rivals.size() < MAX_PER_RETIRED_GENERATION
+        && verifies(certificate, UpgradeCertificates.source(rival), rival.committee());
   }
 
   /**
@@ -105,13 +183,12 @@ final class HeldCertificates {
   private boolean isOfHeldPair(UpgradeCertificate certificate, AttestationPool pairs) {
     return pairs
         .ofAlpha(certificate.source().hash())
-        .filter(source -> verifies(certificate, source))
+        .filter(source -> verifies(certificate, source.id(), source.committee()))
         .isPresent();
   }
 
-  private boolean verifies(UpgradeCertificate certificate, GenesisPair source) {
-    GenesisPairId id = source.id();
-    var governors = new Pins(id.network(), id.generation(), source.committee().keys(Role.GOVERNOR));
+  private boolean verifies(UpgradeCertificate certificate, GenesisPairId id, Committee committee) {
+    var governors = new Pins(id.network(), id.generation(), committee.keys(Role.GOVERNOR));
     return UpgradeCertificates.verify(
             certificate, governors, Optional.of(id), environment.verifier())
         instanceof UpgradeVerdict.Verified;
@@ -134,9 +211,9 @@ final class HeldCertificates {
     };
   }
 
-  /** Returns a message for the operator if two stored certificates conflict. */
+  /** Returns a message for the operator if two stored certificates in use conflict. */
   Optional<String> contradiction() {
-    return UpgradeCertificates.contradiction(held)
+    return UpgradeCertificates.contradiction(all())
         .map(
             both ->
                 lenientFormat(

@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
@@ -31,7 +32,9 @@ import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.DiskFailure;
 import scala.concurrent.ExecutionContextExecutor;
 
@@ -137,6 +140,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final PairLauncher launcher;
   private final DeferredUpgradeCommands deferred = new DeferredUpgradeCommands();
   private final ActorRef<GenesisStore.Stored> fetched;
+  private final RateLimitedLog retiredFaults = new RateLimitedLog(MonotonicClock.system());
   private boolean failed;
 
   public static Behavior<Command> create(NodeSetup setup) {
@@ -335,10 +339,22 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         runDeferred();
       }
       case ChainPair.Closed closed -> pairs.close(closed.pair());
-      case ChainPair.Unsafe unsafe ->
-          setup
-              .stop()
-              .accept(new Stop(ExitCode.SAFETY_STOP, unsafe.pair() + ": " + unsafe.reason()));
+      case ChainPair.Unsafe unsafe -> unsafe(unsafe);
+    }
+  }
+
+  /**
+   * Stops the node, unless the fault is on chains that both the node and its pin file have left
+   * behind. Their keys may have leaked. The faulty chain only stalls, so the current chains can go
+   * on.
+   */
+  private void unsafe(ChainPair.Unsafe unsafe) {
+    String reason = unsafe.pair() + ": " + unsafe.reason();
+    Pins pins = setup.environment().pins();
+    if (!pins.retires(unsafe.pair()) || pairs.current().filter(unsafe.pair()::equals).isPresent()) {
+      setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, reason));
+    } else if (retiredFaults.isDue()) {
+      getContext().getLog().warn("ignoring a fault of chains before the pinned ones: {}", reason);
     }
   }
 }

@@ -19,7 +19,6 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
@@ -206,13 +205,14 @@ public final class CertificateCommand extends CommandGroup {
 
     /** Judges a certificate by the governors of its own generation, if the line reaches it. */
     private static String why(UpgradeCertificate certificate, Succession.Line line) {
-      GenesisHeader source = certificate.source();
-      GenesisPairId slot =
-          new GenesisPairId(source.network(), source.generation(), source.hash(), source.hash());
-      if (line.pinned().retires(slot)) {
+      if (line.pinned().retires(certificate.source().chain())) {
         return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
       }
-      Succession.Line before = line.until(slot).orElse(line);
+      Succession.Line before =
+          Optional.of(certificate)
+              .filter(one -> !one.attestations().isEmpty())
+              .flatMap(one -> line.until(UpgradeCertificates.source(one)))
+              .orElse(line);
       return switch (UpgradeCertificates.verify(
           certificate,
           before.pins(),

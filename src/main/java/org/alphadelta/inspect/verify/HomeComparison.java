@@ -26,6 +26,8 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorEvent.ParametersPinned;
@@ -173,14 +175,22 @@ final class HomeComparison implements SemanticCheck {
     }
   }
 
+  /**
+   * Compares the journal with the stored certificates. Retired keys may have certified a second
+   * upgrade of their chain, so it is enough that one certificate of such a chain agrees.
+   */
   private void certificates(Objections objections) {
-    new CertificateStore(new ReadOnlyDisk(), home)
-        .all()
-        .forEach(
-            certificate ->
-                governance
-                    .against(certificate)
-                    .forEach(o -> objections.wrong(o.event(), o.what())));
+    List<UpgradeCertificate> all = new CertificateStore(new ReadOnlyDisk(), home).all();
+    for (UpgradeCertificate certificate : all) {
+      boolean isEvidence =
+          pins.filter(trusted -> trusted.retires(certificate.source().chain())).isPresent()
+              && all.stream()
+                  .filter(other -> UpgradeCertificates.contradict(certificate, other))
+                  .anyMatch(other -> governance.against(other).isEmpty());
+      if (!isEvidence) {
+        governance.against(certificate).forEach(o -> objections.wrong(o.event(), o.what()));
+      }
+    }
   }
 
   private void pins(GenesisSummary pair, Objections objections) {

@@ -19,7 +19,7 @@ import org.alphadelta.wire.Limits;
  * a certificate before storing it.
  *
  * <p>Certificates for two different blocks of one chain prove a fork. Both are kept, and the caller
- * stops the node.
+ * stops the node unless that chain is older than the pinned generation.
  */
 public final class CertificateStore {
   /** The maximum size of a certificate file. */

@@ -83,7 +83,7 @@ class EvidenceKeeperTest extends RestartedActorTest {
   }
 
   private void tells(Evidence evidence) {
-    keeper.tell(new EvidenceKeeper.Keep(ALPHA, evidence));
+    keeper.tell(new EvidenceKeeper.Keep(ALPHA, evidence, false));
   }
 
   /** Returns the evidence in the keeper's next notification. */
@@ -133,6 +133,17 @@ class EvidenceKeeperTest extends RestartedActorTest {
     node.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
+  @Test
+  void evidenceOfARetiredChainLeavesRoomForTheCurrentOne() {
+    int half = Evidence.MAX_PER_OFFENDER / 2;
+    for (int height = 1; height <= half + 1; height++) {
+      keeper.tell(new EvidenceKeeper.Keep(ALPHA, twice(1, height), true));
+    }
+    tells(twice(1, 99));
+    assertThat(node.receiveSeveralMessages(half + 2).getLast().evidence().getLast())
+        .isEqualTo(twice(1, 99));
+  }
+
   static Stream<Evidence> forgeries() {
     SignedVote one = vote(1, 7, VoteType.PREVOTE, "one");
     SignedVote forged = new SignedVote(vote(1, 7, VoteType.PREVOTE, "two").vote(), one.signature());
@@ -165,8 +176,8 @@ class EvidenceKeeperTest extends RestartedActorTest {
   @Test
   void signaturesOfAnotherChainProveNothingHere() {
     kept();
-    keeper.tell(new EvidenceKeeper.Keep(OTHER, twice(1, 7)));
-    keeper.tell(new EvidenceKeeper.Keep(chain("alpha", ChainKind.DELTA), twice(1, 7)));
+    keeper.tell(new EvidenceKeeper.Keep(OTHER, twice(1, 7), false));
+    keeper.tell(new EvidenceKeeper.Keep(chain("alpha", ChainKind.DELTA), twice(1, 7), false));
     tells(twice(4, 7));
     assertThat(kept()).containsExactly(twice(4, 7));
   }
@@ -194,10 +205,10 @@ class EvidenceKeeperTest extends RestartedActorTest {
     EvidenceKeeper.State state = EvidenceKeeper.State.EMPTY;
     for (int i = 0; i < EvidenceKeeper.State.MAX_TOTAL; i++) {
       Evidence found = unsigned(i);
-      assertThat(state.wants(found)).isTrue();
+      assertThat(state.wants(found, false)).isTrue();
       state = state.after(new Offence(Optional.of(ALPHA), found));
     }
-    assertThat(state.wants(unsigned(EvidenceKeeper.State.MAX_TOTAL))).isFalse();
+    assertThat(state.wants(unsigned(EvidenceKeeper.State.MAX_TOTAL), false)).isFalse();
   }
 
   /** Returns unsigned evidence against a different key for each number. */

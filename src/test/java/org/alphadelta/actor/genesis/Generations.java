@@ -1,9 +1,13 @@
 package org.alphadelta.actor.genesis;
 
 import java.util.List;
+import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.TestChains;
 
 /** Three generations of a network, and the certificates of both upgrades. */
 public final class Generations {
@@ -20,4 +24,13 @@ public final class Generations {
       Pairs.certificate(FIRST, Pairs.successor(FIRST, 3, 999), 40, List.of(1, 2, 3));
 
   private Generations() {}
+
+  /** Returns a valid certificate of the same proposal whose activation block has a later time. */
+  public static UpgradeCertificate resigned(UpgradeCertificate real, long laterMillis) {
+    Header block =
+        Records.with(real.activation(), "timeMillis", real.activation().timeMillis() + laterMillis);
+    CommitCertificate commit =
+        TestChains.commit(block.chain(), block.height(), 0, block.hash(), real.committee().keys());
+    return Records.with(Records.with(real, "activation", block), "commit", commit);
+  }
 }

@@ -3,6 +3,7 @@ package org.alphadelta.actor.genesis;
 import static org.alphadelta.actor.genesis.Generations.FIRST;
 import static org.alphadelta.actor.genesis.Generations.ONE;
 import static org.alphadelta.actor.genesis.Generations.RIVAL;
+import static org.alphadelta.actor.genesis.Generations.SECOND;
 import static org.alphadelta.actor.genesis.Generations.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +24,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.CertificateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +36,7 @@ class HeldCertificatesTest {
       Pairs.certificate(OTHER, Pairs.successor(OTHER, 3, 1000), 40, List.of(1, 2, 3));
 
   @TempDir private Path home;
+  private GenesisPair pinned = FIRST;
   private final AtomicInteger checks = new AtomicInteger();
 
   private NodeEnvironment environment() {
@@ -43,7 +46,7 @@ class HeldCertificatesTest {
           return TestChains.VERIFIER.verify(key, message, signature);
         };
     return new NodeEnvironment(
-        new FileDisk(), new HomeLayout(home), counting, Optional.empty(), Pairs.pins(FIRST));
+        new FileDisk(), new HomeLayout(home), counting, Optional.empty(), Pairs.pins(pinned));
   }
 
   private AttestationPool pool(GenesisPair... held) {
@@ -91,6 +94,50 @@ class HeldCertificatesTest {
     assertThat(held.keep(FOREIGN, pool())).isTrue();
     held.write();
     assertThat(held.contradiction()).isPresent();
+  }
+
+  /** Returns the certificates of a node that has carried out the first upgrade and pinned it. */
+  private HeldCertificates upgraded(UpgradeCertificate... alsoOnDisk) {
+    pinned = SECOND;
+    new ChainDirectory(new FileDisk(), new HomeLayout(home), SECOND.id()).ensure(SECOND);
+    store().keep(ONE);
+    Stream.of(alsoOnDisk).forEach(store()::keep);
+    return new HeldCertificates(environment());
+  }
+
+  private CertificateStore store() {
+    return new CertificateStore(new FileDisk(), new HomeLayout(home));
+  }
+
+  @Test
+  void aRivalOfARetiredGenerationIsOnlyEvidenceAlsoAtLaterStarts() {
+    HeldCertificates running = upgraded();
+    assertThat(running.keep(Records.with(RIVAL, "sequence", 9L), pool())).isFalse();
+    assertThat(running.keep(RIVAL, pool())).isTrue();
+    assertThat(running.proven()).containsExactly(ONE);
+    running.write();
+    for (HeldCertificates held : List.of(running, new HeldCertificates(environment()))) {
+      assertThat(held.contradiction()).isEmpty();
+      assertThat(held.all()).containsExactly(ONE);
+      assertThat(held.evidence()).containsExactly(store().path(RIVAL)).allMatch(Files::exists);
+    }
+  }
+
+  @Test
+  void retiredKeysCanStoreOnlyAFewCertificatesAndNeverDisplaceTheOneInUse() {
+    HeldCertificates held = upgraded();
+    for (int i = 1; i <= 2 * HeldCertificates.MAX_PER_RETIRED_GENERATION; i++) {
+      held.keep(Generations.resigned(ONE, i), pool());
+      held.write();
+    }
+    assertThat(store().all()).hasSize(HeldCertificates.MAX_PER_RETIRED_GENERATION);
+    assertThat(held.all()).containsExactly(ONE);
+    assertThat(new HeldCertificates(environment()).contradiction()).isEmpty();
+  }
+
+  @Test
+  void thePinnedGenerationCanStillContradictItself() {
+    assertThat(upgraded(RIVAL, TWO, Generations.resigned(TWO, 1)).contradiction()).isPresent();
   }
 
   @Test

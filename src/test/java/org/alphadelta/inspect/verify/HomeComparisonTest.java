@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent.GenesisAccepted;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.BallotCount;
@@ -114,11 +116,13 @@ class HomeComparisonTest {
   }
 
   /** Returns the findings for a journal with these events. */
+  private GenesisPair pinned = SOURCE;
+
   private List<String> found(
       GenesisAccepted accepted, List<GovernorEvent> governor, ProposalApproved approved) {
     List<String> found = new ArrayList<>();
     HomeComparison comparison =
-        new HomeComparison(home, Optional.of(Pairs.pins(SOURCE)), TestChains.VERIFIER);
+        new HomeComparison(home, Optional.of(Pairs.pins(pinned)), TestChains.VERIFIER);
     see(comparison, "genesis", List.of(accepted), found);
     see(comparison, "governor", governor, found);
     see(comparison, "ratifier", List.of(approved), found);
@@ -190,6 +194,16 @@ class HomeComparisonTest {
     List<GovernorEvent> forged = withFirstVote(cast -> Records.with(cast, "ballot", Ballot.NO));
     assertThat(found(accepted(3), forged, approved()))
         .anyMatch(what -> what.contains("contradicts the signed votes"));
+  }
+
+  @Test
+  void aRivalCertificateOfRetiredKeysDoesNotDiscreditTheJournal() {
+    UpgradeCertificate real = Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES);
+    new CertificateStore(new FileDisk(), home).keep(real);
+    new CertificateStore(new FileDisk(), home).keep(Generations.resigned(real, 1));
+    assertThat(found(accepted(3), governor(), approved())).isNotEmpty();
+    pinned = TARGET;
+    assertThat(found(accepted(3), governor(), approved())).isEmpty();
   }
 
   @Test
