@@ -191,7 +191,11 @@ public final class ChainState {
     return new StateProof(at, end, way.siblings(), roots());
   }
 
-  /** Returns the state with the changed accounts and the new governance state. */
+  /**
+   * Returns the state with the changed accounts and the new governance state. {@code next} must
+   * follow from this state by the chain's rules: the entries of proposals that are already closed
+   * are not compared.
+   */
   public ChainState with(SortedMap<PublicKey, Account> changed, GovernanceState next) {
     SortedMap<Bytes, Bytes> accounts = new TreeMap<>();
     changed.forEach(

@@ -31,9 +31,11 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.ledger.tree.StateTree;
 
 /**
  * In-memory Alpha and Delta chains of one generation. The fixture holds every key, so it builds,
@@ -287,6 +289,16 @@ public final class TestChains {
             .toArray(SignedTransaction[]::new));
     alphaTo(terms.activationHeight());
     return id;
+  }
+
+  /** Returns a forged state in which a closed proposal is replaced, as no block could do. */
+  public static ChainState rewritten(ChainState state, Proposal proposal) {
+    ChainState governed =
+        ChainState.empty(state.network(), state.kind())
+            .with(new TreeMap<>(), state.governance().with(proposal));
+    List<StateTree> trees = new ArrayList<>(governed.trees());
+    trees.set(0, state.trees().getFirst());
+    return ChainState.of(state.network(), state.kind(), trees);
   }
 
   /** Returns the state key of a testnet account. */

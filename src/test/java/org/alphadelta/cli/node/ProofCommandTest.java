@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
@@ -170,10 +169,8 @@ class ProofCommandTest {
     ChainState state = CHAINS.alpha.state();
     GovernanceState governance = state.governance();
     ChainState forged =
-        state.with(
-            new TreeMap<>(),
-            governance.with(
-                governance.proposal(PROPOSAL).orElseThrow().withStatus(ProposalStatus.REJECTED)));
+        TestChains.rewritten(
+            state, governance.proposal(PROPOSAL).orElseThrow().withStatus(ProposalStatus.REJECTED));
     Block real = CHAINS.alphaBlocks.getLast().block();
     Block block =
         new Block(Records.with(real.header(), "stateRoot", forged.root()), real.transactions());

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.BlockJson;
@@ -158,7 +157,7 @@ class ProposalVerifyTest {
     ChainState state = chains.alpha.state();
     Proposal rejected =
         state.governance().proposal(id).orElseThrow().withStatus(ProposalStatus.REJECTED);
-    ChainState forged = state.with(new TreeMap<>(), state.governance().with(rejected));
+    ChainState forged = TestChains.rewritten(state, rejected);
     Block block =
         new Block(Records.with(last().block().header(), "stateRoot", forged.root()), List.of());
     serveProof(id, chains.alpha.height(), Records.with(chains.alpha, "state", forged));
