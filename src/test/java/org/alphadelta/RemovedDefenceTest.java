@@ -1,6 +1,7 @@
 package org.alphadelta;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
@@ -39,7 +40,10 @@ class RemovedDefenceTest {
         .allSatisfy(
             defence -> {
               assertThat(defence.edits())
-                  .allSatisfy(edit -> edit.applied(SourceEdit.source(edit.in())));
+                  .allSatisfy(
+                      edit ->
+                          assertThatCode(() -> edit.applied(SourceEdit.source(edit.in())))
+                              .doesNotThrowAnyException());
               assertThat(selectors(defence.test(), getClass().getClassLoader()))
                   .as(defence.test())
                   .isNotEmpty();
