@@ -20,6 +20,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
 
@@ -166,13 +167,20 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private void serve(FairQueue.Turn<PeerConnection.Received> turn) {
     long begun = clock.nanos();
     List<Bytes> blocks =
-        turn.work().message() instanceof BlocksRequest request
-            ? store.answer(request.from(), request.count())
-            : List.of();
+        turn.work().message() instanceof BlocksRequest request ? answer(request) : List.of();
     long besides = ANSWER_NANOS + BYTE_NANOS * blocks.stream().mapToLong(Bytes::length).sum();
     long now = clock.nanos();
     queue.spent(turn.from(), now - begun + besides, now);
     PeerConnection connection = turn.work().connection();
     connection.send(new BlocksResponse(kind, blocks), getContext().getSelf(), new Sent(connection));
+  }
+
+  private List<Bytes> answer(BlocksRequest request) {
+    try {
+      return store.answer(request.from(), request.count());
+    } catch (StoreDamage reported) {
+      // The store has reported the damage, and the node is stopping.
+      return List.of();
+    }
   }
 }

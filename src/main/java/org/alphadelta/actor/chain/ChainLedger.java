@@ -116,6 +116,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** The committee has certified a block that this node finds invalid. The node must stop. */
   record Contradicted(ChainKind kind, String reason) implements Notification {}
 
+  /** A reader on any thread has found damage in the block store. The node must stop. */
+  record Damaged(String reason) implements Notification {}
+
   /** The chain's newest state together with its block store. */
   public record View(Genesis genesis, ChainHead head, BlockStore store, long signedHeight)
       implements HeadView {}

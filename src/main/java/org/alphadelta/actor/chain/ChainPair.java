@@ -254,6 +254,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
           chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
       case ChainLedger.Contradicted contradicted ->
           links.node().tell(new Unsafe(pair.id(), contradicted.reason()));
+      case ChainLedger.Damaged(String reason) -> links.node().tell(new Unsafe(pair.id(), reason));
     }
   }
 

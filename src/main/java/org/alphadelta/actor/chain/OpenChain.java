@@ -108,7 +108,8 @@ record OpenChain(
       LevelBlockStore store =
           LevelBlockStore.open(
               environment.node().home().blocks(pair.id(), kind),
-              environment.settings().retention());
+              environment.settings().retention(),
+              damage -> ledgers.tell(new ChainLedger.Damaged(String.valueOf(damage.getMessage()))));
       SnapshotFiles files = new SnapshotFiles(environment.node().disk(), environment.node().home());
       ChainOrigin origin = new ChainStart(store, files).open(pair.id(), pair.of(kind));
       StoredAlphaView alpha =

@@ -23,6 +23,7 @@ import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Periodically writes a snapshot of the Alpha and Delta states, from which new nodes can start.
@@ -148,7 +149,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       getContext()
           .getLog()
           .info("snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
-    } catch (IllegalArgumentException unfinished) {
+    } catch (IllegalArgumentException | StoreDamage unfinished) {
       getContext()
           .getLog()
           .warn(

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.store.disk.StoreDamage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,6 +113,14 @@ public final class RouteTable {
             : failure;
     if (cause instanceof ProblemException problem) {
       return problem.problem().answer();
+    }
+    if (cause instanceof StoreDamage) {
+      // The store has reported the damage, and the node is stopping.
+      return Problem.of(
+              Status.UNEXPECTED,
+              "store-damaged",
+              "The node's copy of this data is damaged. Ask another node.")
+          .answer();
     }
     if (failed.isDue()) {
       LOG.warn(

@@ -7,6 +7,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.store.chain.RecordAudit;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
@@ -55,7 +56,7 @@ public final class HomeFindings {
     if (OtherPrograms.haveOpen(store)) {
       findings.add(Finding.ofOpenDatabase(store));
     }
-    return LevelFiles.checkBlocks(store);
+    return RecordAudit.check(store);
   }
 
   private void restorable(GenesisFiles genesis) {

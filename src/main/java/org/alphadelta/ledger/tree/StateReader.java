@@ -11,7 +11,8 @@ public interface StateReader {
   /**
    * Loads a node.
    *
-   * @throws IllegalArgumentException if the node is damaged or has been pruned
+   * @throws IllegalArgumentException if the node has been pruned
+   * @throws IllegalStateException if the node is damaged
    */
   StateNode read(Stored node);
 

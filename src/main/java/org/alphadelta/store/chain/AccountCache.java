@@ -17,10 +17,16 @@ final class AccountCache implements StateReader {
   private static final int SLOTS = 8_192;
 
   private final StateReader nodes;
-  private final AtomicReferenceArray<Found> accounts = new AtomicReferenceArray<>(SLOTS);
+  private final AtomicReferenceArray<Found> accounts;
 
-  AccountCache(StateReader nodes) {
+  /** Creates a reader with the given slots, which the readers of all heights share. */
+  AccountCache(StateReader nodes, AtomicReferenceArray<Found> accounts) {
     this.nodes = nodes;
+    this.accounts = accounts;
+  }
+
+  static AtomicReferenceArray<Found> slots() {
+    return new AtomicReferenceArray<>(SLOTS);
   }
 
   @Override

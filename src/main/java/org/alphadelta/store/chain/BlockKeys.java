@@ -1,6 +1,7 @@
 package org.alphadelta.store.chain;
 
 import java.nio.ByteBuffer;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.TransactionLocation;
 
@@ -27,7 +28,32 @@ final class BlockKeys {
    */
   static final byte[] DROPPED = {'m', 'd'};
 
+  /** The first byte of a witness's key. It sorts far from the indexes and the head. */
+  private static final byte WITNESS = '!';
+
   private BlockKeys() {}
+
+  /** Returns the key of the second copy of a record's checksum; see {@link CheckedRecords}. */
+  static byte[] witness(byte[] key) {
+    return ByteBuffer.allocate(1 + key.length).put(WITNESS).put(key).array();
+  }
+
+  static boolean isWitness(byte[] key) {
+    return key.length > 0 && key[0] == WITNESS;
+  }
+
+  /** Returns whether a record has a witness. All records have one, except state tree nodes. */
+  static boolean hasWitness(byte[] key) {
+    return key[0] != 's';
+  }
+
+  /** Names a record for an error message. The key may be damaged. */
+  static String describe(byte[] key) {
+    if (key.length == 1 + Long.BYTES && (key[0] == 'b' || key[0] == 'h')) {
+      return (key[0] == 'b' ? "block " : "header ") + ByteBuffer.wrap(key).getLong(1);
+    }
+    return "the record with key " + Bytes.of(key).hex();
+  }
 
   static byte[] block(long height) {
     return numbered('b', height);

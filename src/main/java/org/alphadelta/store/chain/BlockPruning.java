@@ -40,7 +40,7 @@ final class BlockPruning {
    * new block at height {@code newest}.
    */
   void put(WriteBatch batch, long newest) {
-    long pruned = database.apply(BlockKeys.PRUNED).map(BlockKeys::number).orElse(0L);
+    long pruned = pruned();
     long until = kept == 0 ? pruned : Math.min(newest - kept, pruned + AT_ONCE);
     for (long height = pruned + 1; height <= until; height++) {
       byte[] key = BlockKeys.block(height);
@@ -59,6 +59,11 @@ final class BlockPruning {
     if (until > pruned) {
       batch.put(BlockKeys.PRUNED, BlockKeys.number(until));
     }
+  }
+
+  /** Returns the height above which the store has every block. */
+  long pruned() {
+    return database.apply(BlockKeys.PRUNED).map(BlockKeys::number).orElse(0L);
   }
 
   private static boolean isProof(Block block) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -28,23 +29,25 @@ import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.leveldb.LevelDatabase;
 import org.iq80.leveldb.WriteBatch;
 
 /**
  * Stores one chain's blocks and recent states in LevelDB. A block and its state changes are written
  * in one batch, which is synced before {@link #append} returns. Any thread may read, but only one
  * may append. Blocks must be validated before they are appended.
+ *
+ * <p>Every read is verified ({@link CheckedRecords}) and throws {@link StoreDamage} rather than
+ * return wrong data. An empty result means that the data was never stored or has been pruned.
  */
 public final class LevelBlockStore implements BlockStore, AutoCloseable {
-  private final LevelDatabase database;
+  private final CheckedRecords database;
   private final LevelState state;
   private final BlockPruning pruning;
   private volatile long height;
 
-  private LevelBlockStore(LevelDatabase database, Retention retention) {
+  private LevelBlockStore(CheckedRecords database, Retention retention) {
     this.database = database;
-    this.state = new LevelState(database::get, retention);
+    this.state = new LevelState(database::get, database::damaged, retention);
     this.pruning = new BlockPruning(database::get, retention);
     this.height = get(BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
   }
@@ -53,10 +56,24 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * Opens a chain's store, or creates an empty one. Opening verifies LevelDB's manifest, logs and
    * table indexes. The data inside the tables is verified only when it is read.
    *
+   * @param found receives each damage that a read finds, on the reading thread. The read also
+   *     throws it.
    * @throws StoreDamage if the verification finds damage
    */
+  public static LevelBlockStore open(
+      Path directory, Retention retention, Consumer<StoreDamage> found) {
+    CheckedRecords database = CheckedRecords.open(directory, found);
+    try {
+      return new LevelBlockStore(database, retention);
+    } catch (RuntimeException e) {
+      database.close();
+      throw e;
+    }
+  }
+
+  /** Opens a store that reports damage only to the reader that finds it. */
   public static LevelBlockStore open(Path directory, Retention retention) {
-    return new LevelBlockStore(LevelDatabase.open(directory), retention);
+    return open(directory, retention, damage -> {});
   }
 
   /** Opens a store that keeps all blocks. */
@@ -171,19 +188,29 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<CertifiedBlock> block(long at) {
-    return at < 1 || at > height
-        ? Optional.empty()
-        : read(BlockKeys.block(at), CertifiedBlock.CODEC);
+    return stored(at, BlockKeys.block(at)).map(value -> decoded(value, CertifiedBlock.CODEC));
   }
 
   @Override
   public Optional<Bytes> encoded(long at) {
-    return at < 1 || at > height ? Optional.empty() : get(BlockKeys.block(at)).map(Bytes::of);
+    return stored(at, BlockKeys.block(at)).map(Bytes::of);
   }
 
   @Override
   public Optional<Header> header(long at) {
-    return at < 1 || at > height ? Optional.empty() : read(BlockKeys.header(at), Header.CODEC);
+    return stored(at, BlockKeys.header(at)).map(value -> decoded(value, Header.CODEC));
+  }
+
+  /** Reads the block or header of a height. Both must exist unless the height has been pruned. */
+  private Optional<byte[]> stored(long at, byte[] key) {
+    if (at < 1 || at > height) {
+      return Optional.empty();
+    }
+    Optional<byte[]> value = get(key);
+    if (value.isEmpty() && at > pruning.pruned()) {
+      throw database.damaged(key, "is missing");
+    }
+    return value;
   }
 
   @Override

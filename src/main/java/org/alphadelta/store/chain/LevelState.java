@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.tree.StateNode;
@@ -15,6 +17,7 @@ import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateReader;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
 
 /**
@@ -41,23 +44,29 @@ final class LevelState {
   private static final int ACCOUNTS = 0;
 
   private final Function<byte[], Optional<byte[]>> database;
+  private final BiFunction<byte[], String, StoreDamage> damaged;
   private final long kept;
   private final NodeCache cache = new NodeCache();
-  private final StateReader accounts = new AccountCache(stored -> read(ACCOUNTS, stored));
+  private final AtomicReferenceArray<StateReader.Found> accounts = AccountCache.slots();
 
   /**
    * Creates the state storage of one chain.
    *
    * @param database reads the value of a key
+   * @param damaged reports what is wrong with the record of a key
    */
-  LevelState(Function<byte[], Optional<byte[]>> database, Retention retention) {
+  LevelState(
+      Function<byte[], Optional<byte[]>> database,
+      BiFunction<byte[], String, StoreDamage> damaged,
+      Retention retention) {
+    this.damaged = damaged;
     this.database = database;
     this.kept = retention.states();
   }
 
   /** Returns the state trees after a block. Height 0 is the genesis. */
   List<StateTree> trees(long height) {
-    return StateNodes.trees(roots(height), this::reader);
+    return StateNodes.trees(roots(height), mapping -> reader(mapping, height));
   }
 
   /** Returns whether the state after this block is still stored. */
@@ -65,8 +74,9 @@ final class LevelState {
     return database.apply(BlockKeys.stateRoots(height)).isPresent();
   }
 
-  private StateReader reader(int mapping) {
-    return mapping == ACCOUNTS ? accounts : stored -> read(mapping, stored);
+  private StateReader reader(int mapping, long height) {
+    StateReader nodes = stored -> read(mapping, stored, height);
+    return mapping == ACCOUNTS ? new AccountCache(nodes, accounts) : nodes;
   }
 
   private byte[] roots(long height) {
@@ -78,19 +88,32 @@ final class LevelState {
                     "the store does not have the state of height " + height));
   }
 
-  private StateNode read(int mapping, Stored stored) {
+  private StateNode read(int mapping, Stored stored, long height) {
     StateNode cached = cache.get(mapping, stored.number());
     if (cached != null) {
       return cached;
     }
-    byte[] bytes =
-        database
-            .apply(BlockKeys.stateNode(mapping, stored.number()))
-            .orElseThrow(
-                () -> new IllegalArgumentException("this state is no longer kept: " + stored));
-    StateNode read = StateNodes.decode(bytes, stored);
+    byte[] key = BlockKeys.stateNode(mapping, stored.number());
+    Optional<byte[]> bytes = database.apply(key);
+    if (bytes.isEmpty()) {
+      // Read after the node, because a new block may have pruned this state in the meantime.
+      throw height < dropped()
+          ? new IllegalArgumentException("this state is no longer kept: " + stored)
+          : damaged.apply(key, "is missing from the state of height " + height);
+    }
+    StateNode read;
+    try {
+      read = StateNodes.decode(bytes.get(), stored);
+    } catch (IllegalArgumentException other) {
+      throw damaged.apply(key, "is not part of the state: " + other.getMessage());
+    }
     cache.put(mapping, stored.number(), read);
     return read;
+  }
+
+  /** Returns the lowest height whose state is complete. */
+  private long dropped() {
+    return database.apply(BlockKeys.DROPPED).map(BlockKeys::number).orElse(0L);
   }
 
   /**
@@ -135,7 +158,7 @@ final class LevelState {
         outline.tree(
             part -> to.write(batch -> writing.put(batch, nodes.apply(part), part.depth())));
     StateNode root = to.write(batch -> writing.put(batch, top, 0));
-    return StateTree.stored(root, reader(mapping));
+    return StateTree.stored(root, reader(mapping, 0));
   }
 
   /**
@@ -236,7 +259,7 @@ final class LevelState {
    * root hashes of the genesis state are kept.
    */
   private void drop(WriteBatch batch, long least) {
-    long dropped = database.apply(BlockKeys.DROPPED).map(BlockKeys::number).orElse(0L);
+    long dropped = dropped();
     long until = Math.min(least, dropped + DROPPED_AT_ONCE);
     for (long height = dropped + 1; height <= until; height++) {
       byte[] key = BlockKeys.replacedNodes(height);

@@ -26,7 +26,8 @@ import org.alphadelta.store.disk.FetchMarks;
  * An outline file, named by the tree's root hash, lists the parts.
  *
  * <p>A tree can thus be downloaded, served to peers or loaded into a chain's store with only one
- * chunk in memory at a time.
+ * chunk in memory at a time. The checksummed content of each file starts with the hash in its name,
+ * so a file under another name counts as damaged.
  */
 public final class StateFiles {
   private static final String OUTLINE = ".outline";
@@ -192,16 +193,16 @@ public final class StateFiles {
   }
 
   public void write(StateOutline outline) {
-    replace(outlineFile(outline.root()), outline.canonical());
+    replace(outlineFile(outline.root()), outline.root(), outline.canonical());
   }
 
   public void write(StatePart part, StateChunk chunk) {
-    replace(chunkFile(part.hash()), chunk.canonical());
+    replace(chunkFile(part.hash()), part.hash(), chunk.canonical());
   }
 
-  private static void replace(CheckedFile file, Bytes content) {
+  private static void replace(CheckedFile file, Hash name, Bytes content) {
     synchronized (ONE_WRITER) {
-      file.replace(content);
+      file.replace(Bytes.join(List.of(name.bytes(), content)));
     }
   }
 
@@ -210,7 +211,7 @@ public final class StateFiles {
    * missing or damaged.
    */
   public Optional<Bytes> encodedOutline(Hash root) {
-    return content(outlineFile(root));
+    return content(outlineFile(root), root);
   }
 
   /** Returns a state tree's outline (its list of parts), or empty if it is missing or damaged. */
@@ -225,7 +226,7 @@ public final class StateFiles {
    * missing or damaged.
    */
   public Optional<Bytes> encodedChunk(Hash part) {
-    return content(chunkFile(part));
+    return content(chunkFile(part), part);
   }
 
   /**
@@ -270,7 +271,7 @@ public final class StateFiles {
               to.write(all);
               for (StatePart part : to.missing(all)) {
                 encodedChunk(part.hash())
-                    .ifPresent(chunk -> replace(to.chunkFile(part.hash()), chunk));
+                    .ifPresent(chunk -> replace(to.chunkFile(part.hash()), part.hash(), chunk));
               }
               checkedFile(root).read(Codec.SMALL_BYTES).ifPresent(to.checkedFile(root)::replace);
             });
@@ -304,17 +305,20 @@ public final class StateFiles {
         .forEach(name -> disk.delete(directory.resolve(name)));
   }
 
-  private static Optional<Bytes> content(CheckedFile file) {
+  private static Optional<Bytes> content(CheckedFile file, Hash name) {
     return file.read() instanceof CheckedFile.Content(Bytes content)
-        ? Optional.of(content)
+            && content.length() >= Hash.LENGTH
+            && content.slice(0, Hash.LENGTH).equals(name.bytes())
+        ? Optional.of(content.slice(Hash.LENGTH, content.length()))
         : Optional.empty();
   }
 
   private CheckedFile outlineFile(Hash root) {
-    return new CheckedFile(disk, directory.resolve(root.hex() + OUTLINE), StateOutline.MAX_BYTES);
+    return new CheckedFile(
+        disk, directory.resolve(root.hex() + OUTLINE), Hash.LENGTH + StateOutline.MAX_BYTES);
   }
 
   private CheckedFile chunkFile(Hash part) {
-    return new CheckedFile(disk, directory.resolve(part.hex()), StateChunk.MAX_BYTES);
+    return new CheckedFile(disk, directory.resolve(part.hex()), Hash.LENGTH + StateChunk.MAX_BYTES);
   }
 }

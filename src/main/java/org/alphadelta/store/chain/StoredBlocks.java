@@ -25,7 +25,8 @@ import org.alphadelta.store.leveldb.LevelLog;
 
 /**
  * Selected blocks of a chain, read directly from its LevelDB files, because opening LevelDB would
- * change them. This is safe while the node is running.
+ * change them. This is safe while the node is running. Every method throws {@link StoreDamage} if a
+ * record that it reads does not match its checksum.
  */
 public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
   public StoredBlocks {
@@ -41,7 +42,7 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
   public static StoredBlocks read(Path directory, Set<Long> heights) {
     List<byte[]> keys = heights.stream().map(BlockKeys::block).toList();
     SortedMap<Long, CertifiedBlock> blocks = new TreeMap<>();
-    Map<Bytes, byte[]> values = LevelEntries.values(directory, LevelLog.Content.OF_PEERS, keys);
+    Map<Bytes, byte[]> values = values(directory, keys);
     for (long height : heights) {
       Optional.ofNullable(values.get(Bytes.of(BlockKeys.block(height))))
           .flatMap(value -> CertifiedBlock.CODEC.decode(Bytes.of(value)).toOptional())
@@ -55,8 +56,7 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
    */
   public static Map<Long, Hash> hashes(Path directory, Set<Long> heights) {
     Map<Long, Hash> hashes = new TreeMap<>();
-    LevelEntries.values(
-            directory, LevelLog.Content.OF_PEERS, heights.stream().map(BlockKeys::header).toList())
+    values(directory, heights.stream().map(BlockKeys::header).toList())
         .values()
         .forEach(
             value ->
@@ -107,14 +107,26 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
         LevelLog.Content.OF_PEERS,
         new LevelEntries.Range(BlockKeys.stateNode(accounts + 1, 0), BlockKeys.stateNode(all, 0)),
         entry -> {
-          entry.value().ifPresent(value -> nodes.putIfAbsent(Bytes.of(entry.key()), value));
+          entry
+              .value()
+              .ifPresent(
+                  value ->
+                      nodes.computeIfAbsent(
+                          Bytes.of(entry.key()),
+                          key -> CheckedRecords.content(directory, entry.key(), value)));
           return true;
         });
     return nodes;
   }
 
   private static Optional<byte[]> newest(Path directory, byte[] key) {
-    return LevelEntries.values(directory, LevelLog.Content.OF_PEERS, List.of(key)).values().stream()
-        .findFirst();
+    return values(directory, List.of(key)).values().stream().findFirst();
+  }
+
+  private static Map<Bytes, byte[]> values(Path directory, List<byte[]> keys) {
+    Map<Bytes, byte[]> values =
+        new HashMap<>(LevelEntries.values(directory, LevelLog.Content.OF_PEERS, keys));
+    values.replaceAll((key, stored) -> CheckedRecords.content(directory, key.toArray(), stored));
+    return values;
   }
 }

@@ -16,6 +16,7 @@ import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Reads a chain pair's genesis file one chunk at a time, for serving it to peers. Each chunk is
@@ -38,6 +39,8 @@ public final class StoredGenesis {
   /**
    * Opens the stored genesis file of a chain pair and computes the hashes of its chunks. {@code
    * ChainDirectory.ensure} must have written the file.
+   *
+   * @throws StoreDamage if the file is damaged
    */
   public static StoredGenesis open(Disk disk, HomeLayout home, GenesisPairId pair) {
     Path path = home.genesis(pair);
@@ -48,6 +51,11 @@ public final class StoredGenesis {
         NestedField genesis = NestedField.at(file, position, kind == ChainKind.ALPHA ? 1 : 2);
         contents.put(kind, new Content(genesis.position(), manifest(file, genesis)));
         position = genesis.end();
+      }
+      // Checked last, so that the hashes above are known to be those of undamaged chunks.
+      Optional<String> damage = new CheckedFile(disk, path, Integer.MAX_VALUE).damage(file);
+      if (damage.isPresent()) {
+        throw new StoreDamage(path, 0, damage.get());
       }
     }
     return new StoredGenesis(disk, path, contents);

@@ -2,14 +2,20 @@ package org.alphadelta.store.leveldb;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.ReadOptions;
@@ -17,16 +23,23 @@ import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
 
 /**
- * A LevelDB that syncs every batch and verifies checksums on every read. After a failed write it
+ * A LevelDB that syncs every batch and gives readers a consistent view. After a failed write it
  * refuses further writes. Any thread may read, but only one may write.
  */
 public final class LevelDatabase implements AutoCloseable {
   private static final WriteOptions SYNCED = new WriteOptions().sync(true);
 
+  /**
+   * How often a lookup is tried. The Java engine fails a lookup if a compaction deletes a table at
+   * that moment.
+   */
+  private static final int READ_ATTEMPTS = 5;
+
   private final Path directory;
   private final DB db;
 
   private final ReentrantReadWriteLock closing = new ReentrantReadWriteLock();
+  private final StampedLock writing = new StampedLock();
   private boolean failed;
   private boolean closed;
 
@@ -46,12 +59,63 @@ public final class LevelDatabase implements AutoCloseable {
     return directory;
   }
 
-  public Optional<byte[]> get(byte[] key) {
-    return whileOpen(() -> Optional.ofNullable(db.get(key, checked())));
+  /**
+   * Runs lookups that must see the database between two writes, and returns their result. LevelDB's
+   * read snapshots cannot do this, because the Java engine loses their keys when it compacts. For
+   * the same reason, even a single lookup that overlaps a write can miss its key.
+   *
+   * <p>The lookups first run without a lock. If a write overlapped them, they run again while
+   * writes wait. Values are returned unverified.
+   *
+   * @param lookups receives a function that returns the value of a key
+   * @param conclusive accepts a result that is right even if a write overlapped the lookups
+   * @throws StoreDamage if LevelDB cannot parse its files
+   */
+  public <T> T read(
+      Function<Function<byte[], Optional<byte[]>>, T> lookups, Predicate<T> conclusive) {
+    return whileOpen(
+        () -> {
+          long stamp = writing.tryOptimisticRead();
+          T result = lookups.apply(this::get);
+          if (conclusive.test(result) || writing.validate(stamp)) {
+            return result;
+          }
+          return holding(writing.asReadLock(), () -> lookups.apply(this::get));
+        });
   }
 
-  private static ReadOptions checked() {
-    return new ReadOptions().verifyChecksums(true);
+  private Optional<byte[]> get(byte[] key) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return Optional.ofNullable(db.get(key, new ReadOptions().verifyChecksums(true)));
+      } catch (RuntimeException failure) {
+        if (attempt == READ_ATTEMPTS) {
+          throw unreadable(failure);
+        }
+      }
+    }
+  }
+
+  /**
+   * Tells damage from a failure of the system, such as a full disk or too many open files. The Java
+   * engine throws arbitrary runtime exceptions when it parses a damaged table.
+   */
+  private IllegalStateException unreadable(RuntimeException failure) {
+    Throwable cause = Throwables.getRootCause(failure);
+    String reason = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
+    return cause instanceof IOException && !reason.startsWith("Corruption")
+        ? new IllegalStateException("LevelDB in " + directory + ": " + reason, failure)
+        : new StoreDamage(
+            directory, 0, "LevelDB cannot read its files (" + reason + "); see docs/damage.md");
+  }
+
+  private static <T> T holding(Lock lock, Supplier<T> use) {
+    lock.lock();
+    try {
+      return use.get();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /**
@@ -67,7 +131,7 @@ public final class LevelDatabase implements AutoCloseable {
           failed = true;
           try (WriteBatch batch = db.createWriteBatch()) {
             T written = filling.apply(batch);
-            db.write(batch, SYNCED);
+            holding(writing.asWriteLock(), () -> db.write(batch, SYNCED));
             failed = false;
             return written;
           } catch (IOException e) {

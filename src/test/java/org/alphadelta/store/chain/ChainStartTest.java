@@ -3,14 +3,18 @@ package org.alphadelta.store.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
@@ -113,6 +117,23 @@ class ChainStartTest {
         .hasMessageContaining("state chunk is missing");
     accounts();
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
+  }
+
+  @Test
+  void aFileUnderAnotherNameIsNotServed() throws IOException {
+    StateOutline accounts = accounts();
+    Hash first = accounts.parts().getFirst().hash();
+    Hash last = accounts.parts().getLast().hash();
+    Path state = files().directory();
+    Files.copy(
+        state.resolve(first.hex()), state.resolve(last.hex()), StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(
+        state.resolve(accounts.root().hex() + ".outline"), state.resolve(last.hex() + ".outline"));
+
+    assertThat(files().encodedChunk(first)).isPresent();
+    assertThat(files().encodedChunk(last)).isEmpty();
+    assertThat(files().encodedOutline(last)).isEmpty();
+    assertThat(files().unreadable(accounts)).containsExactly(accounts.parts().getLast());
   }
 
   /** A snapshot's chunks are served while the next one deletes them. */

@@ -21,7 +21,6 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateTree;
-import org.alphadelta.store.leveldb.LevelDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,12 +47,12 @@ class LevelStateTest {
     return changes;
   }
 
-  private static ChainState store(LevelDatabase database, long height, ChainState state) {
-    return store(database, new LevelState(database::get, KEPT), height, state);
+  private static ChainState store(CheckedRecords database, long height, ChainState state) {
+    return store(database, new LevelState(database::get, database::damaged, KEPT), height, state);
   }
 
   private static ChainState store(
-      LevelDatabase database, LevelState level, long height, ChainState state) {
+      CheckedRecords database, LevelState level, long height, ChainState state) {
     database.commit(
         batch -> {
           level.put(batch, height, state);
@@ -63,13 +62,14 @@ class LevelStateTest {
   }
 
   /** The accounts at a height, with nothing cached; the keys that were read go to {@code read}. */
-  private static StateTree accounts(LevelDatabase database, long height, Set<Bytes> read) {
+  private static StateTree accounts(CheckedRecords database, long height, Set<Bytes> read) {
     LevelState cold =
         new LevelState(
             key -> {
               read.add(Bytes.of(key));
               return database.get(key);
             },
+            database::damaged,
             KEPT);
     return cold.trees(height).getFirst();
   }
@@ -85,7 +85,7 @@ class LevelStateTest {
   void theRecordsThatStayAreExactlyThoseOfKeptHeights(int accounts) {
     Random random = new Random(accounts);
     List<ChainState> inMemory = new ArrayList<>(List.of(ChainState.empty(DEVNET, DELTA)));
-    try (LevelDatabase database = LevelDatabase.open(directory)) {
+    try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
       ChainState stored = store(database, 0, inMemory.getFirst());
       for (int height = 1; height <= HEIGHTS; height++) {
         SortedMap<PublicKey, Account> changes = changes(random, height, accounts);
@@ -112,7 +112,7 @@ class LevelStateTest {
   @Test
   void aTreeHasFewerRecordsThanAccounts() {
     SortedMap<PublicKey, Account> all = changes(new Random(1), 2_000, 1_000_000);
-    try (LevelDatabase database = LevelDatabase.open(directory)) {
+    try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
       store(database, 0, ChainState.of(DEVNET, DELTA, all));
       Set<Bytes> read = new HashSet<>();
 
@@ -125,8 +125,8 @@ class LevelStateTest {
   @ValueSource(ints = {2, 40, 1_000})
   void eachVersionShowsItsOwnAccountsWhateverWasReadOfOthers(int accounts) {
     Random random = new Random(accounts);
-    try (LevelDatabase database = LevelDatabase.open(directory)) {
-      LevelState level = new LevelState(database::get, KEPT);
+    try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
+      LevelState level = new LevelState(database::get, database::damaged, KEPT);
       ChainState inMemory = ChainState.empty(DEVNET, DELTA);
       ChainState stored = store(database, level, 0, inMemory);
       for (int height = 1; height <= HEIGHTS; height++) {
@@ -155,7 +155,7 @@ class LevelStateTest {
   @Test
   void aCachedAccountSurvivesTheEvictionOfItsPages() {
     SortedMap<PublicKey, Account> all = changes(new Random(1), 30_000, 1_000_000);
-    try (LevelDatabase database = LevelDatabase.open(directory)) {
+    try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
       store(database, 0, ChainState.of(DEVNET, DELTA, all));
       Set<Bytes> read = new HashSet<>();
       StateTree tree = accounts(database, 0, read);

@@ -1,0 +1,174 @@
+package org.alphadelta.store.chain;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.zip.CRC32C;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelDatabase;
+import org.iq80.leveldb.WriteBatch;
+
+/**
+ * The records of a chain's LevelDB, verified on every read. LevelDB's own checksums are not enough:
+ * the Java engine ignores them, and both engines give damaged data a correct checksum when they
+ * compact it.
+ *
+ * <ul>
+ *   <li>Each value ends with the CRC-32C of its key and content (4 bytes, big endian). This reveals
+ *       a changed value, and a value that appears under another key.
+ *   <li>The same batch writes that checksum as a second record, the <em>witness</em>, in a distant
+ *       key range. This reveals a lost record, an older value and a deleted record that reappears.
+ * </ul>
+ *
+ * <p>State tree nodes have no witness, because their parent names them and holds their hash. Any
+ * thread may read, but only one may write. Source: docs/adr/0163-checked-records.md.
+ */
+final class CheckedRecords implements AutoCloseable {
+  private static final int CHECKSUM = Integer.BYTES;
+
+  private final LevelDatabase database;
+  private final Consumer<StoreDamage> found;
+
+  /** A value with its checksum, and its witness, as LevelDB returned them. */
+  private record Reading(Optional<byte[]> value, Optional<byte[]> witness) {
+    boolean isAbsent() {
+      return value.isEmpty() && witness.isEmpty();
+    }
+
+    boolean isWitnessed() {
+      return value.isPresent()
+          && witness.filter(sum -> Arrays.equals(sum, checksumIn(value.get()))).isPresent();
+    }
+  }
+
+  private CheckedRecords(LevelDatabase database, Consumer<StoreDamage> found) {
+    this.database = database;
+    this.found = found;
+  }
+
+  /**
+   * Opens a database, and creates it if it does not exist.
+   *
+   * @param found receives each damage that a read finds, on the reading thread, before it is thrown
+   */
+  static CheckedRecords open(Path directory, Consumer<StoreDamage> found) {
+    return new CheckedRecords(LevelDatabase.open(directory), found);
+  }
+
+  Path directory() {
+    return database.directory();
+  }
+
+  /**
+   * Returns the value that was last written for a key, or empty if there is none.
+   *
+   * @throws StoreDamage if the record or its witness is damaged
+   */
+  Optional<byte[]> get(byte[] key) {
+    try {
+      if (!BlockKeys.hasWitness(key)) {
+        return database
+            .read(get -> get.apply(key), Optional::isPresent)
+            .map(stored -> content(directory(), key, stored));
+      }
+      Reading reading =
+          database.read(
+              get -> new Reading(get.apply(key), get.apply(BlockKeys.witness(key))),
+              Reading::isWitnessed);
+      Optional<byte[]> content = reading.value().map(stored -> content(directory(), key, stored));
+      if (!reading.isWitnessed() && !reading.isAbsent()) {
+        throw damage(
+            directory(),
+            key,
+            content.isEmpty() ? "is missing" : "does not match the second copy of its checksum");
+      }
+      return content;
+    } catch (StoreDamage damage) {
+      found.accept(damage);
+      throw damage;
+    }
+  }
+
+  /** Reports damage that the caller found in a record, and returns the exception to throw. */
+  StoreDamage damaged(byte[] key, String what) {
+    StoreDamage damage = damage(directory(), key, what);
+    found.accept(damage);
+    return damage;
+  }
+
+  /** Like {@link LevelDatabase#commit}. The batch copies the keys and values that it is given. */
+  <T> T commit(Function<WriteBatch, T> filling) {
+    return database.commit(batch -> filling.apply(new Batch(batch)));
+  }
+
+  @Override
+  public void close() {
+    database.close();
+  }
+
+  /**
+   * Verifies a stored value and returns it without its checksum.
+   *
+   * @throws StoreDamage if the checksum is not that of this key and value
+   */
+  static byte[] content(Path directory, byte[] key, byte[] stored) {
+    byte[] content = Arrays.copyOf(stored, Math.max(0, stored.length - CHECKSUM));
+    if (!Arrays.equals(checksumIn(stored), checksum(key, content))) {
+      throw damage(directory, key, "does not match its checksum");
+    }
+    return content;
+  }
+
+  /** Returns the checksum at the end of a stored value, or all of a value that is too short. */
+  static byte[] checksumIn(byte[] stored) {
+    return Arrays.copyOfRange(stored, Math.max(0, stored.length - CHECKSUM), stored.length);
+  }
+
+  static byte[] checksum(byte[] key, byte[] content) {
+    CRC32C crc = new CRC32C();
+    crc.update(key);
+    crc.update(content);
+    return ByteBuffer.allocate(CHECKSUM).putInt((int) crc.getValue()).array();
+  }
+
+  private static StoreDamage damage(Path directory, byte[] key, String what) {
+    return new StoreDamage(
+        directory, 0, BlockKeys.describe(key) + " " + what + "; see docs/damage.md");
+  }
+
+  /**
+   * Adds checksums and witnesses to a batch. It passes on only new arrays, because the Java engine
+   * keeps the arrays that it is given.
+   */
+  private record Batch(WriteBatch batch) implements WriteBatch {
+    @Override
+    public WriteBatch put(byte[] key, byte[] value) {
+      byte[] checksum = checksum(key, value);
+      batch.put(
+          key.clone(),
+          ByteBuffer.allocate(value.length + CHECKSUM).put(value).put(checksum).array());
+      if (BlockKeys.hasWitness(key)) {
+        batch.put(BlockKeys.witness(key), checksum);
+      }
+      return this;
+    }
+
+    @Override
+    public WriteBatch delete(byte[] key) {
+      batch.delete(key.clone());
+      if (BlockKeys.hasWitness(key)) {
+        batch.delete(BlockKeys.witness(key));
+      }
+      return this;
+    }
+
+    @Override
+    public void close() throws IOException {
+      batch.close();
+    }
+  }
+}
