@@ -521,6 +521,9 @@ enum RemovedDefence {
   PROPOSAL_YES_NEEDS_REBUILD(
       "governance.GovernorStateTest",
       edit("governance.GovernorState", "if (unprepared.isPresent())", "if (false)")),
+  PROPOSAL_DECIDED_ONCE(
+      "governance.RatifierStateTest",
+      edit("governance.RatifierState", "!decisions.containsKey(closing.proposal())", "true")),
   PROPOSAL_CLOSED_FORGOTTEN(
       "governance.GovernorStateTest",
       edit("governance.GovernorState", "pinned.minusAll(unused)", "pinned")),
