@@ -488,6 +488,9 @@ enum RemovedDefence {
   PROPOSAL_DECLARED_SIZE(
       "actor.genesis.ProposalFilesIT#aTreeWithMoreAccountsThanDeclaredEndsAtTheDeclaredSize",
       edit("actor.genesis.AccountsDownload", "treeBytes > allowedBytes()", "false")),
+  PROPOSAL_OUTLINE_COUNT(
+      "actor.genesis.ProposalFilesIT#aLargeTreeThatClaimsToBeOneAccountEndsAtItsOutline",
+      edit("actor.genesis.AccountsDownload", ".count() > count)", ".count() < 0)")),
   PROPOSAL_OUTLINE_WIDTH(
       "actor.genesis.ProposalFilesIT#aWideOutlineIsNotStoredAndAFalseCountDoesNotBlockTheTrueOne",
       edit("actor.genesis.AccountsDownload", "SPARE_PARTS = 64", "SPARE_PARTS = 64_000")),

@@ -18,7 +18,7 @@ import org.alphadelta.wire.StateMessage;
  * holds an invalid account, or that makes the tree larger than its declared count allows. That
  * chunk is not stored. When all chunks are stored, a second pass checks the count and the supply.
  *
- * <p>Only chunks that match the root can make the accounts invalid. A peer cannot.
+ * <p>Only data that matches the root can make the accounts invalid. A peer cannot.
  */
 final class AccountsDownload implements StateDownload.Admission {
   /**
@@ -80,8 +80,13 @@ final class AccountsDownload implements StateDownload.Admission {
 
   @Override
   public boolean admits(StateOutline outline) {
-    return !wanted.budgeted()
-        || outline.parts().size() <= SPARE_PARTS + wanted.named().count() / ACCOUNTS_PER_PART;
+    long count = wanted.named().count();
+    // A peer can lie about the size of a part, but the part's hash shows whether it is empty.
+    if (outline.parts().stream().filter(part -> part.entries() > 0).count() > count) {
+      invalid = check.tooMany();
+      return false;
+    }
+    return !wanted.budgeted() || outline.parts().size() <= SPARE_PARTS + count / ACCOUNTS_PER_PART;
   }
 
   @Override

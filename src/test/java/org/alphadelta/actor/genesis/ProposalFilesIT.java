@@ -234,9 +234,19 @@ class ProposalFilesIT extends RestartedActorTest {
   }
 
   @Test
+  void aLargeTreeThatClaimsToBeOneAccountEndsAtItsOutline() {
+    OpenProposal proposal = proposal(serveWideTree(), 1);
+
+    open(proposal);
+    awaitUnusable(proposal);
+
+    assertThat(chunksAsked()).isZero();
+  }
+
+  @Test
   void aTreeWithMoreAccountsThanDeclaredEndsAtTheDeclaredSize() {
     Hash root = serveAccounts(6_000, 1);
-    OpenProposal proposal = proposal(root, 1);
+    OpenProposal proposal = proposal(root, 10);
 
     open(proposal);
     awaitUnusable(proposal);
@@ -275,17 +285,17 @@ class ProposalFilesIT extends RestartedActorTest {
     assertThat(asked).containsOnly(expected);
   }
 
-  /** The outline has more parts than one account allows, so the false claim never ends. */
+  /** The outline has more parts than 500 accounts allow, so the false claim never ends. */
   @Test
   void aWideOutlineIsNotStoredAndAFalseCountDoesNotBlockTheTrueOne() {
     Hash root = serveWideTree();
-    OpenProposal tooFew = proposal(root, 1);
+    OpenProposal tooFew = proposal(root, 500);
     OpenProposal other = proposal(serveAccounts(3, 1), 3);
     open(tooFew);
     until(() -> asked.contains(new StateMessage.OutlineRequest(root)));
     open(tooFew, other);
     awaitStored(other);
-    assertThat(state().outline(root)).isEmpty();
+    assertThat(askedForChunkOf(root)).isFalse();
     OpenProposal enough = proposal(root, 30_000);
 
     open(tooFew, enough);
