@@ -7,6 +7,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Hash;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.CertificateStore;
@@ -70,7 +81,37 @@ class UpgradeIT {
       theCertificateIsVerifiedOfflineFromThePinFileAlone(sole);
       agreeWithTheSecondVerifier(sole.home(), steps);
       anArchiveServesBothGenerations(sole);
+      aRivalCertificateOfTheOldKeyDoesNotStopTheNewGeneration(sole, height);
     }
+  }
+
+  private static void aRivalCertificateOfTheOldKeyDoesNotStopTheNewGeneration(
+      SoleValidator sole, long activation) throws Exception {
+    HomeLayout home = new HomeLayout(sole.home());
+    CertificateStore store = new CertificateStore(new FileDisk(), home);
+    UpgradeCertificate real = store.all().getFirst();
+    UpgradeCertificate rival = real;
+    // The rival's file sorts first, so that the node cannot pass by the luck of the order.
+    for (long time = 1; store.path(rival).compareTo(store.path(real)) >= 0; time++) {
+      rival = Records.with(real, "activation", Records.with(real.activation(), "timeMillis", time));
+    }
+    KeyPair key = sole.key();
+    Hash block = rival.activation().hash();
+    Vote vote = new Vote(VoteType.PRECOMMIT, activation, 0, Optional.of(block), key.publicKey());
+    var signature =
+        new VoteSignature(key.publicKey(), key.sign(vote.signingBytes(real.source().chain())));
+    store.keep(
+        Records.with(
+            rival, "commit", CommitCertificate.of(activation, 0, block, List.of(signature))));
+    Files.writeString(home.pins(), PinFile.text(Succession.successors(real.terms())));
+
+    sole.start();
+    sole.until("/network/genesis/certificate", a -> a.body().path("upgrades").size() == 1);
+    sole.until("/v1/upgrades", a -> step(a.body()).equals("completed"));
+    sole.until("/network/delta/block/1?generation=1", a -> a.status() == 200);
+    assertThat(sole.node().log()).doesNotContain("safety stop");
+    sole.stop();
+    assertThat(store.all()).hasSize(2);
   }
 
   private void anArchiveServesBothGenerations(SoleValidator sole) throws IOException {
