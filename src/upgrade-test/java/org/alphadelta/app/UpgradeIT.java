@@ -108,9 +108,15 @@ class UpgradeIT {
     sole.start();
     sole.until("/network/genesis/certificate", a -> a.body().path("upgrades").size() == 1);
     sole.until("/v1/upgrades", a -> step(a.body()).equals("completed"));
-    sole.until("/network/delta/block/1?generation=1", a -> a.status() == 200);
-    assertThat(sole.node().log()).doesNotContain("safety stop");
+    sole.until("/readyz", a -> a.status() == 200);
+    sole.awaitBlocks(1);
     sole.stop();
+    assertThat(home.quarantine()).as("new pins do not make the old cache damaged").doesNotExist();
+    assertThat(
+            SoleValidator.command("journal", "verify", "--home", sole.home().toString())
+                .path("verdict")
+                .asText())
+        .isEqualTo("ok");
     assertThat(store.all()).hasSize(2);
   }
 

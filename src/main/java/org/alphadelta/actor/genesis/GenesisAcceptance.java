@@ -6,10 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisCommand;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.GenesisCache;
 
@@ -50,14 +56,25 @@ final class GenesisAcceptance {
   /** The cache file was damaged and has been moved to quarantine. */
   record Damaged(String reason, String sentence) implements Cached {}
 
+  private final NodeEnvironment environment;
   private final FollowedSuccession succession;
   private final GenesisAttester attester;
   private final GenesisCache cache;
 
   GenesisAcceptance(NodeEnvironment environment, FollowedSuccession succession) {
+    this.environment = environment;
     this.succession = succession;
     this.attester = new GenesisAttester(environment);
-    this.cache = new GenesisCache(environment.disk(), environment.home(), succession::check);
+    this.cache = new GenesisCache(environment.disk(), environment.home(), this::damage);
+  }
+
+  /** A genesis from before the pinned generation is not damaged. It is only never used again. */
+  private Optional<Rejection> damage(CachedGenesis cached) {
+    return isRetired(cached.pair().id()) ? Optional.empty() : succession.check(cached);
+  }
+
+  private boolean isRetired(GenesisPairId pair) {
+    return environment.pins().retires(pair);
   }
 
   /** Returns the size of the cache in bytes. */
@@ -76,11 +93,34 @@ final class GenesisAcceptance {
                   damaged.reason(), damaged.quarantined()));
       case GenesisCache.Valid valid when succession.joins(valid.genesis().pair()) ->
           new Usable(GenesisCandidate.ofCache(valid.genesis(), succession.check(), state));
+      case GenesisCache.Valid(CachedGenesis retired) when isRetired(retired.pair().id()) ->
+          afterNewPins(state);
       case GenesisCache.Valid earlier ->
           new Missing(
               "upgrade certificates prove a later generation than the cached "
                   + earlier.genesis().pair().id());
     };
+  }
+
+  /**
+   * Handles a pin file that the operator replaced after an upgrade. If this node took part in the
+   * upgrade, it built the pinned genesis itself, and needs no peer to go on.
+   */
+  private Cached afterNewPins(GenesisState state) {
+    Disk disk = environment.disk();
+    HomeLayout home = environment.home();
+    boolean upgraded = new ChainPointer(disk, home).read().filter(id -> !isRetired(id)).isPresent();
+    Optional<CachedGenesis> own =
+        ChainDirectory.all(disk, home).stream()
+            .filter(pair -> upgraded && succession.joins(pair))
+            .map(pair -> new CachedGenesis(pair, List.of()))
+            .filter(genesis -> succession.check(genesis).isEmpty())
+            .findFirst();
+    if (own.isEmpty()) {
+      return new Missing("the pin file names a later generation than the cached genesis");
+    }
+    cache.write(own.get());
+    return new Usable(GenesisCandidate.ofCache(own.get(), succession.check(), state));
   }
 
   Outcome accept(GenesisCandidate candidate, GenesisState state) {
