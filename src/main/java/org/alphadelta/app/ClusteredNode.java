@@ -334,12 +334,17 @@ final class ClusteredNode {
       seat.check();
     }
     if (why.exitCode() == ExitCode.UNREACHABLE) {
-      throw seat.lose("a write of the journal has failed");
+      throw seat.lose("a write of the journal has failed: " + why.reason());
     }
   }
 
   private void lost(long epoch, String why) {
-    say("this machine has lost the seat (" + why + ") and now follows the chains without signing");
+    if (machines.lost(why)) {
+      say(
+          "this machine has lost the seat ("
+              + why
+              + ") and now follows the chains without signing");
+    }
     change.set(Optional.of(new NodeEvent.SeatLost(database.machine(), epoch, why)));
   }
 

@@ -218,7 +218,10 @@ final class NodeProcess {
    * once space is freed.
    */
   private Node.Stop fullOr(Node.Stop why) {
-    return why.exitCode() != ExitCode.DONE && why.reason().contains(NO_SPACE)
+    // With UNREACHABLE, the full disk is that of a clustered validator's database.
+    return why.exitCode() != ExitCode.DONE
+            && why.exitCode() != ExitCode.UNREACHABLE
+            && why.reason().contains(NO_SPACE)
         ? new Node.Stop(
             ExitCode.NO_ROOM, "the disk of " + home.home() + " is full: " + why.reason())
         : why;

@@ -76,9 +76,9 @@ public final class ClusterKey {
    * Fails with exit code 2 if this machine's cluster key, {@code own}, differs from the key that
    * the validator's machines have registered in the database.
    */
-  static void require(Seat seat, HomeLayout home, PublicKey own) {
+  static void require(Seat seat, HomeLayout home, PublicKey own) throws SQLException {
     if (!seat.clusterKey().equals(own.hex())) {
-      throw OperatorError.usage(
+      throw DatabaseFailures.unsuitable(
           lenientFormat(
               "%s holds key %s, but the other machines use %s. Copy the file from one of them.",
               file(home), own.hex(), seat.clusterKey()));

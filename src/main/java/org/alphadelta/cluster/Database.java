@@ -44,8 +44,10 @@ public final class Database {
     Database database = new Database(ClusterSettings.of(config));
     try (Connection connection = database.watch()) {
       Seat seen = seat(connection);
-      KeyFile.publicKey(config.home().validatorKey())
-          .ifPresent(own -> database.requireNoOther(seen, own.hex()));
+      Optional<PublicKey> own = KeyFile.publicKey(config.home().validatorKey());
+      if (own.isPresent()) {
+        database.requireNoOther(seen, own.get().hex());
+      }
       return database;
     } catch (SQLException e) {
       throw database.failure(e);
@@ -118,8 +120,8 @@ public final class Database {
    * Takes the seat (the exclusive right to sign for the validator) for this machine. This succeeds
    * only if the seat has not changed since it was read in {@code seen}.
    *
-   * @throws SQLException if the database is unreachable or another machine took the seat first
-   * @throws OperatorError if this validator must not use the database
+   * @throws SQLException if the database is unusable or another machine took the seat first
+   * @throws OperatorError with exit code 10 if the validator has been moved out of the database
    */
   public HeldSeat take(PublicKey validator, SeatPoll seen) throws SQLException {
     long epoch = seen.seat().epoch();
@@ -128,6 +130,10 @@ public final class Database {
         throw new SQLException("the database server has changed since the last poll");
       }
       requireOwn(seat(connection), validator.hex());
+      Optional<String> missing = Sessions.missingPrivilege(connection);
+      if (missing.isPresent()) {
+        throw DatabaseFailures.unsuitable(missing.get());
+      }
       endSessions(connection, epoch);
       Seat taken = raise(connection, epoch, validator.hex(), settings.machine());
       return new HeldSeat(sessions.open(Optional.of(taken)), taken);
@@ -198,7 +204,7 @@ public final class Database {
    * Returns true if the database stores the data of {@code validator}, and false if it stores no
    * validator's data yet.
    *
-   * @throws OperatorError with exit code 2 if the database belongs to a different validator
+   * @throws SQLException also if the database belongs to a different validator
    */
   public boolean hasValidator(PublicKey validator) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
@@ -263,21 +269,26 @@ public final class Database {
     }
   }
 
-  void requireOwn(Seat seen, String validator) {
+  void requireOwn(Seat seen, String validator) throws SQLException {
+    requireNoOther(seen, validator);
     seen.requireNotHalted();
     if (seen.validator().isEmpty()) {
-      throw OperatorError.usage(
+      throw DatabaseFailures.unsuitable(
           "database "
               + settings.database()
-              + " holds no validator yet. Run 'adn cluster migrate' first.");
+              + " holds no validator. Restore it from a backup, or run 'adn cluster init' if the cluster is new.");
     }
-    requireNoOther(seen, validator);
   }
 
-  private void requireNoOther(Seat seen, String validator) {
+  void requireNoOther(Seat seen, String validator) throws SQLException {
     if (!seen.validator().isEmpty() && !seen.validator().equals(validator)) {
-      throw OperatorError.usage(
-          "database " + settings.database(), "validator " + seen.validator(), validator);
+      throw DatabaseFailures.unsuitable(
+          "database "
+              + settings.database()
+              + ": found validator "
+              + seen.validator()
+              + ", expected "
+              + validator);
     }
   }
 
@@ -328,7 +339,9 @@ public final class Database {
   public static Seat seat(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();
         ResultSet row = query.executeQuery("SELECT " + Seat.COLUMNS + " FROM seat")) {
-      row.next();
+      if (!row.next()) {
+        throw DatabaseFailures.unsuitable("the table adn.seat is empty. Restore the database.");
+      }
       return Seat.of(row);
     }
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.cluster;
 
+import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
 import java.util.List;
@@ -18,7 +19,18 @@ final class DatabaseFailures {
   /** Our SQLSTATE for a server whose settings can lose confirmed writes. */
   static final String UNSAFE = "AD003";
 
+  /** Our SQLSTATE for a database that answers, but that this machine must not use as it is. */
+  private static final String UNSUITABLE = "AD004";
+
   private DatabaseFailures() {}
+
+  /**
+   * Returns the failure for a database that must be corrected before this machine can use it. A
+   * command prints {@code message} and exits with code 2. A running machine waits.
+   */
+  static SQLException unsuitable(String message) {
+    return new SQLException(message, UNSUITABLE);
+  }
 
   /**
    * Converts a database failure to a one-line error for the operator. The exit code is 2 if the
@@ -29,14 +41,28 @@ final class DatabaseFailures {
     if (UNSAFE.equals(failure.getSQLState())) {
       return new OperatorError(ExitCode.USAGE, "database " + database + ": " + message);
     }
+    if (UNSUITABLE.equals(failure.getSQLState())) {
+      return OperatorError.usage(message);
+    }
     return advice(failure, message)
         .map(
             advice ->
                 OperatorError.usage(
                     "cannot use database " + database + ": '" + message + "'. " + advice))
-        .orElseGet(
-            () ->
-                new OperatorError(ExitCode.UNREACHABLE, "the database is unreachable: " + message));
+        .orElseGet(() -> new OperatorError(ExitCode.UNREACHABLE, outage(failure, message)));
+  }
+
+  private static String outage(SQLException failure, String message) {
+    String state = failure.getSQLState();
+    if (message.contains("targetServerType")) {
+      return "the database accepts no writes: its server is a standby, or is set to read-only";
+    } else if (failure.getCause() instanceof SocketTimeoutException) {
+      return "the database is unreachable: it did not answer in time";
+    }
+    // Class 08 is a connection failure, and class 57 includes a server that starts or stops.
+    return state == null || state.startsWith("08") || state.startsWith("57")
+        ? "the database is unreachable: " + message
+        : "the database refuses: " + message;
   }
 
   private static Optional<String> advice(SQLException failure, String message) {

@@ -60,10 +60,8 @@ public final class HeldSeat implements AutoCloseable {
     }
     try {
       T result = work.on(connection);
-      // PostgreSQL reports a commit that a standby never confirmed as a success with a warning.
-      if (connection.getWarnings() != null) {
-        throw connection.getWarnings();
-      }
+      Replication.requireConfirmed(connection.getWarnings());
+      connection.clearWarnings();
       return result;
     } catch (SQLException e) {
       throw lose(String.valueOf(e.getMessage()));

@@ -3,8 +3,10 @@ package org.alphadelta.cluster;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.alphadelta.actor.chain.MemberHeights;
@@ -24,6 +26,10 @@ import org.alphadelta.store.disk.HomeLayout;
  *
  * <p>It is safe to take the seat from a machine that only seemed dead, because the database refuses
  * that machine's next write.
+ *
+ * <p>The thread waits through every state of the database. It gives up only if the validator has
+ * left the database, if another machine has this machine's name or node key, or if a local file
+ * fails.
  */
 public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -54,10 +60,22 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    */
   private static final Duration SETTLING = Duration.ofSeconds(3);
 
+  /**
+   * How long this machine leaves the seat to others after it has lost it twice for the same reason,
+   * with no signature in between. Each attempt restarts the node.
+   */
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
+
+  /** The most reasons that are logged during one outage of the database. */
+  private static final int MAX_REASONS = 20;
+
   /** The public keys of this machine. */
   public record Identity(PublicKey node, PublicKey validator, PublicKey cluster) {}
 
   private record Others(List<MachineView> views, long atMillis) {}
+
+  /** A loss of the seat, with the signatures that the database had at that time. */
+  private record Loss(String reason, List<String> signed, long retryAtMillis) {}
 
   private final Database database;
   private final String name;
@@ -70,6 +88,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private final Thread thread;
   private Optional<RuntimeException> failure = Optional.empty();
   private Optional<SeatWatch.Call> call = Optional.empty();
+  private final Set<String> logged = new HashSet<>();
+  private long troubledAt;
+  private volatile List<String> signed = List.of();
+  private volatile Optional<Loss> loss = Optional.empty();
   private long named;
   private long heldEpoch;
   private volatile SeatStatus status;
@@ -146,6 +168,39 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /**
+   * Records that this machine has lost the seat. Returns false if that has already happened for the
+   * same reason since the last signature.
+   */
+  public boolean lost(String reason) {
+    boolean again = unresolvedLoss().filter(last -> last.reason().equals(reason)).isPresent();
+    loss =
+        Optional.of(
+            new Loss(reason, signed, clock.millis() + (again ? RETRY_PAUSE.toMillis() : 0)));
+    return !again;
+  }
+
+  private Optional<Loss> unresolvedLoss() {
+    return loss.filter(last -> last.signed().equals(signed));
+  }
+
+  private MachineSession.Outlook outlook() {
+    MemberHeights now = heights;
+    Optional<Integer> hears = now.hears(identity.validator());
+    String obstacle = "";
+    Optional<Loss> last = unresolvedLoss();
+    if (last.isPresent()) {
+      obstacle = "lost the seat (" + last.get().reason() + ")";
+    } else if (now.heights().isEmpty()) {
+      obstacle = "has not opened its chains";
+    } else if (hears.isEmpty()) {
+      obstacle = "does not find this validator in a committee";
+    } else if (hears.get() == 0) {
+      obstacle = "is connected to no other validator";
+    }
+    return new MachineSession.Outlook(now.alphaIntervalMillis(), obstacle);
+  }
+
+  /**
    * Returns an error message if another machine of this validator writes to a different database
    * server. With two primary servers, two machines could sign at the same time.
    */
@@ -170,7 +225,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         try (Connection open = database.watch()) {
           pollIn(new MachineSession(open, name, process));
         } catch (SQLException e) {
-          unreachable(String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given"));
+          unusable(String.valueOf(database.failure(e).getMessage()));
         }
         Thread.sleep(POLL_INTERVAL);
       }
@@ -182,7 +237,15 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   private void pollIn(MachineSession session) throws SQLException {
+    // The rollback check writes, so it must not run on the database of another validator.
+    database.requireNoOther(Database.seat(session.open()), identity.validator().hex());
+    // A heartbeat would only queue behind a commit that waits for a standby.
+    Optional<String> stalled = Replication.of(session.open()).trouble();
+    if (stalled.isPresent()) {
+      throw DatabaseFailures.unsuitable(stalled.get());
+    }
     session.listen();
+    Optional<MachineSession.Outlook> published = Optional.empty();
     long agreed = clock.millis();
     for (long count = 0; !Thread.currentThread().isInterrupted(); count++) {
       long asked = clock.millis();
@@ -194,14 +257,22 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       agreed = contradicted ? agreed : asked;
       Optional<String> second =
           asked - agreed > SETTLING.toMillis() ? secondPrimary() : Optional.empty();
-      show(seen.look(), clock.millis() - asked, second);
+      long answerMillis = clock.millis() - asked;
+      signed = seen.look().now().signed();
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
       boolean own = beat(session, second.orElse(""));
+      show(seen.look(), answerMillis, second);
+      MachineSession.Outlook outlook = outlook();
+      if (own && !published.equals(Optional.of(outlook))) {
+        session.publish(outlook);
+        published = Optional.of(outlook);
+      }
       if (own && count % POLLS_PER_HOUSEKEEPING == 0) {
         doHousekeeping(session);
       }
-      found(seen.call().filter(any -> own && !contradicted), Optional.empty());
+      boolean pausing = loss.filter(last -> clock.millis() < last.retryAtMillis()).isPresent();
+      found(seen.call().filter(any -> own && !contradicted && !pausing), Optional.empty());
       session.awaitChange(POLL_INTERVAL);
     }
     session.leave();
@@ -214,7 +285,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     notifyAll();
   }
 
-  private void unreachable(String reason) {
+  private void unusable(String reason) {
     SeatStatus last = status;
     server = Optional.empty();
     named = clock.millis();
@@ -226,7 +297,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             last.takeovers(),
             last.machines(),
             last.answerMillis(),
-            Optional.of("the database is unreachable: " + reason)));
+            Optional.of(reason)));
   }
 
   private void show(SeatPoll look, long answerMillis, Optional<String> second) {
@@ -247,11 +318,16 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty()))));
   }
 
+  /** Publishes the status, and logs each reason once until the database has settled again. */
   private void show(SeatStatus now) {
-    boolean isFirstAnswer = status.epoch() == 0 && now.trouble().isEmpty();
-    if (!now.trouble().equals(status.trouble()) && !isFirstAnswer) {
-      log.accept(
-          now.trouble().map(why -> "cannot sign: " + why).orElse("the database is usable again"));
+    if (now.trouble().isPresent()) {
+      troubledAt = clock.millis();
+      if (logged.size() < MAX_REASONS && logged.add(now.trouble().get())) {
+        log.accept("cannot sign: " + now.trouble().get());
+      }
+    } else if (!logged.isEmpty() && clock.millis() - troubledAt > SETTLING.toMillis()) {
+      logged.clear();
+      log.accept("the database is usable again");
     }
     status = now;
   }

@@ -102,6 +102,24 @@ public record MachineSession(Connection open, String name, String process) imple
   }
 
   /**
+   * What {@code adn cluster status} needs from a machine to judge a pause between signatures.
+   *
+   * @param obstacle what may keep this machine from signing, or empty
+   */
+  record Outlook(long blockIntervalMillis, String obstacle) {}
+
+  void publish(Outlook outlook) throws SQLException {
+    try (PreparedStatement update =
+        open.prepareStatement(
+            "UPDATE machine SET block_interval_millis = ?, obstacle = ? WHERE process = ?")) {
+      update.setLong(1, outlook.blockIntervalMillis());
+      update.setString(2, outlook.obstacle());
+      update.setString(3, process);
+      update.executeUpdate();
+    }
+  }
+
+  /**
    * Removes this process's claim on the machine's name in the database. A restarted process can
    * then register under that name without waiting for the old heartbeat to expire.
    */

@@ -3,11 +3,13 @@ package org.alphadelta.cluster;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -15,9 +17,16 @@ import java.util.TreeMap;
  * database settings that affect durability.
  *
  * @param since when the seat was last taken or released, by the database's clock
+ * @param warnings the warnings with which the server greets a session
  */
 public record Overview(
-    Seat seat, Instant since, List<Machine> machines, Map<String, String> settings) {
+    Seat seat,
+    Instant since,
+    List<Machine> machines,
+    Map<String, String> settings,
+    Signing signing,
+    Replication replication,
+    List<String> warnings) {
   /**
    * Seconds without a heartbeat after which a machine counts as down. Machines send four per
    * second.
@@ -70,6 +79,10 @@ public record Overview(
   static Overview of(Connection open) throws SQLException {
     List<Machine> machines = new ArrayList<>();
     Map<String, String> settings = new TreeMap<>();
+    List<String> warnings = new ArrayList<>();
+    for (SQLWarning next = open.getWarnings(); next != null; next = next.getNextWarning()) {
+      warnings.add(String.valueOf(next.getMessage()));
+    }
     try (Statement query = open.createStatement()) {
       for (ResultSet row = query.executeQuery(MACHINES); row.next(); ) {
         boolean runs = row.getBoolean(3) && row.getDouble(2) < SILENCE;
@@ -89,7 +102,13 @@ public record Overview(
       ResultSet row = query.executeQuery("SELECT extract(epoch FROM taken_at)::bigint FROM seat");
       row.next();
       return new Overview(
-          Database.seat(open), Instant.ofEpochSecond(row.getLong(1)), machines, settings);
+          Database.seat(open),
+          Instant.ofEpochSecond(row.getLong(1)),
+          machines,
+          settings,
+          Signing.of(open),
+          Replication.of(open),
+          warnings);
     }
   }
 
@@ -98,13 +117,49 @@ public record Overview(
    * them is signing.
    */
   public boolean complete() {
-    return !seat.doubt().exists()
+    return whyNotSigning().isEmpty()
         && machines.stream().allMatch(machine -> machine.joined() && machine.trouble().isEmpty())
-        && machines.stream().allMatch(Machine::keepsUp)
-        && machines.stream().anyMatch(this::signs);
+        && machines.stream().allMatch(Machine::keepsUp);
   }
 
+  /** Returns whether a machine holds the seat and signatures are being stored. */
   public boolean signs(Machine machine) {
+    return holds(machine) && whyNotSigning().isEmpty();
+  }
+
+  /** Returns whether a machine is running and holds the seat. It may still be unable to sign. */
+  public boolean holds(Machine machine) {
     return machine.runs() && machine.name().equals(seat.holder());
+  }
+
+  /** Returns why the validator signs nothing, or empty if it signs. */
+  public Optional<String> whyNotSigning() {
+    if (!seat.halted().isEmpty()) {
+      return Optional.of("the seat is halted");
+    } else if (seat.validator().isEmpty()) {
+      return Optional.of("the database holds no validator");
+    } else if (seat.doubt().exists()) {
+      return Optional.of("the database may have lost signatures. Run 'adn cluster recover'.");
+    } else if (replication.stalled()) {
+      return replication.trouble();
+    }
+    return holderTrouble()
+        .or(signing::overdue)
+        .map(why -> signing.obstacles().isEmpty() ? why : why + "; " + signing.obstacles());
+  }
+
+  private Optional<String> holderTrouble() {
+    if (machines.stream().noneMatch(Machine::runs)) {
+      return Optional.of("no machine is running, or none can write to the database");
+    } else if (seat.holder().isEmpty()) {
+      return Optional.of("no machine holds the seat");
+    }
+    Optional<Machine> holder = machines.stream().filter(this::holds).findFirst();
+    if (holder.isEmpty()) {
+      return Optional.of(seat.holder() + " holds the seat, but is not running");
+    } else if (!signing.holderConnected()) {
+      return Optional.of(seat.holder() + " has lost the database session in which it signed");
+    }
+    return holder.map(Machine::trouble).filter(trouble -> !trouble.isEmpty());
   }
 }

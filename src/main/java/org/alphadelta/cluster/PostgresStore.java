@@ -113,7 +113,7 @@ public final class PostgresStore implements SharedStore {
 
   private static long version(PreparedStatement write, String name, long seen) throws SQLException {
     try (ResultSet row = write.executeQuery()) {
-      requireConfirmed(write);
+      Replication.requireConfirmed(write.getWarnings());
       if (!row.next()) {
         throw new SQLException(name + " is not at version " + seen);
       }
@@ -133,7 +133,7 @@ public final class PostgresStore implements SharedStore {
                   block.block().height())) {
             insert.setBytes(3, block.canonical().toArray());
             insert.executeUpdate();
-            requireConfirmed(insert);
+            Replication.requireConfirmed(insert.getWarnings());
             return true;
           }
         });
@@ -181,17 +181,6 @@ public final class PostgresStore implements SharedStore {
     statement.setString(1, chain.genesis().hex());
     statement.setLong(2, height);
     return statement;
-  }
-
-  /**
-   * Fails if the write statement produced a warning. PostgreSQL only warns, instead of failing,
-   * when it has committed a write that its synchronous replica never confirmed. Such a write could
-   * be lost in a failover.
-   */
-  private static void requireConfirmed(Statement write) throws SQLException {
-    if (write.getWarnings() != null) {
-      throw write.getWarnings();
-    }
   }
 
   @Override

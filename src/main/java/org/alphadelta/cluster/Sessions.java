@@ -1,7 +1,9 @@
 package org.alphadelta.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -12,7 +14,6 @@ import java.util.Properties;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 import org.postgresql.PGConnection;
 
@@ -25,6 +26,17 @@ record Sessions(ClusterSettings settings) {
       """
       SELECT name, current_setting(name) FROM unnest(ARRAY['fsync', 'synchronous_commit']) AS name
       WHERE current_setting(name) NOT IN ('on', 'remote_apply')
+      """;
+
+  private static final String MISSING_PRIVILEGE =
+      """
+      SELECT format('role %s lacks a privilege. Run GRANT %s ON adn.%s TO %1$I as the owner.',
+        current_user, privilege, name)
+      FROM (VALUES ('file', '{SELECT,INSERT,UPDATE}'), ('block', '{SELECT,INSERT,UPDATE,DELETE}'),
+        ('decided', '{SELECT,INSERT}'), ('event_journal', '{SELECT,INSERT}'),
+        ('machine', '{INSERT,UPDATE}'), ('seat', '{UPDATE}')) AS needed (name, privileges),
+        unnest(privileges::text[]) AS privilege
+      WHERE NOT has_table_privilege(name, privilege)
       """;
 
   /**
@@ -51,6 +63,11 @@ record Sessions(ClusterSettings settings) {
    * machine's right to sign, is given.
    */
   Connection open(Optional<Seat> seat) throws SQLException {
+    Path password = settings.passwordFile();
+    if (Files.exists(password) && !Files.isReadable(password)) {
+      throw DatabaseFailures.unsuitable(
+          "cannot read the database password from " + password + ". Check the file's permissions.");
+    }
     Connection connection = DriverManager.getConnection(url(), properties(seat));
     try {
       requireDirect(connection);
@@ -93,23 +110,20 @@ record Sessions(ClusterSettings settings) {
     all.setProperty("ApplicationName", seat.map(s -> name(s.epoch())).orElse("adn"));
     all.setProperty(
         "options",
-        "-c lock_timeout=2s -c idle_in_transaction_session_timeout=1s"
+        // A higher client_min_messages would hide the warning that a commit was not replicated.
+        "-c client_min_messages=warning -c idle_session_timeout=0"
+            + " -c lock_timeout=2s -c idle_in_transaction_session_timeout=1s"
             + " -c tcp_keepalives_idle=2 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3"
             + seat.map(s -> " -c adn.seat=" + s.claim()).orElse(""));
     return all;
   }
 
+  /** Reads the file for each new session, so that a changed password needs no restart. */
   private Optional<String> password() {
-    if (!Files.exists(settings.passwordFile())) {
-      return Optional.empty();
-    }
     try (var lines = Files.lines(settings.passwordFile())) {
       return lines.findFirst().map(String::strip);
-    } catch (IOException e) {
-      throw OperatorError.usage(
-          "cannot read the database password from "
-              + settings.passwordFile()
-              + ". Check the file's permissions.");
+    } catch (IOException | UncheckedIOException e) {
+      return Optional.empty(); // the server says so if it needs a password
     }
   }
 
@@ -120,7 +134,7 @@ record Sessions(ClusterSettings settings) {
         ResultSet row = query.executeQuery("SELECT pg_backend_pid()")) {
       row.next();
       if (row.getInt(1) != own) {
-        throw OperatorError.usage(
+        throw DatabaseFailures.unsuitable(
             "The database address leads to a connection pooler. Connect directly to PostgreSQL.");
       }
     }
@@ -142,6 +156,14 @@ record Sessions(ClusterSettings settings) {
     }
   }
 
+  /** Returns which privilege of those that signing needs the role lacks, as a sentence. */
+  static Optional<String> missingPrivilege(Connection connection) throws SQLException {
+    try (Statement query = connection.createStatement();
+        ResultSet row = query.executeQuery(MISSING_PRIVILEGE)) {
+      return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
+    }
+  }
+
   private void requireSchema(Connection connection) throws SQLException {
     try (Statement query = connection.createStatement();
         ResultSet row =
@@ -151,23 +173,28 @@ record Sessions(ClusterSettings settings) {
                     + " flyway_schema_history WHERE success")) {
       int found = row.next() ? row.getInt(1) : 0;
       if (found != Schema.VERSION) {
-        throw OperatorError.usage(
-            "schema of database " + settings.database(),
-            "version " + found,
-            "version " + Schema.VERSION);
+        throw DatabaseFailures.unsuitable(
+            "schema of database "
+                + settings.database()
+                + ": found version "
+                + found
+                + ", expected version "
+                + Schema.VERSION);
       }
       if (row.getBoolean(2)) {
-        throw OperatorError.usage(
+        throw DatabaseFailures.unsuitable(
             "role "
                 + settings.user()
                 + " may change the schema and could bypass the seat. Give the nodes a role that does not own the schema.");
       }
     } catch (SQLException e) {
       if ("42P01".equals(e.getSQLState())) {
-        throw OperatorError.usage(
+        throw DatabaseFailures.unsuitable(
             "database "
                 + settings.database()
-                + " has no schema 'adn'. Run 'adn cluster schema' first.");
+                + " has no schema 'adn' that role "
+                + settings.user()
+                + " may use. Run 'adn cluster schema' first.");
       }
       throw e;
     }

@@ -43,6 +43,8 @@ public final class SharedJournal implements RecordSource {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("akka.persistence.journal.plugin", "jdbc-journal");
     values.put("jdbc-journal.use-shared-db", "slick");
+    // The driver's timeouts must fire first. Only their errors show that the database is at fault.
+    values.put("jdbc-journal.circuit-breaker.call-timeout", "60s");
     values.put("jdbc-read-journal.use-shared-db", "slick");
     values.put("adn-read-journal", "jdbc-read-journal");
     String slick = "akka-persistence-jdbc.shared-databases.slick.";

@@ -6,12 +6,15 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +25,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.cluster.Schema;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFile;
@@ -213,7 +217,7 @@ class ClusterCommandsIT extends OnPostgres {
             "a newer schema",
             sql("UPDATE adn.flyway_schema_history SET version = 9 WHERE version = '2'"),
             ExitCode.USAGE,
-            "found version 9, expected version 2"),
+            "found version 9, expected version " + Schema.VERSION),
         options("the role of the owner", "may change the schema", "--database-user", "adn_owner"),
         options("an address without a port", "'10.0.0.1'", "--listen", "10.0.0.1"),
         options("an unknown host", "typo.invalid", "--listen", "typo.invalid:4133"),
@@ -362,10 +366,29 @@ class ClusterCommandsIT extends OnPostgres {
     server().sql("adn", "-c", runs + "generate_series(1, 2) n", "-c", take);
     assertThat(at(home, "cluster status").exitCode()).as("two of three").isEqualTo(ExitCode.NO);
     query(runs + "generate_series(3, 3) n");
-    assertThat(at(home, "cluster status").exitCode()).isZero();
-    query(
-        "UPDATE adn.machine SET heights = jsonb_build_object('a', CASE name WHEN 'm3' THEN 1 ELSE 102 END)");
-    assertThat(at(home, "cluster status").exitCode()).as("far behind").isEqualTo(ExitCode.NO);
+    query("ALTER TABLE adn.file DISABLE TRIGGER seat");
+    String signed = "UPDATE adn.file SET signed_at = now() + ";
+    query(signed + "'1 hour'");
+    assertThat(at(home, "cluster status").exitCode()).as("no session").isEqualTo(ExitCode.NO);
+    try (Connection holder =
+        DriverManager.getConnection(
+            "jdbc:postgresql://127.0.0.1:" + server().port() + "/adn", "adn", "")) {
+      holder.setClientInfo("ApplicationName", "adn seat " + query("SELECT epoch FROM adn.seat"));
+      assertThat(at(home, "cluster status").exitCode()).isZero();
+
+      query(signed + "'-1 hour'");
+      Outcome stale = at(home, "cluster status -o json");
+      JsonNode report = new JsonMapper().readTree(stale.out());
+      assertThat(stale.exitCode()).as("nothing is signed").isEqualTo(ExitCode.NO);
+      assertThat(report.path("signed_seconds_ago").asDouble()).isBetween(3600.0, 3900.0);
+      assertThat(report.path("not_signing").isTextual()).isTrue();
+      assertThat(report.findValuesAsText("signs")).containsOnly("false");
+
+      query(signed + "'1 hour'");
+      query(
+          "UPDATE adn.machine SET heights = jsonb_build_object('a', CASE name WHEN 'm3' THEN 1 ELSE 102 END)");
+      assertThat(at(home, "cluster status").exitCode()).as("far behind").isEqualTo(ExitCode.NO);
+    }
 
     CompletableFuture<Outcome> move =
         CompletableFuture.supplyAsync(() -> at(home, "cluster seat move m2"));
@@ -410,12 +433,12 @@ class ClusterCommandsIT extends OnPostgres {
         "SET ROLE adn_owner; CREATE SCHEMA adn; SET search_path = adn;"
             + Files.readString(Path.of("src/main/resources/adn-schema/V1__seat_files_journal.sql"))
                 .replace("${node}", "adn"));
-    assertThat(Adn.run(command).out()).contains("applied now: 1");
+    assertThat(Adn.run(command).out()).contains("applied now: " + (Schema.VERSION - 1));
     assertThat(Adn.run(command).out()).contains("applied now: 0");
     query(
         "INSERT INTO adn.flyway_schema_history VALUES (9, '9', 'later', 'SQL', 'V9__later.sql',"
             + " 0, '', now(), 0, true)");
-    isUsageError(Adn.run(command), "version 2 or earlier");
+    isUsageError(Adn.run(command), "version " + Schema.VERSION + " or earlier");
   }
 
   @Test

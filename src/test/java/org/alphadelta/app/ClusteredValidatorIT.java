@@ -35,7 +35,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusteredValidatorIT extends OnPostgres {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String MENDED =
-      "GRANT INSERT ON adn.event_journal TO adn; ALTER DATABASE adn RESET synchronous_commit";
+      "DROP FUNCTION adn.full CASCADE; ALTER DATABASE adn RESET synchronous_commit";
+  private static final String JOURNAL_DISK_FULL =
+      """
+      CREATE FUNCTION adn.full() RETURNS trigger LANGUAGE plpgsql AS
+        $$BEGIN RAISE disk_full USING MESSAGE = 'No space left on device'; END$$;
+      CREATE TRIGGER disk BEFORE INSERT ON adn.event_journal EXECUTE FUNCTION adn.full()
+      """;
 
   @TempDir private Path directory;
   private final List<Integer> ports =
@@ -131,9 +137,9 @@ class ClusteredValidatorIT extends OnPostgres {
       String home = sole.home().toString();
       join(sole.home(), 0);
       try (Adn.RunningNode node = holding(sole)) {
-        sql("REVOKE INSERT ON adn.event_journal FROM adn");
+        sql(JOURNAL_DISK_FULL);
         SoleValidator.command("cluster", "seat", "release", "--home", home);
-        until(() -> node.log().contains("has lost the seat (a write of the journal has failed)"));
+        until(() -> node.log().contains("has lost the seat (a write of the journal has failed"));
         // Keep all machines from signing, so that the files do not change while they are copied.
         sql("ALTER DATABASE adn SET synchronous_commit = off");
         until(() -> node.log().contains("could not take the seat: synchronous_commit: found off"));

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.ExitCode;
@@ -106,11 +107,15 @@ final class Machine {
 
   /** Starts polling the seat as a process with this node key. */
   MachinePoller looks(String nodeKey) {
+    return looks(nodeKey, line -> {});
+  }
+
+  MachinePoller looks(String nodeKey, Consumer<String> log) {
     return new MachinePoller(
         database,
         home,
         new MachinePoller.Identity(PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR),
-        line -> {});
+        log);
   }
 
   HomeLayout home() {

@@ -330,7 +330,10 @@ class SeatIT extends OnPostgres {
   /** PostgreSQL reports such a commit as a success, although no standby has it. */
   @Test
   void aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards() throws Exception {
+    // This setting would hide the warning.
+    server().sql("adn", "-c", "ALTER ROLE adn SET client_min_messages = error");
     FileSignState signer = one.firstSigns(one.take());
+    server().sql("adn", "-c", "ALTER ROLE adn RESET client_min_messages");
     AtomicLong confirmed = new AtomicLong();
     Thread signing = Thread.ofPlatform().daemon().start(() -> signAll(signer, confirmed));
     String waiting = " FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND usename = 'adn'";

@@ -145,7 +145,8 @@ class SeededSeatBugsTest extends OnPostgres {
         arguments(
             "a cancelled commit counts",
             SEAT + "aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards",
-            new SourceEdit(PostgresStore.class, "throw write.getWarnings();", "")),
+            new SourceEdit(
+                PostgresStore.class, "Replication.requireConfirmed(write.getWarnings());", "")),
         arguments(
             "M instead of M + 1",
             HEIGHTS + "theHeightAboveTheirsCountsToo",

@@ -116,6 +116,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
             environment.self(), peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
     this.heights = environment.settings().heights();
     heights.stored(head.chain(), head.committee(), head.height());
+    heights.opened(head.chain(), head.origin().parameters().blockIntervalMillis());
   }
 
   @Override

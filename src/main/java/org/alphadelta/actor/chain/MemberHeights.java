@@ -12,6 +12,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 
 /**
@@ -40,6 +41,7 @@ public final class MemberHeights {
 
   private final MonotonicClock clock;
   private final Map<ChainId, ChainHeights> chains = new LinkedHashMap<>();
+  private long alphaIntervalMillis;
   private long blockMillis;
   private long gapMillis;
   private CompletableFuture<Boolean> lull = new CompletableFuture<>();
@@ -64,6 +66,18 @@ public final class MemberHeights {
     }
     blockMillis += gap;
     gapMillis = gap;
+  }
+
+  /** Records the block interval of a chain that this node has opened. */
+  public synchronized void opened(ChainId id, long blockIntervalMillis) {
+    if (id.kind() == ChainKind.ALPHA) {
+      alphaIntervalMillis = blockIntervalMillis;
+    }
+  }
+
+  /** Returns the block interval of the Alpha chain that was opened last, or 0 if none is open. */
+  public synchronized long alphaIntervalMillis() {
+    return alphaIntervalMillis;
   }
 
   /** Records the height that a validator has announced. */

@@ -25,8 +25,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "status",
     description =
-        "For a validator that runs on several machines, show which machine signs and "
-            + "which machines are running. Exits with 3 if a machine is down or far behind, or "
+        "For a validator that runs on several machines, show which machine signs, the age of "
+            + "the last signature, and which machines are running. Exits with 3 if nothing is being signed or a machine is down or far behind, or "
             + "5 if the database is unreachable.",
     footer = "  adn cluster status --home node1")
 final class ClusterStatusCommand extends DatabaseCommand {
@@ -60,7 +60,11 @@ final class ClusterStatusCommand extends DatabaseCommand {
         Map<String, String> database,
         List<Machine> machines,
         Optional<String> halted,
-        int neverSeen) {}
+        int neverSeen,
+        Optional<Double> signedSecondsAgo,
+        Optional<String> notSigning,
+        List<String> missingStandbys,
+        List<String> databaseWarnings) {}
     Seat seat = overview.seat();
     List<Machine> machines =
         Json.list(
@@ -82,7 +86,11 @@ final class ClusterStatusCommand extends DatabaseCommand {
         overview.settings(),
         machines,
         nonEmpty(seat.halted()),
-        unseen);
+        unseen,
+        overview.signing().secondsAgo(),
+        overview.whyNotSigning(),
+        overview.replication().missing(),
+        overview.warnings());
   }
 
   private static Optional<String> nonEmpty(String text) {
@@ -93,6 +101,14 @@ final class ClusterStatusCommand extends DatabaseCommand {
     Seat seat = overview.seat();
     List<String> lines = new ArrayList<>();
     lines.add("epoch    " + seat.epoch() + ", since " + overview.since());
+    lines.add(
+        "signed   "
+            + overview
+                .signing()
+                .secondsAgo()
+                .map(seconds -> String.format(Locale.ROOT, "%.1f s ago", seconds))
+                .orElse("never"));
+    overview.whyNotSigning().ifPresent(why -> lines.add("paused   " + why));
     if (seat.doubt().exists()) {
       lines.add("doubt    " + seat.doubt().reason());
     }
@@ -100,9 +116,7 @@ final class ClusterStatusCommand extends DatabaseCommand {
       lines.add("halted   " + seat.halted());
     }
     for (Overview.Machine machine : overview.machines()) {
-      lines.add(
-          String.format(
-              Locale.ROOT, "%-8s %s", machine.name(), sentence(machine, overview.signs(machine))));
+      lines.add(String.format(Locale.ROOT, "%-8s %s", machine.name(), sentence(machine, overview)));
     }
     if (unseen > 0) {
       lines.add(
@@ -111,18 +125,24 @@ final class ClusterStatusCommand extends DatabaseCommand {
               unseen, ClusterKeys.MACHINES.key()));
     }
     overview
+        .replication()
+        .missing()
+        .forEach(name -> lines.add("standby  " + name + " is not connected"));
+    overview.warnings().forEach(warning -> lines.add("warning  " + warning));
+    overview
         .settings()
         .forEach((name, value) -> lines.add("database " + name + " = '" + value + "'"));
     return lines;
   }
 
-  private static String sentence(Overview.Machine machine, boolean signs) {
+  private static String sentence(Overview.Machine machine, Overview overview) {
     if (!machine.runs()) {
       return machine.secondsAgo() < 0
           ? "not seen"
           : "not seen for " + Math.round(machine.secondsAgo()) + " s";
     }
-    return (signs ? "signs" : "follows, blocks behind: " + machine.lag())
+    String holding = overview.signs(machine) ? "signs" : "holds the seat, but does not sign";
+    return (overview.holds(machine) ? holding : "follows, blocks behind: " + machine.lag())
         + (machine.joined() ? "" : "; has not found the other machines")
         + (machine.trouble().isEmpty() ? "" : "; " + machine.trouble());
   }

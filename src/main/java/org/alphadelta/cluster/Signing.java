@@ -1,0 +1,76 @@
+package org.alphadelta.cluster;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The database's evidence of whether a clustered validator signs. All times are in seconds, by the
+ * database's clock.
+ *
+ * @param secondsAgo the age of the last signature on any chain; empty if there was none
+ * @param heldSeconds the time since the seat was last taken or released
+ * @param intervalSeconds Alpha's block interval, as the machines report it
+ * @param holderConnected whether the session with which the holder signs is open
+ * @param obstacles what may keep the machines from signing, or empty
+ */
+public record Signing(
+    Optional<Double> secondsAgo,
+    double heldSeconds,
+    double intervalSeconds,
+    boolean holderConnected,
+    String obstacles) {
+  /** A signature is overdue after this many block intervals plus {@link #GRACE_SECONDS}. */
+  private static final int INTERVALS = 3;
+
+  /** The time that a round without a proposal may add. */
+  private static final int GRACE_SECONDS = 5;
+
+  private static final String QUERY =
+      """
+      SELECT (SELECT extract(epoch FROM clock_timestamp() - max(signed_at)) FROM file),
+        extract(epoch FROM clock_timestamp() - taken_at),
+        (SELECT block_interval_millis / 1000.0 FROM machine WHERE name = holder),
+        EXISTS (SELECT FROM pg_stat_activity
+          WHERE datname = current_database() AND application_name = 'adn seat ' || epoch),
+        (SELECT coalesce(string_agg(name || ' ' || obstacle, '; ' ORDER BY name), '') FROM machine
+          WHERE obstacle <> '' AND holder IN (name, '') AND seen_at > clock_timestamp() - interval '3 s')
+      FROM seat
+      """;
+
+  static Signing of(Connection open) throws SQLException {
+    Optional<String> privilege = Sessions.missingPrivilege(open);
+    try (Statement query = open.createStatement();
+        ResultSet row = query.executeQuery(QUERY)) {
+      row.next();
+      return new Signing(
+          row.getObject(1) == null ? Optional.empty() : Optional.of(row.getDouble(1)),
+          row.getDouble(2),
+          row.getDouble(3),
+          row.getBoolean(4),
+          Stream.concat(Stream.of(row.getString(5)), privilege.stream())
+              .filter(text -> !text.isEmpty())
+              .collect(Collectors.joining("; ")));
+    }
+  }
+
+  /** Returns a sentence if a signature is overdue. The first one is due after one interval. */
+  Optional<String> overdue() {
+    if (secondsAgo.isEmpty()) {
+      return heldSeconds < intervalSeconds
+          ? Optional.empty()
+          : Optional.of("the cluster has not signed yet");
+    }
+    if (secondsAgo.get() <= INTERVALS * intervalSeconds + GRACE_SECONDS) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        obstacles.isEmpty()
+            ? "a signature is overdue. The chain may lack a quorum, or the holder may be catching up; run 'adn status' there."
+            : "a signature is overdue");
+  }
+}
