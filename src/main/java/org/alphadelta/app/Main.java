@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.node.JournaledActors;
+import org.alphadelta.actor.peer.Dial;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.root.Commands;
@@ -22,6 +23,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
+    Dial.disableNameCache();
     System.exit(run(Shell.ofProcess(), args));
   }
 

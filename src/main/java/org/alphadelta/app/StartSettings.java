@@ -48,7 +48,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         nodeKey,
         tls,
         new ListenAddress(config.p2p().host(), port),
-        config.p2p().dialableHost().map(host -> new ListenAddress(host, port)),
+        config.p2p().advertised(port),
         named,
         endpoints,
         heapShare(),

@@ -56,6 +56,13 @@ public final class ConfigKeys {
           ValueFormat.optionalHost(),
           "Host that the node advertises to peers. If empty, adn.p2p.host is "
               + "advertised, unless it is a wildcard address.");
+  public static final Setting<Integer> P2P_ADVERTISED_PORT =
+      Setting.of(
+          "adn.p2p.advertised-port",
+          "0",
+          ValueFormat.port(),
+          "Port that the node advertises to peers, if it is forwarded to adn.p2p.port. 0 "
+              + "means adn.p2p.port.");
   public static final Setting<List<PeerAddress>> P2P_PEERS =
       Setting.of(
           "adn.p2p.peers",
@@ -70,7 +77,8 @@ public final class ConfigKeys {
           "64",
           ValueFormat.integer(1, 1024),
           "Maximum number of peer connections. Committee members and the peers in "
-              + "adn.p2p.peers get a slot even when all slots are taken.");
+              + "adn.p2p.peers always get a slot. If they need more than three quarters of the "
+              + "slots, the node exceeds this number, and keeps a quarter for other peers.");
   public static final Setting<Integer> P2P_MEMORY =
       Setting.of(
           "adn.p2p.memory",
@@ -206,6 +214,7 @@ public final class ConfigKeys {
           P2P_HOST,
           P2P_PORT,
           P2P_ADVERTISED_HOST,
+          P2P_ADVERTISED_PORT,
           P2P_PEERS,
           P2P_MAX_PEERS,
           P2P_MEMORY,

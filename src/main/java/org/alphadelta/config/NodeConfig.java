@@ -54,6 +54,7 @@ public record NodeConfig(
       String host,
       int port,
       Optional<String> advertisedHost,
+      int advertisedPort,
       List<PeerAddress> peers,
       int maxPeers,
       int memory) {
@@ -67,6 +68,12 @@ public record NodeConfig(
      */
     public Optional<String> dialableHost() {
       return advertisedHost.or(() -> Optional.of(host).filter(h -> !isWildcard(h)));
+    }
+
+    /** Returns the address that peers can dial, given the port that was actually bound. */
+    public Optional<ListenAddress> advertised(int bound) {
+      return dialableHost()
+          .map(name -> new ListenAddress(name, advertisedPort == 0 ? bound : advertisedPort));
     }
   }
 
@@ -98,6 +105,7 @@ public record NodeConfig(
             s.get(ConfigKeys.P2P_HOST),
             s.get(ConfigKeys.P2P_PORT),
             s.get(ConfigKeys.P2P_ADVERTISED_HOST),
+            s.get(ConfigKeys.P2P_ADVERTISED_PORT),
             s.get(ConfigKeys.P2P_PEERS),
             s.get(ConfigKeys.P2P_MAX_PEERS),
             s.get(ConfigKeys.P2P_MEMORY)),

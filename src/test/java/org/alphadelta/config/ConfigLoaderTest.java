@@ -51,7 +51,7 @@ class ConfigLoaderTest {
             """
             adn {
               network = devnet
-              p2p { port = 5000, peers = ["%s@10.0.0.1:4130", "peer.example:4131"], advertised-host = me }
+              p2p { port = 5000, peers = ["%s@10.0.0.1:4130", "peer.example:4131"], advertised-host = me, advertised-port = 443 }
               consensus.propose-timeout = 1500 ms
             }
             adn.rest.port = 0
@@ -62,7 +62,7 @@ class ConfigLoaderTest {
     assertThat(config.p2p().peers()).hasSize(2);
     assertThat(config.p2p().peers().get(0).nodeKey().orElseThrow().hex()).isEqualTo(HEX);
     assertThat(config.p2p().peers().get(1)).hasToString("peer.example:4131");
-    assertThat(config.p2p().dialableHost()).contains("me");
+    assertThat(config.p2p().advertised(5000)).map(String::valueOf).contains("me:443");
     assertThat(config.consensus().propose()).isEqualTo(Duration.ofMillis(1500));
     assertThat(config.rest().port()).isZero();
   }

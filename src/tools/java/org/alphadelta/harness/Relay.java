@@ -20,6 +20,7 @@ public final class Relay implements AutoCloseable {
 
   private final ServerSocket listener;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private Set<Socket> dropped = Set.of();
   private int target;
   private Predicate<InetAddress> cut = from -> false;
 
@@ -59,7 +60,13 @@ public final class Relay implements AutoCloseable {
     cut = from -> from.getHostAddress().equals(host);
   }
 
+  /** Cuts the existing connections and accepts new ones, like a NAT that has lost its table. */
+  public synchronized void drop() {
+    dropped = Set.copyOf(open);
+  }
+
   public synchronized void heal() {
+    dropped = Set.of();
     cut = from -> false;
     notifyAll();
   }
@@ -121,7 +128,7 @@ public final class Relay implements AutoCloseable {
    */
   private synchronized int awaitHealed(Socket near) {
     try {
-      while (cut.test(near.getInetAddress())) {
+      while (dropped.contains(near) || cut.test(near.getInetAddress())) {
         wait();
       }
     } catch (InterruptedException e) {

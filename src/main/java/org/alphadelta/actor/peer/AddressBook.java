@@ -281,8 +281,11 @@ final class AddressBook {
     nodeAt.put(address, node);
   }
 
+  /**
+   * Returns the node key that is configured for an address, or else the key that answered there.
+   */
   Optional<PublicKey> nodeAt(ListenAddress address) {
-    return nodeAt.get(address);
+    return settings.peers().getOrDefault(address, Optional.empty()).or(() -> nodeAt.get(address));
   }
 
   /**
@@ -305,8 +308,7 @@ final class AddressBook {
    * if the operator listed the key, or listed only an address and this key answered there.
    */
   private boolean isConfigured(PublicKey node) {
-    return settings.peers().entrySet().stream()
-        .anyMatch(
-            peer -> peer.getValue().or(() -> nodeAt.get(peer.getKey())).equals(Optional.of(node)));
+    return settings.peers().keySet().stream()
+        .anyMatch(peer -> nodeAt(peer).equals(Optional.of(node)));
   }
 }

@@ -2,12 +2,10 @@ package org.alphadelta.actor.peer;
 
 import java.time.Duration;
 import java.util.function.Supplier;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeRejection;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.Side;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -17,19 +15,12 @@ import org.slf4j.event.Level;
  */
 record ConnectionLog(Supplier<Logger> log, RemotePeer other) {
 
-  void wrongKey(PublicKey found, PublicKey expected) {
-    log.get().warn("{} has node key {}, expected {}", other.address(), found, expected);
-  }
-
   /**
-   * Logs a failed handshake. Routine refusals use debug level, because they repeat on every dial
-   * attempt and anyone can trigger them.
+   * Logs a failed handshake at debug level, because it repeats on every dial and anyone can trigger
+   * it. {@link UnreachablePeers} reports the failures that concern the operator.
    */
-  void refused(Side own, HandshakeRejection rejection) {
-    boolean usual = own == Side.LISTENER || rejection instanceof HandshakeRejection.RefusedByPeer;
-    log.get()
-        .atLevel(usual ? Level.DEBUG : Level.INFO)
-        .log("handshake with {} failed: {}", other.address(), rejection.sentence());
+  void refused(HandshakeRejection rejection) {
+    log.get().debug("handshake with {} failed: {}", other.address(), rejection.sentence());
   }
 
   void goodbye(PeerMessage.Goodbye heard) {

@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
@@ -16,8 +18,10 @@ import org.alphadelta.wire.Scope;
  * handshake. The caller closes the evicted connections. The rules are:
  *
  * <ul>
- *   <li>If two nodes are connected twice, both nodes choose the same connection to keep.
- *   <li>Committee members and configured peers may evict untrusted peers.
+ *   <li>If two nodes are connected twice, both nodes choose the same connection to keep. A new
+ *       connection replaces a silent one.
+ *   <li>Committee members and configured peers always get a slot, and may evict untrusted peers. If
+ *       they need more than three quarters of the slots, the number of slots grows.
  *   <li>Some slots are reserved for joiners, which are nodes that still need the genesis.
  *   <li>An IP range or subnet may use only a fraction of the slots.
  *   <li>When all slots are taken, the oldest untrusted connection is evicted after a grace period,
@@ -25,13 +29,13 @@ import org.alphadelta.wire.Scope;
  * </ul>
  *
  * @param self this node's key
- * @param limit the number of slots
+ * @param limit the configured number of slots
  */
 record ConnectionSlots(PublicKey self, int limit) {
   /**
-   * The number of nodes with the same validator key that may connect even when the connection limit
-   * is reached. Any number of nodes can use one validator key, so without this limit a single
-   * committee member could take every connection slot.
+   * The number of connections that a committee member or a configured peer gets even when the
+   * connection limit is reached. Any number of nodes can use one validator key, so without this
+   * limit a single committee member could take every connection slot.
    */
   static final int RESERVED_PER_VALIDATOR = 3;
 
@@ -45,6 +49,9 @@ record ConnectionSlots(PublicKey self, int limit) {
 
   /** One eighth of the connection slots is reserved for nodes that still need the genesis. */
   private static final int JOINERS_PART = 8;
+
+  /** A quarter of the configured slots, including those for joiners, is left to untrusted peers. */
+  private static final int UNTRUSTED_PART = 4;
 
   /** Untrusted peers from one IP range get at most a quarter of the connection slots. */
   private static final int RANGE_PART = 4;
@@ -62,6 +69,15 @@ record ConnectionSlots(PublicKey self, int limit) {
   record Slot(PeerConnection connection, Optional<AddressRange> range, long sinceMillis) {
     private boolean isUntrusted() {
       return connection.peerClass() == PeerClass.STRANGER;
+    }
+
+    /** Returns the key for which the connection may use a reserved slot, if any. */
+    private Optional<PublicKey> owner() {
+      return switch (connection.peerClass()) {
+        case MEMBER -> connection.validator();
+        case PINNED -> Optional.of(connection.nodeKey());
+        case STRANGER -> Optional.empty();
+      };
     }
 
     private boolean isJoiner() {
@@ -99,7 +115,7 @@ record ConnectionSlots(PublicKey self, int limit) {
     List<Eviction> evictions = new ArrayList<>();
     Optional<Slot> twin = present.stream().filter(s -> isTwin(s, newcomer)).findFirst();
     if (twin.isPresent()) {
-      Slot loser = isPreferred(newcomer.connection()) ? twin.get() : newcomer;
+      Slot loser = replaces(newcomer.connection(), twin.get().connection()) ? twin.get() : newcomer;
       evictions.add(
           new Eviction(
               loser.connection(),
@@ -118,10 +134,10 @@ record ConnectionSlots(PublicKey self, int limit) {
     }
     boolean keepsJoiners = joiners(others) <= limit / JOINERS_PART;
     Optional<Slot> giving =
-        ofItsValidator(newcomer, others) < RESERVED_PER_VALIDATOR
+        ofItsOwner(newcomer, others) < RESERVED_PER_VALIDATOR
             ? others.stream()
                 .filter(s -> !(s.isJoiner() && keepsJoiners))
-                .filter(s -> s.isUntrusted() || ofItsValidator(s, others) > RESERVED_PER_VALIDATOR)
+                .filter(s -> s.isUntrusted() || ofItsOwner(s, others) > RESERVED_PER_VALIDATOR)
                 .min(
                     Comparator.comparing((Slot s) -> !s.isUntrusted())
                         .thenComparing(Slot::isJoiner)
@@ -176,10 +192,22 @@ record ConnectionSlots(PublicKey self, int limit) {
    * because it may be this node's only connection to an honest peer.
    */
   private boolean hasFree(Slot newcomer, List<Slot> others) {
-    return others.size() < limit
+    long slots = Math.max(limit, reserved(newcomer, others) + limit / UNTRUSTED_PART);
+    return others.size() < slots
         && (newcomer.isJoiner()
             || !newcomer.connection().inbound()
-            || others.size() - joiners(others) < limit - limit / JOINERS_PART);
+            || others.size() - joiners(others) < slots - limit / JOINERS_PART);
+  }
+
+  /** Returns the number of connections, including the new one, that have a reserved slot. */
+  private static long reserved(Slot newcomer, List<Slot> others) {
+    return Stream.concat(Stream.of(newcomer), others.stream())
+        .flatMap(slot -> slot.owner().stream())
+        .collect(Collectors.groupingBy(owner -> owner, Collectors.counting()))
+        .values()
+        .stream()
+        .mapToLong(count -> Math.min(count, RESERVED_PER_VALIDATOR))
+        .sum();
   }
 
   private static long joiners(List<Slot> slots) {
@@ -206,11 +234,8 @@ record ConnectionSlots(PublicKey self, int limit) {
     return new Allocation(giving.isPresent(), evictions);
   }
 
-  private static long ofItsValidator(Slot slot, List<Slot> among) {
-    Optional<PublicKey> validator = slot.connection().validator();
-    return validator.isEmpty()
-        ? 0
-        : among.stream().filter(s -> s.connection().validator().equals(validator)).count();
+  private static long ofItsOwner(Slot slot, List<Slot> among) {
+    return among.stream().filter(s -> s.owner().equals(slot.owner())).count();
   }
 
   private static boolean isTwin(Slot one, Slot other) {
@@ -219,9 +244,17 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   /**
-   * If two nodes are connected twice, returns whether this is the connection to keep. Both nodes
-   * keep the connection that was dialed by the node with the smaller node key.
+   * Returns whether a new connection replaces an older connection to the same node. It does if the
+   * older one is silent, because the peer would not dial while that connection works.
+   *
+   * <p>If both nodes dialed, both keep the connection from the node with the smaller node key.
+   * Otherwise a working connection stays, so that two machines with one node key, or two addresses
+   * of one node, do not evict each other in turn.
    */
+  private boolean replaces(PeerConnection newer, PeerConnection older) {
+    return older.standing().silence().isSuspect() || (isPreferred(newer) && !isPreferred(older));
+  }
+
   private boolean isPreferred(PeerConnection connection) {
     boolean smaller = self.compareTo(connection.nodeKey()) < 0;
     return smaller != connection.inbound();

@@ -133,7 +133,8 @@ final class DialPlan {
 
   /**
    * Returns whether dialing is unnecessary, because the address belongs to this node itself or to a
-   * node that is already connected for the requested chains or genesis.
+   * node that is already connected for the requested chains or genesis. A connection that is
+   * probably dead does not count.
    */
   boolean isConnected(Dialing.Attempt attempt, Collection<ConnectionSlots.Slot> connected) {
     return book.nodeAt(attempt.address())
@@ -142,6 +143,7 @@ final class DialPlan {
                 node.equals(settings.nodeKey())
                     || connected.stream()
                         .map(ConnectionSlots.Slot::connection)
+                        .filter(c -> !c.isLost())
                         .anyMatch(
                             c -> c.nodeKey().equals(node) && c.wanted().equals(attempt.wanted())))
         .isPresent();

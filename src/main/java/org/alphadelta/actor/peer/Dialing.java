@@ -1,9 +1,11 @@
 package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
+import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Wanted;
@@ -27,6 +29,13 @@ final class Dialing {
    */
   static final int MAX_BACKOFFS = 4_096;
 
+  /**
+   * How long a socket address that led to this node is not dialed. It is tried again later, because
+   * a load balancer or a floating address may lead to another node by then.
+   */
+  static final long OWN_MILLIS = 30_000;
+
+  private final Map<SocketAddress, Long> ownSinceMillis = new LinkedHashMap<>();
   private final Map<Attempt, ActorRef<Peer.Command>> dialing = new LinkedHashMap<>();
   private final BoundedMap<Attempt, Backoff> backoffs = new BoundedMap<>(MAX_BACKOFFS);
   private final BoundedMap<Attempt, Integer> tries = new BoundedMap<>(MAX_BACKOFFS);
@@ -68,11 +77,22 @@ final class Dialing {
   }
 
   /**
-   * Records that a dial attempt is no longer in progress, because it failed or its connection has
-   * closed.
+   * Allows the attempt that started this connection to be made again, because the connection has
+   * failed, has closed or is probably dead.
    */
-  void ended(Attempt attempt) {
-    dialing.remove(attempt);
+  void ended(ActorRef<Peer.Command> peer) {
+    dialing.values().remove(peer);
+  }
+
+  /** Records that this node has answered its own dial at a socket address. */
+  void reachedItself(SocketAddress address, long nowMillis) {
+    ownSinceMillis.put(address, nowMillis);
+  }
+
+  /** Returns the socket addresses that have recently led to this node. */
+  Set<SocketAddress> own(long nowMillis) {
+    ownSinceMillis.values().removeIf(since -> nowMillis - since >= OWN_MILLIS);
+    return Set.copyOf(ownSinceMillis.keySet());
   }
 
   void failed(Attempt attempt, long nowMillis) {

@@ -86,6 +86,8 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   private record Quiet() implements Command {}
 
+  private record SilenceTick() implements Command {}
+
   /**
    * The delay between sending a goodbye message and closing the socket, so that the peer can read
    * the message.
@@ -149,6 +151,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     this.handshake = new PeerHandshake(shared, other, log, this::send, this::end);
     timers.startSingleTimer(new HandshakeLate(), settings.handshakeTimeout());
     timers.startTimerWithFixedDelay(new Quiet(), settings.silence().dividedBy(2));
+    timers.startTimerWithFixedDelay(new SilenceTick(), Silence.tickOf(settings.silence()));
   }
 
   @Override
@@ -199,6 +202,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         }
       }
       case Quiet quiet -> quiet();
+      case SilenceTick tick -> other.connection().ifPresent(this::countSilence);
       case HandlingLate late -> {
         log.unhandled(HANDLING_TIME);
         return Behaviors.stopped();
@@ -213,10 +217,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       switch (event) {
         case PeerSocket.Identified identified -> {
           if (!closing) {
-            handshake.start(identified.key());
+            handshake.start(identified.key(), socket.remote());
           }
         }
-        case PeerSocket.Received received -> reader.received(received.bytes(), socket::askForMore);
+        case PeerSocket.Received received -> {
+          other.connection().ifPresent(connection -> connection.standing().silence().heard());
+          reader.received(received.bytes(), socket::askForMore);
+        }
         case PeerSocket.Writable now -> writer.writable();
         case PeerSocket.Paused paused -> timers.startSingleTimer(new RecordsPaid(), paused.pause());
         case PeerSocket.Flooded flooded -> peers.tell(new Peers.Ban(other.origin()));
@@ -302,6 +309,15 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
+  private void countSilence(PeerConnection connection) {
+    Silence silence = connection.standing().silence();
+    if (reader.isWaitedFor() && !closing) {
+      silence.heard(); // this node is not reading, so the peer cannot be heard
+    } else if (silence.tick() && connection.pair().isPresent()) {
+      send(new PeerMessage.Ping(0));
+    }
+  }
+
   private void close(GoodbyeReason reason, String text) {
     if (closing) {
       return; // a second goodbye would only restart the timer
@@ -327,6 +343,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    */
   private Behavior<Command> gone(String reason) {
     log.gone(reason);
+    handshake.closed(reason);
     socket.close();
     writer.release();
     closing = true;

@@ -5,11 +5,12 @@ import org.alphadelta.wire.PeerClass;
 
 /**
  * The facts about a connected peer that can change: its trust level ({@link PeerClass}), which
- * depends on the current committees, and the upgrade height that it has announced. Any thread may
- * read them.
+ * depends on the current committees, the upgrade height that it has announced, and how long it has
+ * been silent. Any thread may read them.
  */
 public final class PeerClassification {
   private final Optional<AddressRange> range;
+  private final Silence silence = new Silence();
   private volatile PeerClass current;
   private volatile Optional<Long> activation = Optional.empty();
 
@@ -24,6 +25,10 @@ public final class PeerClassification {
 
   Optional<AddressRange> range() {
     return range;
+  }
+
+  Silence silence() {
+    return silence;
   }
 
   PeerClass current() {

@@ -66,6 +66,14 @@ public record PeerConnection(
     peer.tell(new Peer.Close(reason, text));
   }
 
+  /**
+   * Returns whether this connection is probably dead. A connection for the genesis search never
+   * counts as lost, because it may be idle.
+   */
+  boolean isLost() {
+    return pair().isPresent() && standing.silence().isLost();
+  }
+
   public Optional<GenesisPairId> pair() {
     return wanted.pairId();
   }

@@ -88,8 +88,10 @@ final class PeerConnector {
    * Starts the handshake of the next queued inbound connection, if the limits allow it. First it
    * closes slow connections that keep others waiting: those that take too long over their
    * handshake, and the one that holds the most memory in a slow transfer.
+   *
+   * @param slots the current number of connection slots
    */
-  void beginHandshakes() {
+  void beginHandshakes(int slots) {
     handshakes
         .late(now())
         .forEach(
@@ -104,7 +106,7 @@ final class PeerConnector {
                     new Peer.Close(
                         GoodbyeReason.MISBEHAVED,
                         "the transfer is too slow and holds memory that other peers need")));
-    if (alive < settings.maxPeers() + 2 * Handshakes.MAX) {
+    if (alive < slots + 2 * Handshakes.MAX) {
       handshakes.next(now()).ifPresent(connection -> begin(connection, false));
     }
   }
@@ -148,8 +150,9 @@ final class PeerConnector {
       dialing.failed(attempt, now());
       return;
     }
-    ActorRef<Peer.Command> peer =
-        spawn(origin, PeerPort.dial(attempt.address()), MEMBERS_DISPATCHER, Optional.of(attempt));
+    CompletableFuture<SocketChannel> channel =
+        Dial.start(attempt.address(), dialing.tries(attempt), dialing.own(now()));
+    ActorRef<Peer.Command> peer = spawn(origin, channel, MEMBERS_DISPATCHER, Optional.of(attempt));
     dialing.started(attempt, peer);
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.peer;
 
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ final class PeerHandshake {
   private final Consumer<WireMessage> send;
   private final Consumer<Duration> closeAfter;
   private Optional<Handshake> handshake = Optional.empty();
+  private Optional<String> failure = Optional.empty();
   private HandshakeState state = new HandshakeState.AwaitsHello();
 
   PeerHandshake(
@@ -43,17 +45,30 @@ final class PeerHandshake {
     handshake.ifPresent(h -> step(h.on(state, message)));
   }
 
-  /** Starts the handshake with a peer that has authenticated with this key in TLS. */
-  void start(PublicKey key) {
+  /** Starts the handshake with the peer at {@code remote}, which has proven this key in TLS. */
+  void start(PublicKey key, SocketAddress remote) {
+    if (origin instanceof ConnectionOrigin.Dialed dialed
+        && key.equals(shared.handshakes().settings().nodeKey())) {
+      shared.peers().tell(new Peers.ReachedItself(dialed.attempt().address(), remote));
+      closeAfter.accept(Duration.ZERO);
+      return;
+    }
     Optional<PublicKey> expected = origin.expected();
     if (expected.isPresent() && !expected.get().equals(key)) {
-      log.wrongKey(key, expected.get());
+      failure = Optional.of("it has node key " + key + ", expected " + expected.get());
       closeAfter.accept(Duration.ZERO);
       return;
     }
     Handshake begun = shared.handshakes().begin(origin, key);
     handshake = Optional.of(begun);
     step(begun.begin());
+  }
+
+  /** Reports a failed dial if the socket has closed before the handshake was complete. */
+  void closed(String reason) {
+    if (other.connection().isEmpty() && origin instanceof ConnectionOrigin.Dialed dialed) {
+      shared.peers().tell(new Peers.DialFailed(dialed.attempt().address(), failure.orElse(reason)));
+    }
   }
 
   private void step(HandshakeStep step) {
@@ -67,7 +82,8 @@ final class PeerHandshake {
   }
 
   private void refused(HandshakeRejection rejection) {
-    log.refused(origin.side(), rejection);
+    failure = Optional.of("the handshake failed: " + rejection.sentence());
+    log.refused(rejection);
     if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
       shared.peers().tell(new Peers.RefusedWith(byPeer.refusal().certificates()));

@@ -8,17 +8,14 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.Channel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.alphadelta.wire.ListenAddress;
 
-/** Accepts and dials the TCP connections to other nodes. */
+/** Accepts the TCP connections from other nodes. */
 public final class PeerPort {
-  private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
   private static final int BACKLOG = 100;
 
   /** An accepted inbound connection. */
@@ -119,32 +116,6 @@ public final class PeerPort {
       acceptor.join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Connects on a separate thread, because the DNS lookup blocks. */
-  static CompletableFuture<SocketChannel> dial(ListenAddress address) {
-    CompletableFuture<SocketChannel> connected = new CompletableFuture<>();
-    Runnable dialing =
-        () -> {
-          try {
-            connected.complete(connect(resolved(address)));
-          } catch (IOException e) {
-            connected.completeExceptionally(e);
-          }
-        };
-    Thread.ofPlatform().daemon().name("adn-dial").start(dialing);
-    return connected;
-  }
-
-  private static SocketChannel connect(InetSocketAddress to) throws IOException {
-    SocketChannel channel = SocketChannel.open();
-    try {
-      channel.socket().connect(to, (int) DIAL_TIMEOUT.toMillis());
-      return channel;
-    } catch (IOException e) {
-      close(channel);
-      throw e;
     }
   }
 

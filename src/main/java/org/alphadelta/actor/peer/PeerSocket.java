@@ -1,7 +1,9 @@
 package org.alphadelta.actor.peer;
 
 import akka.util.ByteString;
+import com.google.common.base.Throwables;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -96,6 +98,11 @@ final class PeerSocket {
     }
   }
 
+  /** Returns the IP address and port of the peer. Call it only after {@link Identified}. */
+  SocketAddress remote() {
+    return channel.join().socket().getRemoteSocketAddress();
+  }
+
   /** Returns whether {@link #write} may be called now. */
   boolean isWritable() {
     return identified && !writing && !closed;
@@ -137,7 +144,7 @@ final class PeerSocket {
     } catch (IOException e) {
       events.add(new Closed(e.toString()));
     } catch (CompletionException e) {
-      events.add(new Closed(String.valueOf(e.getCause())));
+      events.add(new Closed(String.valueOf(Throwables.getRootCause(e).getMessage())));
     }
     return events;
   }

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -129,6 +131,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    */
   record MovedToLaterNetwork(ListenAddress address) implements Command {}
 
+  /** A dial has ended before its handshake was complete. {@code reason} is for the operator. */
+  record DialFailed(ListenAddress address, String reason) implements Command {}
+
+  /** This node has answered its own dial of {@code address}, which resolved to {@code remote}. */
+  record ReachedItself(ListenAddress address, SocketAddress remote) implements Command {}
+
   record Ban(ConnectionOrigin origin) implements Command {}
 
   record Incoming(PeerPort.Accepted connection) implements Command {}
@@ -152,6 +160,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final ConnectionSlots slots;
   private final Recipient<?> addresses;
   private final StaleNodes stale;
+  private final UnreachablePeers unreachable;
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
 
   /** Creates the actor. {@link PeerPort#bind} supplies the inbound connections. */
@@ -176,6 +185,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
     this.connector = new PeerConnector(context, settings, environment, served, hosts);
     this.stale = new StaleNodes(settings.nodeKey());
+    this.unreachable =
+        new UnreachablePeers(
+            settings.peers().keySet(), this::isReached, line -> context.getLog().warn("{}", line));
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
     timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
@@ -213,10 +225,21 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           gossip.checked(checked, connections(), now());
       case RefusedWith refused -> refusals.accept(refused.certificates());
       case MovedToLaterNetwork(ListenAddress address) -> book.handedOver(address);
+      case DialFailed(ListenAddress address, String reason) ->
+          unreachable.failed(address, reason, now());
+      case ReachedItself(ListenAddress address, SocketAddress remote) -> {
+        dialing.reachedItself(remote, now());
+        if (unreachable.isNewlyOwn(address)) {
+          getContext().getLog().info("the configured peer {} is this node itself", address);
+        }
+      }
       case Ban(ConnectionOrigin origin) -> connector.ban(origin);
       case Incoming incoming -> connector.accept(incoming.connection());
-      case HandshakeDue due -> connector.beginHandshakes();
+      case HandshakeDue due ->
+          connector.beginHandshakes(Math.max(settings.maxPeers(), connections.size()));
       case DialDue due -> {
+        unreachable.update();
+        connections().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
         hosts.renew(now());
         gossip.renew(connections(), now());
         served
@@ -238,6 +261,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private List<PeerConnection> connections() {
     return connections.values().stream().map(ConnectionSlots.Slot::connection).toList();
+  }
+
+  private boolean isReached(ListenAddress address) {
+    Optional<PublicKey> node = book.nodeAt(address);
+    return connections().stream()
+        .anyMatch(c -> !c.isLost() && node.equals(Optional.of(c.nodeKey())));
   }
 
   private void serve(Serve serve) {
@@ -308,14 +337,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private void ended(Ended ended) {
     hungUp(ended.peer());
     connector.peerStopped();
+    dialing.ended(ended.peer());
     ended
         .dialed()
-        .ifPresent(
-            attempt -> {
-              dialing.ended(attempt);
-              if (!plan.isConnected(attempt, connections.values())) {
-                dialing.failed(attempt, now());
-              }
-            });
+        .filter(attempt -> !plan.isConnected(attempt, connections.values()))
+        .ifPresent(attempt -> dialing.failed(attempt, now()));
   }
 }

@@ -110,6 +110,12 @@ public final class InitCommand extends ContextCommand {
   private Optional<String> advertisedHost = Optional.empty();
 
   @Option(
+      names = "--advertised-port",
+      paramLabel = "PORT",
+      description = "Port that this node advertises to its peers (adn.p2p.advertised-port).")
+  private Optional<String> advertisedPort = Optional.empty();
+
+  @Option(
       names = "--rest-host",
       paramLabel = "HOST",
       description = "Address of the public HTTP API (adn.rest.host).")
@@ -204,6 +210,7 @@ public final class InitCommand extends ContextCommand {
     p2pHost.ifPresent(v -> chosen.put(ConfigKeys.P2P_HOST.key(), quoted(v)));
     p2pPort.ifPresent(v -> chosen.put(ConfigKeys.P2P_PORT.key(), quoted(v)));
     advertisedHost.ifPresent(v -> chosen.put(ConfigKeys.P2P_ADVERTISED_HOST.key(), quoted(v)));
+    advertisedPort.ifPresent(v -> chosen.put(ConfigKeys.P2P_ADVERTISED_PORT.key(), quoted(v)));
     restHost.ifPresent(v -> chosen.put(ConfigKeys.REST_HOST.key(), quoted(v)));
     restPort.ifPresent(v -> chosen.put(ConfigKeys.REST_PORT.key(), quoted(v)));
     adminPort.ifPresent(v -> chosen.put(ConfigKeys.ADMIN_PORT.key(), quoted(v)));

@@ -102,7 +102,9 @@ class ConnectionSlotsTest {
       if (allocation.stays()) {
         present.add(newcomer);
       }
-      assertThat(present).hasSizeLessThanOrEqualTo(SLOTS.limit());
+      long trusted =
+          present.stream().filter(s -> s.connection().peerClass() != PeerClass.STRANGER).count();
+      assertThat(present).hasSizeLessThanOrEqualTo((int) Math.max(SLOTS.limit(), trusted + 4));
     }
     return present;
   }
@@ -125,6 +127,42 @@ class ConnectionSlotsTest {
                       : List.of(fromGreater, toGreater, fromSmaller, toSmaller)))
           .containsExactlyInAnyOrder(toGreater, fromSmaller);
     }
+  }
+
+  @Test
+  void aNewConnectionReplacesASilentOneWhoeverDialedThem() {
+    for (PublicKey node : List.of(SMALLER, GREATER)) {
+      for (int directions = 0; directions < 4; directions++) {
+        ConnectionSlots.Slot dead = to(node, directions < 2);
+        ConnectionSlots.Slot fresh = to(node, directions % 2 == 0);
+        for (int i = 0; i < Silence.SUSPECT_TICKS; i++) {
+          dead.connection().standing().silence().tick();
+        }
+        assertThat(arrive(List.of(dead, fresh))).containsExactly(fresh);
+      }
+    }
+  }
+
+  @Test
+  void aSecondMachineWithTheSameNodeKeyDoesNotEvictAWorkingConnection() {
+    for (PublicKey node : List.of(SMALLER, GREATER)) {
+      ConnectionSlots.Slot working = to(node, true);
+      assertThat(arrive(List.of(working, to(node, true)))).containsExactly(working);
+    }
+  }
+
+  @Test
+  void aCommitteeLargerThanTheLimitConnectsAndLeavesRoomForOthers() {
+    List<ConnectionSlots.Slot> wanted = new ArrayList<>();
+    IntStream.range(0, 100).forEach(i -> wanted.add(member(100 + i, 0)));
+    wanted.add(
+        slot(GREATER, PeerClass.PINNED, Optional.empty(), Scope.FULL, true, Optional.empty(), 0));
+    wanted.addAll(strangers(2, Scope.FULL, 0));
+    wanted.addAll(strangers(2, Scope.BOOTSTRAP, 0));
+    List<ConnectionSlots.Slot> all = new ArrayList<>(wanted);
+    all.addAll(strangers(40, Scope.FULL, 0));
+    IntStream.range(0, 40).forEach(i -> all.add(member(100, 0)));
+    assertThat(arrive(all)).containsAll(wanted).hasSize(wanted.size() + 2);
   }
 
   @Test
@@ -221,7 +259,7 @@ class ConnectionSlotsTest {
     ConnectionSlots.Slot honest = member(7, 0);
     all.add(honest);
     all.add(member(6, 0));
-    assertThat(arrive(all)).contains(honest);
+    assertThat(arrive(all)).contains(honest).hasSizeLessThanOrEqualTo(SLOTS.limit());
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.alphadelta.actor.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -68,8 +69,9 @@ class DialPlanTest {
         assertThat(dialed).doesNotContainAnyElementsOf(due);
       }
       for (Dialing.Attempt attempt : due) {
-        dialing.started(attempt, TestInbox.<Peer.Command>create().getRef());
-        dialing.ended(attempt);
+        ActorRef<Peer.Command> peer = TestInbox.<Peer.Command>create().getRef();
+        dialing.started(attempt, peer);
+        dialing.ended(peer);
         dialing.failed(attempt, now);
       }
       dialed.addAll(due);
@@ -105,9 +107,11 @@ class DialPlanTest {
     }
     List<Dialing.Attempt> due = planned.plan().due(List.of(), 0);
     assertThat(due).hasSize(8);
+    ActorRef<Peer.Command> first = TestInbox.<Peer.Command>create("first").getRef();
     due.forEach(one -> dialing.started(one, TestInbox.<Peer.Command>create().getRef()));
+    dialing.started(due.getFirst(), first);
     assertThat(planned.plan().due(List.of(), 0)).isEmpty();
-    dialing.ended(due.getFirst());
+    dialing.ended(first);
     assertThat(planned.plan().due(List.of(), 0)).hasSize(1);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
+import java.net.InetSocketAddress;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Wanted;
@@ -18,7 +19,7 @@ class DialingTest {
 
   private void fails(long nowMillis) {
     dialing.started(ATTEMPT, peer);
-    dialing.ended(ATTEMPT);
+    dialing.ended(peer);
     dialing.failed(ATTEMPT, nowMillis);
   }
 
@@ -27,7 +28,7 @@ class DialingTest {
     assertThat(dialing.isDue(ATTEMPT, 0)).isTrue();
     dialing.started(ATTEMPT, peer);
     assertThat(dialing.isDue(ATTEMPT, 0)).isFalse();
-    dialing.ended(ATTEMPT);
+    dialing.ended(peer);
     assertThat(dialing.isDue(ATTEMPT, 0)).isTrue();
   }
 
@@ -48,9 +49,26 @@ class DialingTest {
     fails(0);
     dialing.started(ATTEMPT, peer);
     assertThat(dialing.established(peer)).contains(ATTEMPT);
-    dialing.ended(ATTEMPT);
+    dialing.ended(peer);
     assertThat(dialing.isDue(ATTEMPT, 0)).isTrue();
     assertThat(dialing.established(peer)).isEmpty();
+  }
+
+  @Test
+  void theEndOfAReplacedConnectionDoesNotEndTheNewAttempt() {
+    dialing.started(ATTEMPT, peer);
+    dialing.ended(peer);
+    dialing.started(ATTEMPT, TestInbox.<Peer.Command>create("newer").getRef());
+    dialing.ended(peer);
+    assertThat(dialing.isDue(ATTEMPT, 0)).isFalse();
+  }
+
+  @Test
+  void anOwnAddressIsTriedAgainLater() {
+    InetSocketAddress own = new InetSocketAddress("127.0.0.1", 1);
+    dialing.reachedItself(own, 0);
+    assertThat(dialing.own(Dialing.OWN_MILLIS - 1)).containsExactly(own);
+    assertThat(dialing.own(Dialing.OWN_MILLIS)).isEmpty();
   }
 
   /** Peers choose the addresses, so the memory for them must be bounded. */
