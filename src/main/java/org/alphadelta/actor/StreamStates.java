@@ -12,11 +12,6 @@ public final class StreamStates {
   private final Map<String, Journaled<?, ?>> newest = new ConcurrentHashMap<>();
   private final JournalAnchor atStart;
 
-  /** Creates the states for a journal of which no record is known in advance. */
-  public StreamStates() {
-    this(JournalAnchor.EMPTY);
-  }
-
   /** Creates the states for a journal that must contain the records that {@code atStart} names. */
   public StreamStates(JournalAnchor atStart) {
     this.atStart = atStart;

@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
@@ -35,7 +36,8 @@ import org.alphadelta.store.leveldb.LevelEngine;
 public final class ActorSystemRun implements AutoCloseable {
   public static final EventCodecs CODECS = NodeEvents.codecs();
   public static final Journaling JOURNALING =
-      new Journaling(CODECS, InstantSource.system(), position -> {}, new StreamStates());
+      new Journaling(
+          CODECS, InstantSource.system(), position -> {}, new StreamStates(JournalAnchor.EMPTY));
   public static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /**

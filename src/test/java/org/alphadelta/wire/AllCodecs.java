@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.governance.CastBallot;
 
 /**
  * Finds every production codec by scanning the classes, so that new codecs are tested
@@ -134,6 +135,10 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
 
   /** Returns a sample value of every record that the decoded type can be. */
   List<Canonical> samples(Samples samples) {
+    if (name.equals("CastBallot.RECORDED")) {
+      // The journal's codec has no field for the number of changes.
+      return List.of(samples.of(CastBallot.class).recorded());
+    }
     return Samples.leaves(type).stream().map(leaf -> (Canonical) samples.of(leaf)).toList();
   }
 

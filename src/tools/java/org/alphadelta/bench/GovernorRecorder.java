@@ -19,6 +19,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.inspect.read.StateJson;
+import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
@@ -55,7 +56,8 @@ final class GovernorRecorder extends GovernorJournal<GovernorRecorder.Record> {
   private long records;
 
   static Behavior<Record> create(Recovery recovery) {
-    return Behaviors.setup(context -> new GovernorRecorder(context, recovery, new StreamStates()));
+    return Behaviors.setup(
+        context -> new GovernorRecorder(context, recovery, new StreamStates(JournalAnchor.EMPTY)));
   }
 
   private GovernorRecorder(ActorContext<Record> context, Recovery recovery, StreamStates states) {

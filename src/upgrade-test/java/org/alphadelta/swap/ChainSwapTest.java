@@ -55,6 +55,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.chain.ChainPointer;
@@ -119,7 +120,7 @@ class ChainSwapTest {
                   CODECS,
                   InstantSource.system(),
                   position -> writes.incrementAndGet(),
-                  new StreamStates()),
+                  new StreamStates(JournalAnchor.EMPTY)),
               build::runs);
       Props disk = DispatcherSelector.fromConfig("adn-disk-dispatcher");
       swap = kit.spawn(behavior, "succession", disk);

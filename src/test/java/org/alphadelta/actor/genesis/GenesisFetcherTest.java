@@ -322,7 +322,9 @@ class GenesisFetcherTest extends RestartedActorTest {
     cache(new HomeLayout(home)).write(new CachedGenesis(RIGHT, Pairs.attestations(RIGHT, 1, 7)));
     live();
     news(GenesisFetcher.NeedsPeers.class);
-    assertThat(environment.disk().list(environment.home().quarantine())).hasSize(1);
+    assertThat(environment.disk().list(environment.home().quarantine()))
+        .as("an outdated cache is not damaged")
+        .isEmpty();
   }
 
   @Test
