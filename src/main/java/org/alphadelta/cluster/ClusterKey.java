@@ -24,7 +24,7 @@ import org.alphadelta.store.disk.HomeLayout;
 public final class ClusterKey {
   private ClusterKey() {}
 
-  static Path file(HomeLayout home) {
+  public static Path file(HomeLayout home) {
     return home.nodeKey().resolveSibling("cluster.key");
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.cluster;
 
+import com.google.common.base.CharMatcher;
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +31,20 @@ public final class EditedConfig {
   public static String with(String text, Map<String, String> values) {
     Map<String, String> missing = new LinkedHashMap<>(values);
     List<String> lines = new ArrayList<>();
+    int openLists = 0;
     for (String line : text.lines().toList()) {
       String key = key(line);
-      if (!values.containsKey(key)) {
+      if (openLists == 0 && !values.containsKey(key)) {
         lines.add(line);
-      } else if (missing.containsKey(key)) {
+        continue;
+      }
+      if (missing.containsKey(key)) {
         lines.add(line(key, missing.remove(key)));
       }
+      // A replaced list may go on for several lines.
+      String code = line.split("#|//", 2)[0];
+      openLists += CharMatcher.is('[').countIn(code) - CharMatcher.is(']').countIn(code);
+      openLists = Math.max(0, openLists);
     }
     missing.forEach((key, value) -> lines.add(line(key, value)));
     return String.join("\n", lines) + "\n";

@@ -43,6 +43,7 @@ public final class Schema {
           .dataSource(source)
           .schemas(NAME)
           .locations(location)
+          .failOnMissingLocations(true)
           .placeholders(Map.of("node", node))
           .ignoreMigrationPatterns(new String[0])
           // Version 1 was installed by a plain script, so it has no Flyway history.

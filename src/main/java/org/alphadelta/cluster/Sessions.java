@@ -99,7 +99,8 @@ record Sessions(ClusterSettings settings) {
     all.setProperty("targetServerType", "primary");
     all.setProperty("currentSchema", Schema.NAME);
     all.setProperty("connectTimeout", "3");
-    all.setProperty("loginTimeout", "5");
+    // This covers all servers, and the first TLS handshake of a process on a busy machine.
+    all.setProperty("loginTimeout", "20");
     return all;
   }
 

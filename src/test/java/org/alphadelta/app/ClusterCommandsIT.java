@@ -357,6 +357,33 @@ class ClusterCommandsIT extends OnPostgres {
   }
 
   @Test
+  void anAddedHomeHasItsOwnNodeKeyAndCannotSignAlone() throws IOException {
+    Path config = new HomeLayout(home).config();
+    Files.writeString(
+        config, "adn.p2p.peers = [\n  \"[::1]:4130\"\n]\n", StandardOpenOption.APPEND);
+    Path added = directory.resolve("added");
+    String add = "cluster add --listen 127.0.0.2:4133 --out " + added;
+    assertThat(at(home, add + " m2").exitCode()).as("no cluster").isEqualTo(ExitCode.USAGE);
+    init(home, "m1");
+    for (String wrong : List.of(" m1", " m/2", " m2 --set adn.unknown=1")) {
+      assertThat(at(home, add + wrong).exitCode()).as(wrong).isEqualTo(ExitCode.USAGE);
+      assertThat(added).doesNotExist();
+    }
+
+    Outcome outcome = at(home, add + " m2");
+
+    assertThat(outcome.exitCode()).as(outcome.err()).isZero();
+    assertThat(at(home, add + " m3").exitCode()).as("not empty").isEqualTo(ExitCode.USAGE);
+    assertThat(KeyFile.publicKey(added.resolve("keys/node.key")))
+        .isNotEqualTo(KeyFile.publicKey(home.resolve("keys/node.key")));
+    assertThat(at(added, "config validate").exitCode()).isZero();
+    Path copied = new HomeLayout(added).config();
+    assertThat(Files.readString(copied)).contains("[::1]:4130");
+    Files.writeString(copied, "adn.cluster.machine = \"\"\n", StandardOpenOption.APPEND);
+    assertThat(at(added, "start").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+  }
+
+  @Test
   void neitherStatusNorAMoveReportsWhatHasNotHappened() throws Exception {
     init(home, "m1");
     String runs =

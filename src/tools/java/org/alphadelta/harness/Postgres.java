@@ -79,7 +79,13 @@ public final class Postgres implements AutoCloseable {
             + Files.readString(access));
     server.begin();
     server.sql(
-        "postgres", "-f", roles().toString(), "-c", "CREATE ROLE locked LOGIN PASSWORD 'known'");
+        "postgres",
+        "-v",
+        "passwords=off",
+        "-f",
+        roles().toString(),
+        "-c",
+        "CREATE ROLE locked LOGIN PASSWORD 'known'");
     server.renew();
     return server;
   }

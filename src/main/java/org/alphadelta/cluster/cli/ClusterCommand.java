@@ -20,6 +20,7 @@ public final class ClusterCommand extends CommandGroup {
     return new CommandLine(new ClusterCommand())
         .addSubcommand(new SchemaCommand(context))
         .addSubcommand(new ClusterInitCommand(context))
+        .addSubcommand(new AddCommand(context))
         .addSubcommand(new ClusterStatusCommand(context))
         .addSubcommand(SeatCommand.tree(context))
         .addSubcommand(new MigrateCommand(context))

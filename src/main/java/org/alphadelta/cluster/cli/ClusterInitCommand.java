@@ -160,8 +160,7 @@ final class ClusterInitCommand extends ContextCommand {
         List.of(
             machine + " is now a machine of validator " + validator.hex(),
             first
-                ? "The signing state and journal are now in the database. Copy "
-                    + "keys/validator.key and keys/cluster.key to the other machines."
+                ? "The signing state and journal are now in the database. Create the other machines' homes with 'adn cluster add'."
                 : "Start it with 'adn start'."),
         new Report(machine, validator, first));
     return ExitCode.DONE;

@@ -1,0 +1,187 @@
+package org.alphadelta.cluster.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cluster.ClusterKey;
+import org.alphadelta.cluster.ClusterSettings;
+import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.EditedConfig;
+import org.alphadelta.cluster.Migration;
+import org.alphadelta.config.ClusterKeys;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.Setting;
+import org.alphadelta.config.Settings;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.wire.ListenAddress;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code adn cluster add}: creates the home directory of a further machine from the home of an
+ * existing one. The new home is marked as clustered before it gets the validator key, so it can
+ * never sign alone.
+ */
+@Command(
+    name = "add",
+    description =
+        "Create the home directory for another machine of this clustered validator. It gets this "
+            + "machine's configuration, keys and database password, and a node key of its own. "
+            + "Move it to the new machine and start it there.",
+    footer = "  adn cluster add m2 --home node1 --listen 10.0.0.2:4133")
+final class AddCommand extends ContextCommand {
+  private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
+  private static final Set<String> LOOPBACKS = Set.of("127.0.0.1", "::1", "localhost");
+
+  @Mixin private final HomeOption home = new HomeOption();
+
+  @Parameters(paramLabel = "MACHINE", description = "Name of the new machine.")
+  private String machine = "";
+
+  @Option(
+      names = "--listen",
+      required = true,
+      paramLabel = "HOST:PORT",
+      description = "Address at which the other machines reach the new machine.")
+  private String listen = "";
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "Directory to create. Must be new or empty (default: the machine's name).")
+  private Optional<Path> out = Optional.empty();
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Set a configuration key of the new machine. Can be repeated.")
+  private Map<String, String> others = new LinkedHashMap<>();
+
+  AddCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, KeyFileException {
+    NodeConfig config = HomeFiles.config(home.existing(), context);
+    Home own = config.home();
+    Home created = new Home(out.orElseGet(() -> Path.of(machine)));
+    HomeFiles.requireFree(created.root());
+    PublicKey validator = HomeFiles.validatorKey(config).publicKey();
+    Database database = Database.ofValidator(config);
+    requireRoom(database, validator);
+
+    Map<String, String> chosen = addresses(config.settings());
+    List<Path> files =
+        new ArrayList<>(
+            List.of(
+                own.validatorKey(),
+                ClusterKey.file(HomeFiles.layout(own)),
+                own.pinFile(),
+                ClusterSettings.authority(own)));
+    List<String> lines =
+        new ArrayList<>(List.of("created " + created + ", the home of machine " + machine));
+    for (Setting<String> secret :
+        List.of(ConfigKeys.PASSPHRASE_FILE, ClusterKeys.DATABASE_PASSWORD_FILE)) {
+      Path file = own.root().resolve(config.settings().get(secret)).normalize();
+      if (file.startsWith(own.root())) {
+        files.add(file);
+        chosen.put(secret.key(), own.root().relativize(file).toString());
+      } else {
+        lines.add("The new machine also needs " + file + ", which is kept outside the home.");
+      }
+    }
+    chosen.putAll(others);
+    String text = EditedConfig.with(Files.readString(own.configFile()), chosen);
+    ConfigLoader.check(created, text, context.settings());
+
+    HomeFiles.privateDirectory(created.root());
+    new Migration(created, database, validator).mark();
+    for (Path file : files.stream().filter(Files::exists).distinct().toList()) {
+      Path copy = created.root().resolve(own.root().relativize(file));
+      HomeFiles.privateDirectory(copy.resolveSibling(".").normalize());
+      HomeFiles.write(copy, Files.readAllBytes(file), true);
+    }
+    KeyFile.write(
+        created.nodeKey(),
+        KeyPair.generate(shell().random()),
+        Passphrase.read(config.passphraseFile()),
+        shell().random());
+    // Write the configuration last, because this file marks the directory as a complete home.
+    HomeFiles.write(created.configFile(), text, false);
+
+    lines.add("It holds the validator key. Move it to that machine, and run 'adn start' there.");
+    record Report(String machine, String home) {}
+    print(lines, new Report(machine, created.toString()));
+    return ExitCode.DONE;
+  }
+
+  /** Fails unless the cluster exists and no running machine has the new name. */
+  private void requireRoom(Database database, PublicKey validator) {
+    try {
+      if (!database.hasValidator(validator)) {
+        throw OperatorError.usage("The database holds no validator. Run 'adn cluster init' first.");
+      }
+      if (machine.isEmpty()
+          || machine.equals(database.machine())
+          || database.overview().machines().stream()
+              .anyMatch(m -> m.runs() && m.name().equals(machine))) {
+        throw OperatorError.usage(
+            "The name '" + machine + "' is not free. Give each machine its own name.");
+      }
+    } catch (SQLException e) {
+      throw database.failure(e);
+    }
+  }
+
+  /** Returns the new machine's name and addresses. Its peers include this machine. */
+  private Map<String, String> addresses(Settings own) {
+    ListenAddress at = SchemaCommand.address("--listen", listen);
+    Map<String, String> chosen = new LinkedHashMap<>();
+    chosen.put(ClusterKeys.MACHINE.key(), machine);
+    chosen.put(ClusterKeys.HOST.key(), at.host());
+    chosen.put(ClusterKeys.PORT.key(), String.valueOf(at.port()));
+    chosen.put(ClusterKeys.ADVERTISED_PORT.key(), "0");
+    chosen.put(ConfigKeys.P2P_ADVERTISED_HOST.key(), "");
+    for (Setting<String> host : List.of(ConfigKeys.P2P_HOST, ConfigKeys.REST_HOST)) {
+      if (!WILDCARDS.contains(own.get(host)) && !LOOPBACKS.contains(own.get(host))) {
+        chosen.put(host.key(), at.host());
+      }
+    }
+    List<String> peers = new ArrayList<>();
+    if (own.get(ConfigKeys.P2P_PORT) != 0) {
+      String host = own.get(ConfigKeys.P2P_HOST);
+      peers.add(
+          new ListenAddress(
+                  WILDCARDS.contains(host) ? own.get(ClusterKeys.HOST) : host,
+                  own.get(ConfigKeys.P2P_PORT))
+              .toString());
+    }
+    own.get(ConfigKeys.P2P_PEERS).forEach(peer -> peers.add(peer.toString()));
+    chosen.put(ConfigKeys.P2P_PEERS.key(), String.join(",", peers.stream().distinct().toList()));
+    return chosen;
+  }
+}
