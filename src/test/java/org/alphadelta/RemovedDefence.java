@@ -464,6 +464,22 @@ enum RemovedDefence {
       "ledger.FeesTest",
       edit("ledger.WorkingState", "transfer.memo().length(), existing.isEmpty()", "0, false")),
 
+  OFFERS_TO_A_NEW_PEER(
+      "actor.chain.TransactionDeliveryTest#aValidatorThatComesBackGetsTheOldestTransactionToo",
+      edit("actor.chain.Mempool", "limit(MAX_BACKLOG)", "skip(1)")),
+  OFFERS_ARE_REPEATED(
+      "actor.chain.TransactionDeliveryTest#aRelayOffersAgainUntilABlockHasTheTransaction",
+      edit("actor.chain.TransactionRelay", "byPeer.forEach(this::offer);", "")),
+  OFFERS_ARE_LIMITED(
+      "ledger.pool.TransactionTrackerTest#aClientThatSendsAgainAndAgainStarvesNobody",
+      edit("ledger.pool.TransactionTracker", "room < 0", "false")),
+  OFFERS_WAIT_FOR_THE_READER(
+      "actor.chain.TransactionDeliveryTest#aPeerThatDoesNotReadGetsNoFurtherOffer",
+      edit("actor.chain.TransactionRelay", "unread.add(peer)", "true")),
+  EXPIRED_IS_NOT_TAKEN_BACK(
+      "actor.chain.TransactionDeliveryTest#anExpiredTransactionTakesTheLaterOnesAlongAndFreesItsSender",
+      edit("actor.chain.PendingTransactions", "tracker.hasJustExpired(signed, now)", "false")),
+
   FEE_IN_THE_MEMPOOL(
       "ledger.FeesTest",
       edit("ledger.pool.TransactionPool", "transfer.memo().length(), newAccount", "0, false")),

@@ -41,6 +41,9 @@ class WallClockTest {
               "which of a validator's addresses is newest"),
           Map.entry(
               "org.alphadelta.actor.JournaledBehavior", "when an event was recorded, for people"),
+          Map.entry(
+              "org.alphadelta.store.chain.MempoolFile",
+              "how long transactions waited while the node was down"),
           Map.entry("org.alphadelta.api.http.Answer", "the Date field of an answer"),
           Map.entry("org.alphadelta.app.NodeProcess", "hands the machine's clock to those above"),
           Map.entry("org.alphadelta.chaos.flood.SimulatedChain", "the time of a block"),

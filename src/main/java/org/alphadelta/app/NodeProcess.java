@@ -324,6 +324,7 @@ final class NodeProcess {
         new ChainSettings(
             settings.timeouts(),
             config.mempoolMaxTransactions(),
+            config.mempoolLifetime(),
             Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights()),
             nodeKey.publicKey(),
             clock,

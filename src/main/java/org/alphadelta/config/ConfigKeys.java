@@ -149,6 +149,12 @@ public final class ConfigKeys {
           ValueFormat.integer(1, 1_000_000),
           "Maximum number of pending transactions per chain. Further transactions are "
               + "rejected.");
+  public static final Setting<Duration> MEMPOOL_LIFETIME =
+      Setting.of(
+          "adn.mempool.expire-after",
+          "30m",
+          ValueFormat.longDuration(),
+          "How long a transaction may wait for a block. It is then dropped, together with the later transactions of its sender.");
   public static final Setting<Integer> KEPT_STATES =
       Setting.of(
           "adn.state.keep-heights",
@@ -243,6 +249,7 @@ public final class ConfigKeys {
           REPAIR_TIMEOUT,
           TIMEOUT_GROWTH,
           MEMPOOL_MAX,
+          MEMPOOL_LIFETIME,
           KEPT_STATES,
           KEPT_BLOCKS,
           SNAPSHOT_HEIGHTS,

@@ -52,6 +52,13 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
                 .filter(d -> d.compareTo(least) >= 0 && d.compareTo(Duration.ofMinutes(10)) <= 0));
   }
 
+  /** Accepts a duration with a unit, from one second to seven days. */
+  public static ValueFormat<Duration> longDuration() {
+    return new ValueFormat<>(
+        "a time with unit, like 90s or 2h, from 1s to 7d",
+        raw -> time(raw).filter(d -> d.toSeconds() >= 1 && d.compareTo(Duration.ofDays(7)) <= 0));
+  }
+
   public static ValueFormat<String> host() {
     return new ValueFormat<>(
         "a host name or address", raw -> text(raw).flatMap(ListenAddress::hostOf));

@@ -73,7 +73,9 @@ public interface BlockStore {
 
   Optional<CertifiedBlock> block(Hash hash);
 
-  /** Returns the block height and index of the transaction with this id. */
+  /**
+   * Returns the block height and index of the transaction with this id. The block may be pruned.
+   */
   Optional<TransactionLocation> transaction(Hash id);
 
   /**

@@ -1,6 +1,7 @@
 package org.alphadelta.actor;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,8 @@ import org.alphadelta.store.signing.FileSignState;
 
 /** Test fixtures for genesis pairs, attestations, homes and governance snapshots. */
 public final class Pairs {
+  public static final Duration MEMPOOL_LIFETIME = Duration.ofHours(2);
+
   /** Voting 5, notice 20, freeze 2, horizon 100, pause 3, fee 1. */
   private static final ChainParameters NUMBERS =
       new ChainParameters(400, 5, 20, 2, 100, 3, 1, 0, 0, 0);
@@ -132,6 +135,7 @@ public final class Pairs {
     return new ChainSettings(
         Timeouts.STANDARD,
         poolSize,
+        MEMPOOL_LIFETIME,
         Retention.STANDARD,
         nodeKey,
         wallClock,

@@ -46,6 +46,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.TransactionFate;
 
 /**
  * A node that serves the fixed chains of a {@link SmallWorld} and records the commands that it
@@ -62,9 +63,17 @@ public final class FakeNode implements NodePort {
 
   volatile Optional<CommandResult.Refused> refusal = Optional.empty();
 
+  /** The pending and dropped transactions. */
+  volatile List<TransactionFate> fates = List.of();
+
+  /** Whether the node has pruned all its blocks. */
+  volatile boolean pruned;
+
   /** Clears the recorded commands and restores the state of a running node. */
   void forget() {
     commands.clear();
+    fates = List.of();
+    pruned = false;
     genesisAccepted = true;
     silent = false;
     refusal = Optional.empty();
@@ -136,6 +145,12 @@ public final class FakeNode implements NodePort {
   @Override
   public CompletionStage<CommandResult> broadcast(SignedTransaction transaction) {
     return verdict("broadcast " + transaction.id(), transaction.id());
+  }
+
+  @Override
+  public CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction) {
+    return CompletableFuture.completedFuture(
+        fates.stream().filter(fate -> fate.id().equals(transaction)).findFirst());
   }
 
   @Override
@@ -214,11 +229,15 @@ public final class FakeNode implements NodePort {
 
   LedgerView view(ChainKind kind) {
     List<CertifiedBlock> blocks = kind == ChainKind.ALPHA ? world.alpha : world.delta;
-    return new View(world.pair.of(kind), world.state(kind), blocks, world.committee);
+    return new View(world.pair.of(kind), world.state(kind), blocks, world.committee, pruned);
   }
 
   private record View(
-      Genesis genesis, ChainState state, List<CertifiedBlock> blocks, Committee nextCommittee)
+      Genesis genesis,
+      ChainState state,
+      List<CertifiedBlock> blocks,
+      Committee nextCommittee,
+      boolean pruned)
       implements LedgerView {
     @Override
     public long height() {
@@ -232,7 +251,7 @@ public final class FakeNode implements NodePort {
 
     @Override
     public Optional<CertifiedBlock> block(long height) {
-      return blocks.stream().filter(b -> b.block().height() == height).findFirst();
+      return blocks.stream().filter(b -> !pruned && b.block().height() == height).findFirst();
     }
 
     @Override

@@ -30,6 +30,8 @@ import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.ledger.pool.TransactionFate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +102,32 @@ class RestServerTest {
     HttpResponse<String> answer = servers.method(method, "/network/genesis");
     assertThat(answer.statusCode()).isEqualTo(405);
     assertThat(answer.headers().firstValue("Allow")).hasValue("GET, HEAD");
+  }
+
+  @Test
+  void aLookupTellsPendingIncludedDroppedAndPrunedApart() {
+    Hash waiting = Hash.ofHex("1".repeat(64));
+    Hash gone = Hash.ofHex("2".repeat(64));
+    Hash landed = world.transfer.id();
+    servers.node.fates =
+        List.of(
+            new TransactionFate.Pending(waiting, world.transfer, 5),
+            new TransactionFate.Dropped(gone, DropReasons.EXPIRED),
+            new TransactionFate.Dropped(landed, DropReasons.EXPIRED));
+
+    assertThat(lookup(waiting).path("status").asText()).isEqualTo("pending");
+    assertThat(lookup(gone).path("status").asText()).isEqualTo("dropped");
+    assertThat(lookup(gone).at("/dropped/reason").asText()).isEqualTo("expired");
+    assertThat(lookup(gone).at("/dropped/scope").asText()).isEqualTo("this-node");
+    JsonNode included = lookup(landed);
+    assertThat(included.path("status").asText()).as("the chain decides").isEqualTo("included");
+    servers.node.pruned = true;
+    assertThat(lookup(landed).path("status").asText()).isEqualTo("pruned");
+    assertThat(lookup(landed).get("height")).isEqualTo(included.get("height"));
+  }
+
+  private static JsonNode lookup(Hash transaction) {
+    return LoopbackServers.json(servers.get("/network/alpha/transaction/" + transaction.hex()));
   }
 
   @Test

@@ -432,7 +432,7 @@ final class SoleValidator implements AutoCloseable {
 
   /** Waits for the block that holds a transaction. */
   void included(String transaction) {
-    until("/network/alpha/transaction/" + transaction, answer -> answer.status() == 200);
+    until("/network/alpha/transaction/" + transaction, answer -> answer.body().has("height"));
   }
 
   /** Returns the chain id of this network's Alpha. */

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.api.json.ChainApi.IncludedJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
@@ -23,6 +23,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
@@ -183,13 +184,29 @@ class NodeCommandsTest {
         TransactionJson.of(
             TestChains.sign(chains.alpha, Actors.pair(1), TestChains.pay(Actors.v(2), 1)));
     node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}")
-        .on("GET /network/delta/transaction/" + ID, new IncludedJson(9, Responses.ID, 0, transfer));
+        .on(
+            "GET /network/delta/transaction/" + ID,
+            TransactionStatusJson.included(9, Responses.ID, 0, transfer));
 
     Cli.Outcome sent =
         run("tx transfer --home HOME --chain delta --to ADDRESS --amount 12 --wait").exitsWith(0);
     assertThat(sent.out()).contains("in block 9");
     assertThat(node.asked().get(0))
         .endsWith("{\"chain\":\"delta\",\"to\":\"" + address + "\",\"amount\":\"12\"}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"expired, 4", "sequence-used, 3"})
+  void aDroppedTransferEndsTheWait(String reason, int exitCode) {
+    node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}")
+        .on(
+            "GET /network/alpha/transaction/" + ID,
+            TransactionStatusJson.dropped(Rejection.of(reason, "Why.")));
+
+    refused(
+        run("tx transfer --home HOME --chain alpha --to ADDRESS --amount 12 --wait"),
+        exitCode,
+        reason);
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.alphadelta.store.chain.Retention;
 /**
  * The operator's settings and the shared services for running chains.
  *
+ * @param mempoolLifetime how long a transaction may wait for a block
  * @param clock supplies block timestamps
  * @param monotonic measures intervals
  * @param heights records the heights that other validators announce
@@ -21,6 +22,7 @@ import org.alphadelta.store.chain.Retention;
 public record ChainSettings(
     Timeouts timeouts,
     int mempoolMaxTransactions,
+    Duration mempoolLifetime,
     Retention retention,
     PublicKey nodeKey,
     InstantSource clock,

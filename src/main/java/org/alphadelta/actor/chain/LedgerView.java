@@ -60,7 +60,7 @@ public interface LedgerView {
     return block(height).map(CertifiedBlock::canonical);
   }
 
-  /** Returns the height of the block that contains a transaction. */
+  /** Returns the height of the block that contains a transaction. The block may be pruned. */
   Optional<Long> heightOf(Hash transaction);
 
   /** Returns the current or former committee of this chain that has the given hash. */

@@ -2,6 +2,8 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -11,13 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
@@ -25,9 +26,11 @@ import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
-import org.alphadelta.ledger.pool.TransactionPool;
+import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
+import org.alphadelta.ledger.pool.TransactionTracker;
 
 /**
  * Holds one chain's pending transactions, signs this validator's own transactions, and decides when
@@ -39,7 +42,9 @@ import org.alphadelta.ledger.pool.TransactionPool.Source;
  * have arrived as the last block held, like a group commit in a database. Clients tend to send more
  * transactions right after a block, and one larger block is cheaper than two.
  *
- * <p>Transactions from peers arrive in small batches through {@link TransactionRelay}.
+ * <p>Transactions from peers arrive in small batches through {@link TransactionRelay}. Once a
+ * second, the mempool drops expired transactions and hands the relay those that are due to be
+ * offered again ({@link TransactionTracker}).
  */
 public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
@@ -91,20 +96,46 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   record Advanced(ChainState state, BlockContext next, List<SignedTransaction> included)
       implements Command {}
 
-  /** Subscribes an actor to newly added transactions. */
-  record Listen(ActorRef<Fresh> listener) implements Command {}
+  /** Asks whether a transaction is pending or dropped. The reply is empty if it is neither. */
+  public record Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) implements Command {}
+
+  /** This validator has left the chain in an upgrade, so nothing that waits can be passed on. */
+  record Leave() implements Command {}
+
+  /** Subscribes an actor to the transactions that should be gossiped. */
+  record Listen(ActorRef<News> listener) implements Command {}
+
+  /** A peer has connected. The listener receives a {@link Backlog} if transactions are pending. */
+  record AskBacklog(String peer) implements Command {}
+
+  /** Transactions to gossip. */
+  sealed interface News extends LocalMessage {}
+
+  /** The first pending transactions, for a peer that has just connected. */
+  record Backlog(String peer, List<SignedTransaction> transactions) implements News {}
+
+  /** Transactions that still wait, and may have been lost on their way to the proposers. */
+  record Overdue(List<TransactionTracker.Offer> offers) implements News {}
 
   /**
    * Reports transactions that were just added to the mempool. {@code alone} is true if the mempool
    * was empty before they arrived.
    */
   record Fresh(List<SignedTransaction> transactions, Source source, boolean alone)
-      implements LocalMessage {}
+      implements News {}
 
   /** Sets how long the proposer waits after a block before it builds an empty block. */
   record SetEmptyBlockInterval(Duration duration) implements Command {}
 
   private record GatherDue() implements Command {}
+
+  private record SweepDue() implements Command {}
+
+  /** The interval at which transactions are expired and offered again. */
+  static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
+
+  /** The most transactions that a new peer gets at once. The others follow as {@link Overdue}. */
+  static final int MAX_BACKLOG = 1_000;
 
   static final Source OWN = new Source("own", true);
   static final Source PORT = new Source("port", false);
@@ -130,18 +161,20 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    */
   private static final Duration MAX_SKIPPED = Duration.ofMinutes(1);
 
-  private final SignatureVerifier verifier;
+  private final ChainEnvironment environment;
   private final Optional<Signer> self;
   private final MonotonicClock clock;
-  private final int maxTransactions;
   private final TimerScheduler<Command> timers;
-  private Optional<ActorRef<Fresh>> listener = Optional.empty();
-  private Optional<TransactionPool> pool = Optional.empty();
+  private Optional<ActorRef<News>> listener = Optional.empty();
+  private Optional<PendingTransactions> pool = Optional.empty();
   private Optional<BlockContext> next = Optional.empty();
   private Optional<Gather> gathering = Optional.empty();
   private Duration emptyBlockInterval;
   private long advancedAtMillis;
   private long lingerMillis;
+
+  /** Whether this validator has left the chain, or the chain has ended. */
+  private boolean over;
 
   /**
    * The time since which the pending transactions have been waiting for a block. It is reset by
@@ -181,13 +214,21 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       ChainEnvironment environment,
       Duration emptyBlockInterval) {
     super(context);
-    this.verifier = environment.node().verifier();
+    this.environment = environment;
     this.self = environment.node().validator();
     this.clock = environment.monotonic();
     this.emptyBlockInterval = emptyBlockInterval;
-    this.maxTransactions = environment.settings().mempoolMaxTransactions();
     this.timers = timers;
     this.advancedAtMillis = clock.millis();
+    timers.startTimerWithFixedDelay(new SweepDue(), SWEEP_INTERVAL);
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      pool.ifPresent(PendingTransactions::close);
+    }
+    return this;
   }
 
   @Override
@@ -195,8 +236,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     switch (command) {
       case Screen(List<Batch> batches, ActorRef<Screened> replyTo) ->
           replyTo.tell(new Screened(batches.stream().map(this::screen).toList()));
-      case Add(Batch batch, Consumer<List<Check>> then) ->
-          then.accept(add(batch, one -> pool.orElseThrow().addVerified(one, batch.source())));
+      case Add(Batch batch, Consumer<List<Check>> then) -> then.accept(add(batch));
       case Submit submit -> submit(submit);
       case Gather gather -> gather(gather);
       case Advanced advanced -> advanced(advanced);
@@ -206,14 +246,40 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         gathering.ifPresent(this::gather);
       }
       case GatherDue due -> deliver();
+      case Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) ->
+          replyTo.tell(pool.flatMap(held -> held.fate(id)));
+      case AskBacklog(String peer) -> pool.ifPresent(held -> backlog(held, peer));
+      case Leave leave -> {
+        over = true;
+        pool.ifPresent(this::sweep);
+      }
+      case SweepDue due -> pool.ifPresent(this::sweep);
     }
     return this;
   }
 
+  private void backlog(PendingTransactions held, String peer) {
+    List<SignedTransaction> first = held.candidates().stream().limit(MAX_BACKLOG).toList();
+    if (!first.isEmpty()) {
+      listener.ifPresent(to -> to.tell(new Backlog(peer, first)));
+    }
+  }
+
+  private void sweep(PendingTransactions held) {
+    if (over) {
+      held.dropAll(DropReasons.CHAIN_LEFT);
+    }
+    held.expire();
+    passedOver = Math.min(passedOver, held.size());
+    List<TransactionTracker.Offer> offers = held.offers();
+    if (!offers.isEmpty()) {
+      listener.ifPresent(to -> to.tell(new Overdue(offers)));
+    }
+  }
+
   private List<Check> screen(Batch batch) {
-    List<Check> checks =
-        pool.isEmpty() ? List.of() : pool.get().check(batch.transactions(), batch.source());
-    int waiting = pool.map(TransactionPool::size).orElse(0) - passedOver;
+    List<Check> checks = pool.isEmpty() ? List.of() : pool.get().screen(batch);
+    int waiting = pool.map(PendingTransactions::size).orElse(0) - passedOver;
     if (!batch.source().equals(PORT)
         || waiting < CONGESTED
         || clock.millis() - waitingSinceMillis <= CONGESTED_AFTER.toMillis()) {
@@ -258,7 +324,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     submit.replyTo().ifPresent(to -> to.tell(result));
   }
 
-  private CommandResult submit(Signer signer, TransactionPool held, Payload payload) {
+  private CommandResult submit(Signer signer, PendingTransactions held, Payload payload) {
     SignedTransaction signed =
         SignedTransaction.sign(
             new Transaction(
@@ -267,16 +333,14 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                 held.nextSequence(signer.publicKey()),
                 payload),
             signer);
-    return result(
-        signed,
-        add(new Batch(List.of(signed), OWN), one -> held.add(one, OWN, verifier)).getFirst());
+    return result(signed, add(new Batch(List.of(signed), OWN)).getFirst());
   }
 
-  private List<Check> add(Batch batch, Function<SignedTransaction, Check> adding) {
+  private List<Check> add(Batch batch) {
     List<Check> checks = new ArrayList<>();
     List<SignedTransaction> fresh = new ArrayList<>();
     for (SignedTransaction transaction : batch.transactions()) {
-      Check check = adding.apply(transaction);
+      Check check = pool.orElseThrow().add(transaction, batch.source());
       checks.add(check);
       if (check instanceof Check.Applies) {
         fresh.add(transaction);
@@ -294,7 +358,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   private void gather(Gather gather) {
     gathering = Optional.of(gather);
-    int waiting = pool.map(TransactionPool::size).orElse(0);
+    int waiting = pool.map(PendingTransactions::size).orElse(0);
     long most =
         waiting == 0
             ? emptyBlockInterval.toMillis()
@@ -315,7 +379,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                     new Gathered(
                         g.height(),
                         g.round(),
-                        pool.map(TransactionPool::candidates).orElse(List.of()))));
+                        pool.map(PendingTransactions::candidates).orElse(List.of()))));
     gathering = Optional.empty();
     timers.cancel(new GatherDue());
   }
@@ -341,7 +405,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         () ->
             pool =
                 Optional.of(
-                    new TransactionPool(maxTransactions, advanced.state(), advanced.next())));
+                    new PendingTransactions(
+                        environment,
+                        advanced.state(),
+                        advanced.next(),
+                        getContext().getLog()::warn)));
+    over |= advanced.next().committee().isEmpty();
     int included = advanced.included().size();
     int left = pool.orElseThrow().size();
     passedOver = included == 0 ? left : Math.min(passedOver, left);

@@ -1,18 +1,33 @@
 package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 
 /**
  * A thread-safe registry that maps each chain to its {@link TransactionRelay} actor. The public
  * HTTP port uses it to submit transactions directly, without going through the mailboxes of the
- * root actor and {@link ChainPair}.
+ * root actor and {@link ChainPair}. It also lists the {@link Mempool} actors, for lookups.
  */
 public final class OpenRelays {
   private final Map<ChainId, ActorRef<TransactionRelay.Command>> relays = new ConcurrentHashMap<>();
+  private final Map<ChainId, ActorRef<Mempool.Command>> mempools = new ConcurrentHashMap<>();
+
+  /** Returns the mempools of all Alpha or all Delta chains, including those that were left. */
+  public List<ActorRef<Mempool.Command>> mempools(ChainKind kind) {
+    return mempools.entrySet().stream()
+        .filter(entry -> entry.getKey().kind() == kind)
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  void register(ChainId chain, ActorRef<Mempool.Command> mempool) {
+    mempools.put(chain, mempool);
+  }
 
   /**
    * Returns the actor that accepts transactions for a chain. Returns empty if the chain is unknown,

@@ -39,8 +39,10 @@ public record PairLinks(
   void serve(GenesisPair pair, Map<ChainKind, OpenChain> chains, boolean closed) {
     chains.forEach(
         (kind, chain) -> {
+          relays.register(pair.id().chain(kind), chain.mempool());
           if (closed) {
             relays.close(pair.id().chain(kind));
+            chain.mempool().tell(new Mempool.Leave());
           } else {
             relays.open(pair.id().chain(kind), chain.peerSide().relay());
           }

@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.SignatureChecks;
@@ -24,13 +27,14 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TransactionRules;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
+import org.alphadelta.ledger.pool.TransactionTracker;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 
 /**
  * Passes transactions from peers and from the public HTTP port to the {@link Mempool}, and gossips
- * newly accepted transactions.
+ * newly accepted transactions. It gossips them again while they wait, and to each new peer.
  *
  * <p>Each batch goes through three steps. First the mempool screens it, which means running the
  * cheap checks. Then {@link SignatureChecks} runs the {@link CostlyCheck}s of the transactions that
@@ -57,7 +61,10 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** The mempool has received the valid transactions of this batch. */
   private record Handled(TransactionBatch batch) implements Command {}
 
-  private record Fresh(Mempool.Fresh fresh) implements Command {}
+  private record News(Mempool.News news) implements Command {}
+
+  /** The last repeated offer to a peer has been written to its socket. */
+  private record Offered(PeerConnection peer) implements Command {}
 
   private record GossipDue() implements Command {}
 
@@ -91,8 +98,8 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
    */
   private final Map<Source, List<SignedTransaction>> fresh = new LinkedHashMap<>();
 
-  /** The most recent transactions, which are sent to newly connected peers. */
-  private final Deque<SignedTransaction> recent = new ArrayDeque<>();
+  /** The peers that have not read their last repeated offer. They get no other until they have. */
+  private final Set<PeerConnection> unread = new HashSet<>();
 
   static Behavior<Command> create(
       ChainId chain, ActorRef<Mempool.Command> mempool, SignatureChecks checks) {
@@ -114,7 +121,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     this.checks = checks;
     this.timers = timers;
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
-    mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.Fresh.class, Fresh::new)));
+    mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
   }
 
   @Override
@@ -125,7 +132,8 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> screened(result.checks());
       case Handled(TransactionBatch batch) -> done(batch);
-      case Fresh(Mempool.Fresh news) -> collect(news);
+      case News(Mempool.News news) -> onNews(news);
+      case Offered(PeerConnection peer) -> unread.remove(peer);
       case GossipDue passDue -> gossipFresh();
     }
     return this;
@@ -137,11 +145,12 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       case PeerConnection.Opened opened -> {
         connections.put(connection.name(), connection);
         if (receivesGossip(connection)) {
-          TransactionGossip.batches(List.copyOf(recent)).forEach(connection::send);
+          mempool.tell(new Mempool.AskBacklog(connection.name()));
         }
       }
       case PeerConnection.Closed closed -> {
         connections.remove(connection.name(), connection);
+        unread.remove(connection);
         Optional.ofNullable(queues.get(connection.name())).ifPresent(TransactionRelay::keepFirst);
       }
       case PeerConnection.Received received -> {
@@ -275,11 +284,53 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     }
   }
 
-  private void collect(Mempool.Fresh news) {
-    recent.addAll(news.transactions());
-    while (recent.size() > Limits.MAX_GOSSIPED_TRANSACTIONS) {
-      recent.removeFirst();
+  private void onNews(Mempool.News news) {
+    switch (news) {
+      case Mempool.Fresh added -> collect(added);
+      case Mempool.Backlog(String peer, List<SignedTransaction> transactions) ->
+          Optional.ofNullable(connections.get(peer)).ifPresent(to -> offer(to, transactions));
+      case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> offerAgain(offers);
     }
+  }
+
+  /**
+   * Gossips overdue transactions to the peers that get new ones. If there is no such peer, an
+   * untrusted peer may be the only way to the committee.
+   */
+  private void offerAgain(List<TransactionTracker.Offer> offers) {
+    Optional<PeerConnection> lastResort = anyUntrusted();
+    Map<PeerConnection, List<SignedTransaction>> byPeer = new LinkedHashMap<>();
+    for (TransactionTracker.Offer offer : offers) {
+      Source source = offer.from().orElse(Mempool.PORT);
+      List<PeerConnection> peers = listeners(source);
+      if (peers.isEmpty() && !source.member()) {
+        peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
+      }
+      for (PeerConnection peer : peers) {
+        byPeer.computeIfAbsent(peer, key -> new ArrayList<>()).addAll(offer.transactions());
+      }
+    }
+    byPeer.forEach(this::offer);
+  }
+
+  /** Picks at random, because a rotation could give one sender the same peer every time. */
+  private Optional<PeerConnection> anyUntrusted() {
+    List<PeerConnection> untrusted =
+        connections.values().stream().filter(peer -> !receivesGossip(peer)).toList();
+    return untrusted.isEmpty()
+        ? Optional.empty()
+        : Optional.of(untrusted.get(ThreadLocalRandom.current().nextInt(untrusted.size())));
+  }
+
+  private void offer(PeerConnection peer, List<SignedTransaction> transactions) {
+    if (unread.add(peer)) {
+      List<TransactionGossip> frames = TransactionGossip.batches(transactions);
+      frames.subList(0, frames.size() - 1).forEach(peer::send);
+      peer.send(frames.getLast(), getContext().getSelf(), new Offered(peer));
+    }
+  }
+
+  private void collect(Mempool.Fresh news) {
     if (!listeners(news.source()).isEmpty()) {
       fresh.computeIfAbsent(news.source(), key -> new ArrayList<>()).addAll(news.transactions());
     }

@@ -15,6 +15,7 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.StreamStates;
 import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.chain.Mempool;
 import org.alphadelta.actor.chain.TransactionRelay;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
@@ -27,6 +28,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.TransactionFate;
 
 /**
  * The {@link NodePort} implementation for a node that runs in this process. It sends most requests
@@ -89,6 +91,18 @@ public final class LiveNode implements NodePort {
     return relay.isPresent()
         ? ask(relay.get(), replyTo -> new TransactionRelay.Submit(transaction, replyTo))
         : ask(replyTo -> new NodeQueries.Broadcast(transaction, replyTo));
+  }
+
+  @Override
+  public CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction) {
+    CompletionStage<Optional<TransactionFate>> found =
+        CompletableFuture.completedFuture(Optional.empty());
+    for (ActorRef<Mempool.Command> mempool : services.relays().mempools(kind)) {
+      CompletionStage<Optional<TransactionFate>> next =
+          ask(mempool, replyTo -> new Mempool.Lookup(transaction, replyTo));
+      found = found.thenCombine(next, (one, other) -> one.or(() -> other));
+    }
+    return found;
   }
 
   @Override

@@ -10,12 +10,14 @@ import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.TransactionFate;
 
 /**
  * The interface of a running node for the public and admin HTTP ports. No method blocks. A returned
@@ -51,6 +53,12 @@ public interface NodePort extends ValidatorPort {
    * mempool.
    */
   CompletionStage<CommandResult> broadcast(SignedTransaction transaction);
+
+  /**
+   * Returns whether a transaction is pending or dropped on this node, or empty if it is neither.
+   * Chains from before an upgrade are searched too.
+   */
+  CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction);
 
   /**
    * Stores a parameter file locally and serves it to peers. An accepted result carries the file's

@@ -13,7 +13,9 @@ import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
@@ -158,8 +160,100 @@ public interface ChainApi {
     }
   }
 
-  /** A committed transaction, with its block and its zero-based index in that block. */
-  record IncludedJson(long height, Hash block, int index, TransactionJson transaction) {}
+  /** What a node knows about a transaction. */
+  enum TransactionStatus implements Labeled {
+    /** It waits in the node's mempool. */
+    PENDING,
+    /** It is in a final block. */
+    INCLUDED,
+    /** It has left the node's mempool without a block. */
+    DROPPED,
+    /** It is in a final block, which the node no longer stores. */
+    PRUNED;
+
+    @Override
+    public String toString() {
+      return label();
+    }
+  }
+
+  /**
+   * The status of a transaction. Fields that do not apply to the status are left out.
+   *
+   * @param height the height of its block, if it is included or pruned
+   * @param block the hash of that block
+   * @param index its zero-based position in the block, if it is included
+   * @param transaction the transaction, if it is pending or included
+   * @param expiresInMs the time until this node drops it, if it is pending
+   */
+  record TransactionStatusJson(
+      TransactionStatus status,
+      @JsonInclude(NON_ABSENT) Optional<Long> height,
+      @JsonInclude(NON_ABSENT) Optional<Hash> block,
+      @JsonInclude(NON_ABSENT) Optional<Integer> index,
+      @JsonInclude(NON_ABSENT) Optional<TransactionJson> transaction,
+      @JsonInclude(NON_ABSENT) Optional<Long> expiresInMs,
+      @JsonInclude(NON_ABSENT) Optional<DropJson> dropped) {
+
+    public static TransactionStatusJson included(
+        long height, Hash block, int index, TransactionJson transaction) {
+      return new TransactionStatusJson(
+          TransactionStatus.INCLUDED,
+          Optional.of(height),
+          Optional.of(block),
+          Optional.of(index),
+          Optional.of(transaction),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    public static TransactionStatusJson pruned(long height, Optional<Hash> block) {
+      return new TransactionStatusJson(
+          TransactionStatus.PRUNED,
+          Optional.of(height),
+          block,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    public static TransactionStatusJson pending(TransactionJson transaction, long expiresInMs) {
+      return new TransactionStatusJson(
+          TransactionStatus.PENDING,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(transaction),
+          Optional.of(expiresInMs),
+          Optional.empty());
+    }
+
+    public static TransactionStatusJson dropped(Rejection reason) {
+      DropJson drop =
+          new DropJson(
+              reason.code(),
+              reason.message(),
+              "this-node",
+              "Only this node has dropped the transaction. Another node may still include it until its sequence number is used.");
+      return new TransactionStatusJson(
+          TransactionStatus.DROPPED,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(drop));
+    }
+  }
+
+  /**
+   * Why a node dropped a transaction.
+   *
+   * @param reason a stable code, such as {@code expired}
+   * @param scope always {@code this-node}; {@code note} explains it
+   */
+  record DropJson(String reason, String detail, String scope, String note) {}
 
   /** The operation that a transaction performs. The JSON key {@code type} names the variant. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")

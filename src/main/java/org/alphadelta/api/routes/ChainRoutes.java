@@ -10,6 +10,7 @@ import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.ChainApi.BlockJson;
@@ -17,8 +18,8 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
-import org.alphadelta.api.json.ChainApi.IncludedJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.BroadcastRequestJson;
@@ -29,6 +30,7 @@ import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.wire.Limits;
 
 /** Routes that read blocks, committees and transactions, and that submit signed transactions. */
@@ -60,9 +62,9 @@ public record ChainRoutes(NodeClient client) {
             .ofGeneration(),
         Operation.get(
                 "/{network}/{chain}/transaction/{id}",
-                "Get a committed transaction",
+                "Get a transaction's status: pending, included, dropped or pruned",
                 this::transaction)
-            .named("getTransaction", IncludedJson.class)
+            .named("getTransaction", TransactionStatusJson.class)
             .ofGeneration(),
         Operation.post(
                 "/{network}/transaction/broadcast",
@@ -152,25 +154,76 @@ public record ChainRoutes(NodeClient client) {
     return view.block(height).flatMap(b -> view.committee(b.block().header().committee()));
   }
 
+  /**
+   * Looks in the chain, then in the mempool, and then in the chain again, because a block may have
+   * taken the transaction out of the mempool in between. Blocking is simpler here, and the
+   * request's thread waits anyway.
+   */
   private CompletionStage<Answer> transaction(Call call) {
     Hash id = call.hash("id");
-    return client.chainOf(call, view -> Answer.immutable(included(view, id)));
+    return CompletableFuture.completedFuture(
+        inChain(call, id)
+            .or(() -> inMempool(call, id))
+            .or(() -> inChain(call, id))
+            .orElseThrow(() -> unknownTransaction(id)));
   }
 
-  private static IncludedJson included(LedgerView view, Hash id) {
-    String expected = "the id of a transaction that is committed on this chain";
-    Block block =
-        view.heightOf(id)
-            .flatMap(view::block)
-            .orElseThrow(() -> NodeClient.unknown("transaction", id.hex(), expected))
-            .block();
+  private Optional<Answer> inChain(Call call, Hash id) {
+    return client
+        .chainOf(
+            call,
+            view ->
+                view.heightOf(id)
+                    .filter(height -> height <= view.height())
+                    .map(height -> inBlock(view, height, id)))
+        .toCompletableFuture()
+        .join();
+  }
+
+  private Optional<Answer> inMempool(Call call, Hash id) {
+    return client
+        .node()
+        .fate(call.chain(), id)
+        .toCompletableFuture()
+        .join()
+        .flatMap(ChainRoutes::unconfirmed)
+        .map(Answer::ok);
+  }
+
+  private static Optional<TransactionStatusJson> unconfirmed(TransactionFate fate) {
+    return switch (fate) {
+      case TransactionFate.Pending pending ->
+          Optional.of(
+              TransactionStatusJson.pending(
+                  TransactionJson.of(pending.transaction()), pending.remainingMillis()));
+      case TransactionFate.Dropped dropped ->
+          Optional.of(TransactionStatusJson.dropped(dropped.reason()));
+      case TransactionFate.Included included -> Optional.empty();
+    };
+  }
+
+  private static ProblemException unknownTransaction(Hash id) {
+    return Problem.of(Status.NOT_FOUND, "unknown-transaction", id.hex(), "the id of a transaction")
+        .withDetail("This node has no record of transaction " + id.hex() + " on this chain.")
+        .withHint(
+            "It may not have reached this node, or be older than the node's records. The sender's next_sequence shows whether its sequence number is used.")
+        .exception();
+  }
+
+  private static Answer inBlock(LedgerView view, long height, Hash id) {
+    return view.block(height)
+        .map(certified -> Answer.immutable(included(certified.block(), id)))
+        .orElseGet(() -> Answer.ok(TransactionStatusJson.pruned(height, view.hash(height))));
+  }
+
+  private static TransactionStatusJson included(Block block, Hash id) {
     int index = Json.list(block.transactions(), SignedTransaction::id).indexOf(id);
     if (index < 0) {
       throw new IllegalStateException(
           "the transaction index points to block " + block.height() + ", which lacks " + id);
     }
     TransactionJson transaction = TransactionJson.of(block.transactions().get(index));
-    return new IncludedJson(block.height(), block.hash(), index, transaction);
+    return TransactionStatusJson.included(block.height(), block.hash(), index, transaction);
   }
 
   private CompletionStage<Answer> broadcast(Call call) {

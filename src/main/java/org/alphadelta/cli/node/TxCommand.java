@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.api.json.ChainApi.IncludedJson;
+import org.alphadelta.api.json.ChainApi.DropJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
@@ -19,6 +20,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.ledger.pool.DropReasons;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +77,10 @@ public final class TxCommand extends CommandGroup {
         description = "Number of credits to transfer, at least 1.")
     private long amount;
 
-    @Option(names = "--wait", description = "Wait until the transfer is in a finalized block.")
+    @Option(
+        names = "--wait",
+        description =
+            "Wait until the transfer is in a finalized block. Exits with 3 if another transaction took its sequence number, and with 4 if the node dropped it for another reason.")
     private boolean wait;
 
     @Option(
@@ -109,10 +114,16 @@ public final class TxCommand extends CommandGroup {
       NodeHttpClient node = signer.publicPort(context);
       long rounds = Duration.ofSeconds(timeout).dividedBy(POLL_INTERVAL);
       for (long i = 0; i <= rounds; i++) {
-        Optional<IncludedJson> found =
-            node.find("/network/" + chain.label() + "/transaction/" + id, IncludedJson.class);
-        if (found.isPresent()) {
-          return found.get().height();
+        Optional<TransactionStatusJson> found =
+            node.find(
+                "/network/" + chain.label() + "/transaction/" + id, TransactionStatusJson.class);
+        Optional<Long> height = found.flatMap(TransactionStatusJson::height);
+        if (height.isPresent()) {
+          return height.get();
+        }
+        Optional<DropJson> drop = found.flatMap(TransactionStatusJson::dropped);
+        if (drop.isPresent()) {
+          throw dropped(id, drop.get());
         }
         Thread.sleep(POLL_INTERVAL);
       }
@@ -123,6 +134,14 @@ public final class TxCommand extends CommandGroup {
               + " is not in a block after "
               + timeout
               + " s. It may still be included, so check before you send it again.");
+    }
+
+    /** Only a used sequence number proves that no node will include the transfer. */
+    private static OperatorError dropped(String id, DropJson drop) {
+      String what = "Transaction " + id + " was dropped (" + drop.reason() + "). " + drop.detail();
+      return drop.reason().equals(DropReasons.SEQUENCE_USED.code())
+          ? OperatorError.no(what)
+          : new OperatorError(ExitCode.CANNOT_TELL, what + " " + drop.note());
     }
   }
 }

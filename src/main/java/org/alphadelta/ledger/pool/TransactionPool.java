@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
@@ -60,6 +61,7 @@ public final class TransactionPool {
   }
 
   private final PoolCapacity capacity;
+  private final BiConsumer<SignedTransaction, Rejection> dropped;
   private final Map<PublicKey, SenderQueue> queues = new LinkedHashMap<>();
 
   /** The pending governance transactions, in order of arrival. */
@@ -76,12 +78,24 @@ public final class TransactionPool {
    *
    * @param most the maximum number of pending transfers
    * @param next the context of the block that will follow {@code state}
+   * @param dropped receives each transaction that leaves the mempool without a block, and the
+   *     reason
    */
-  public TransactionPool(int most, ChainState state, BlockContext next) {
+  public TransactionPool(
+      int most,
+      ChainState state,
+      BlockContext next,
+      BiConsumer<SignedTransaction, Rejection> dropped) {
+    this.dropped = dropped;
     this.capacity = new PoolCapacity(most);
     this.state = state;
     this.next = next;
     this.governance = opening();
+  }
+
+  /** Creates an empty mempool that does not report dropped transactions. */
+  public TransactionPool(int most, ChainState state, BlockContext next) {
+    this(most, state, next, (signed, reason) -> {});
   }
 
   /** Returns the number of pending transactions. */
@@ -165,7 +179,7 @@ public final class TransactionPool {
         held.add(hold(signed, source));
       }
     }
-    held.reversed().forEach(this::cut); // undo: each is its sender's last
+    held.reversed().forEach(one -> cut(one.signed())); // undo: each is its sender's last
     governance = before;
     return List.copyOf(checks);
   }
@@ -217,16 +231,43 @@ public final class TransactionPool {
   public void advance(ChainState after, BlockContext context, List<SignedTransaction> included) {
     state = after;
     next = context;
-    included.stream()
-        .map(signed -> signed.transaction().sender())
-        .distinct()
-        .forEach(sender -> removed(sender, queue(sender).settle(state.account(sender))));
-    governance = opening();
-    for (PooledTransaction one : List.copyOf(governing)) {
-      if (governing.contains(one) && !govern(one)) {
-        cut(one);
-      }
+    for (SignedTransaction signed : included) {
+      Transaction used = signed.transaction();
+      queue(used.sender())
+          .at(used.sequence())
+          .filter(rival -> !rival.signed().transaction().equals(used))
+          .ifPresent(rival -> dropped.accept(rival.signed(), DropReasons.SEQUENCE_USED));
     }
+    included.stream().map(signed -> signed.transaction().sender()).distinct().forEach(this::settle);
+    replayGovernance();
+  }
+
+  private void settle(PublicKey sender) {
+    Account account = state.account(sender);
+    List<PooledTransaction> gone = queue(sender).settle(account);
+    removed(sender, gone);
+    gone.stream()
+        .filter(one -> one.sequence() >= account.nextSequence())
+        .forEach(one -> dropped.accept(one.signed(), DropReasons.NOT_COVERED));
+  }
+
+  /** Drops a pending transaction and the later ones of its sender, which depend on it. */
+  public void drop(SignedTransaction signed, Rejection reason) {
+    int before = governing.size();
+    dropFrom(signed, reason);
+    if (governing.size() < before) {
+      replayGovernance();
+    }
+  }
+
+  /** Drops every pending transaction. */
+  public void dropAll(Rejection reason) {
+    for (PublicKey sender : List.copyOf(queues.keySet())) {
+      List<PooledTransaction> gone = queue(sender).cut(0);
+      removed(sender, gone);
+      gone.forEach(one -> dropped.accept(one.signed(), reason));
+    }
+    governance = opening();
   }
 
   /**
@@ -240,13 +281,14 @@ public final class TransactionPool {
     Deque<Iterator<PooledTransaction>> turns = new ArrayDeque<>();
     senders.forEach(sender -> turns.add(queue(sender).waiting().iterator()));
     List<SignedTransaction> chosen = new ArrayList<>();
-    List<PooledTransaction> doomed = new ArrayList<>();
+    Map<SignedTransaction, Rejection> doomed = new LinkedHashMap<>();
     long bytes = 0;
     while (!turns.isEmpty() && chosen.size() < BlockLimits.MAX_TRANSACTIONS) {
       Iterator<PooledTransaction> own = turns.removeFirst();
       PooledTransaction one = own.next();
-      if (checkRecipient(one.signed().transaction()).isPresent()) {
-        doomed.add(one);
+      Optional<Rejection> overflow = checkRecipient(one.signed().transaction());
+      if (overflow.isPresent()) {
+        doomed.put(one.signed(), overflow.get());
       } else if (bytes + one.size() <= BlockLimits.MAX_TRANSACTION_BYTES_TOTAL) {
         bytes += one.size();
         chosen.add(one.signed());
@@ -255,20 +297,33 @@ public final class TransactionPool {
         }
       }
     }
-    doomed.forEach(this::cut);
+    doomed.forEach(this::dropFrom);
     return List.copyOf(chosen);
   }
 
   /**
-   * Applies a pending governance transaction to the mempool's own copy of the governance state.
-   * Returns false if the transaction is no longer valid.
+   * Applies the pending governance transactions to a new copy of the governance state, and drops
+   * those that are no longer valid.
    */
-  private boolean govern(PooledTransaction one) {
+  private void replayGovernance() {
+    governance = opening();
+    for (PooledTransaction one : List.copyOf(governing)) {
+      if (governing.contains(one)) {
+        govern(one).ifPresent(reason -> dropFrom(one.signed(), reason));
+      }
+    }
+  }
+
+  /**
+   * Applies a pending governance transaction to the mempool's own copy of the governance state.
+   * Returns the rejection if the transaction is no longer valid.
+   */
+  private Optional<Rejection> govern(PooledTransaction one) {
     return switch (outcome(one.signed().transaction())) {
-      case GovernanceOutcome.Refused refused -> false;
+      case GovernanceOutcome.Refused refused -> Optional.of(refused.rejection());
       case GovernanceOutcome.Accepted accepted -> {
         governance = accepted.state();
-        yield true;
+        yield Optional.empty();
       }
     };
   }
@@ -289,9 +344,19 @@ public final class TransactionPool {
     return queues.getOrDefault(sender, new SenderQueue());
   }
 
-  private void cut(PooledTransaction one) {
-    PublicKey sender = one.signed().transaction().sender();
-    removed(sender, queue(sender).cut(one.sequence()));
+  private void dropFrom(SignedTransaction first, Rejection reason) {
+    for (PooledTransaction one : cut(first)) {
+      boolean later = one.sequence() > first.transaction().sequence();
+      dropped.accept(one.signed(), later ? DropReasons.EARLIER_DROPPED : reason);
+    }
+  }
+
+  /** Removes and returns a transaction and the later ones of its sender. */
+  private List<PooledTransaction> cut(SignedTransaction first) {
+    PublicKey sender = first.transaction().sender();
+    List<PooledTransaction> gone = queue(sender).cut(first.transaction().sequence());
+    removed(sender, gone);
+    return gone;
   }
 
   private void removed(PublicKey sender, List<PooledTransaction> gone) {

@@ -22,6 +22,9 @@ final class BlockKeys {
   /** The key of the height up to which blocks have been pruned. */
   static final byte[] PRUNED = {'m', 'p'};
 
+  /** The key of the number of transactions that {@link PrunedTransactions} has received. */
+  static final byte[] PRUNED_TRANSACTIONS = {'m', 't'};
+
   /**
    * The LevelDB key that stores how far old state has been pruned: the height up to which obsolete
    * state tree nodes have been deleted.
@@ -69,6 +72,11 @@ final class BlockKeys {
 
   static byte[] transaction(Hash id) {
     return named('t', id);
+  }
+
+  /** Returns the key of one slot in the ring of {@link PrunedTransactions}. */
+  static byte[] prunedTransaction(long slot) {
+    return numbered('p', slot);
   }
 
   static byte[] committee(Hash hash) {

@@ -1,8 +1,11 @@
 package org.alphadelta.store.chain;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
@@ -42,6 +45,7 @@ final class BlockPruning {
   void put(WriteBatch batch, long newest) {
     long pruned = pruned();
     long until = kept == 0 ? pruned : Math.min(newest - kept, pruned + AT_ONCE);
+    List<Hash> transactions = new ArrayList<>();
     for (long height = pruned + 1; height <= until; height++) {
       byte[] key = BlockKeys.block(height);
       database
@@ -50,12 +54,11 @@ final class BlockPruning {
           .filter(block -> !isProof(block))
           .ifPresent(
               block -> {
-                block
-                    .transactions()
-                    .forEach(signed -> batch.delete(BlockKeys.transaction(signed.id())));
+                block.transactions().forEach(signed -> transactions.add(signed.id()));
                 batch.delete(key);
               });
     }
+    new PrunedTransactions(database, PrunedTransactions.REMEMBERED).put(batch, transactions);
     if (until > pruned) {
       batch.put(BlockKeys.PRUNED, BlockKeys.number(until));
     }

@@ -95,6 +95,11 @@ public record HomeLayout(Path home, Path records) {
         .resolve("consensus.log");
   }
 
+  /** Returns the log of the transactions that clients submitted to this node for one chain. */
+  public Path mempool(ChainId chain) {
+    return home.resolve("mempool").resolve(chain.genesis().hex() + ".transactions");
+  }
+
   /** Returns the file that holds the Alpha and Delta genesis blocks of a chain pair. */
   public Path genesis(GenesisPairId pair) {
     return pair(pair).resolve(genesisName());

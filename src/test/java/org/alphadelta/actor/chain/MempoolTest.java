@@ -291,7 +291,7 @@ class MempoolTest extends ActorSystemTest {
 
   /** An oversized frame would close the connection of every new peer. */
   @Test
-  void sendsRecentTransactionsToANewPeerInFramesThatFit() {
+  void sendsTheBacklogToANewPeerInFramesThatFit() {
     TestProbe<Mempool.Command> pool = relayToProbe();
     Payload large =
         new Payload.SubmitProposal(
@@ -300,10 +300,10 @@ class MempoolTest extends ActorSystemTest {
         LongStream.range(0, 60)
             .mapToObj(i -> TestChains.sign(chains.alpha.chain(), Actors.pair(2), i, large))
             .toList();
-    pool.expectMessageClass(Mempool.Listen.class)
-        .listener()
-        .tell(new Mempool.Fresh(proposals, new TransactionPool.Source("port", false), true));
+    ActorRef<Mempool.News> listener = pool.expectMessageClass(Mempool.Listen.class).listener();
     FakePeer newcomer = peer("newcomer");
+    listener.tell(
+        new Mempool.Backlog(pool.expectMessageClass(Mempool.AskBacklog.class).peer(), proposals));
     List<SignedTransaction> heard = new ArrayList<>();
     while (heard.size() < proposals.size()) {
       TransactionGossip part = newcomer.hears(TransactionGossip.class);
@@ -456,7 +456,7 @@ class MempoolTest extends ActorSystemTest {
     TransactionGossip first = gossip(pay(2, 0));
     TransactionGossip second = gossip(pay(2, 1));
     for (int i = 0; i < peers; i++) {
-      peer("flood " + i).says(first).says(second);
+      peer("flood " + i, PeerClass.STRANGER).says(first).says(second);
     }
     int questions = 0;
     for (int left = 2 * peers; left > 0; questions++) {

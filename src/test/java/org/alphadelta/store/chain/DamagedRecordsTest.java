@@ -127,6 +127,9 @@ class DamagedRecordsTest {
         continue;
       }
       kind = (char) key[0];
+      if (kind == 'p') {
+        continue; // A slot of PrunedTransactions is read only when its ring is full.
+      }
       assertThat(assertFound(store, key, db -> db.put(key, flipped(value, 0)))).isTrue();
       assertThat(assertFound(store, key, db -> db.put(key, neighbour))).isTrue();
       assertThat(assertFound(store, key, db -> db.delete(key)))

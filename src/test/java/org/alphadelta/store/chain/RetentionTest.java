@@ -7,9 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -17,9 +20,12 @@ import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.TransactionLocation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +71,43 @@ class RetentionTest {
               .orElseThrow();
       assertThat(UpgradeCertificates.verify(certificate, Pairs.pins(SOURCE), TestChains.VERIFIER))
           .isInstanceOf(UpgradeVerdict.Verified.class);
+    }
+  }
+
+  @Test
+  void aPrunedTransactionKeepsItsHeight() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
+      chains.storeAlpha(store);
+      Block first =
+          chains.alphaBlocks.stream()
+              .map(CertifiedBlock::block)
+              .filter(block -> !block.transactions().isEmpty())
+              .findFirst()
+              .orElseThrow();
+
+      assertThat(store.block(first.height())).isEmpty();
+      assertThat(store.transaction(first.transactions().getFirst().id()))
+          .contains(new TransactionLocation(first.height(), 0));
+    }
+  }
+
+  @Test
+  void onlyTheNewestPrunedTransactionsStayInTheIndex() {
+    List<Hash> ids =
+        Stream.of("a", "b", "c", "d", "e").map(Bytes::utf8).map(Sha256::plain).toList();
+    try (CheckedRecords records = CheckedRecords.open(directory, damage -> {})) {
+      ids.forEach(id -> records.commit(batch -> batch.put(BlockKeys.transaction(id), new byte[1])));
+      for (List<Hash> pruned : List.of(ids.subList(0, 3), ids.subList(3, 4), ids.subList(4, 5))) {
+        records.commit(
+            batch -> {
+              new PrunedTransactions(records::get, 2).put(batch, pruned);
+              return batch;
+            });
+      }
+
+      assertThat(ids)
+          .filteredOn(id -> records.get(BlockKeys.transaction(id)).isPresent())
+          .isEqualTo(ids.subList(3, 5));
     }
   }
 

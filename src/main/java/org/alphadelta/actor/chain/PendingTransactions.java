@@ -1,0 +1,179 @@
+package org.alphadelta.actor.chain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.ledger.BlockContext;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.ledger.pool.TransactionPool;
+import org.alphadelta.ledger.pool.TransactionPool.Check;
+import org.alphadelta.ledger.pool.TransactionPool.Source;
+import org.alphadelta.ledger.pool.TransactionTracker;
+import org.alphadelta.store.chain.MempoolFile;
+
+/**
+ * The state of a {@link Mempool}. It keeps the {@link TransactionPool}, its {@link
+ * TransactionTracker} and the {@link MempoolFile} in step. Each method writes its changes to the
+ * file before it returns, so before a client learns of them.
+ */
+final class PendingTransactions implements AutoCloseable {
+  private final SignatureVerifier verifier;
+  private final MonotonicClock clock;
+  private final List<TransactionFate> unsaved = new ArrayList<>();
+  private final TransactionTracker tracker;
+  private final TransactionPool pool;
+  private final MempoolFile file;
+
+  /** Restores the transactions that clients submitted before the node last stopped. */
+  PendingTransactions(
+      ChainEnvironment environment, ChainState state, BlockContext next, Consumer<String> warning) {
+    ChainSettings settings = environment.settings();
+    this.verifier = environment.node().verifier();
+    this.clock = environment.monotonic();
+    this.tracker = new TransactionTracker(settings.mempoolLifetime().toMillis(), unsaved::add);
+    this.pool =
+        new TransactionPool(
+            settings.mempoolMaxTransactions(),
+            state,
+            next,
+            (signed, reason) -> tracker.dropped(signed, reason, clock.millis()));
+    this.file =
+        new MempoolFile(
+            environment.node().disk(),
+            environment.node().home().mempool(next.chain()),
+            environment.clock());
+    for (TransactionFate fate : file.read(warning)) {
+      switch (fate) {
+        case TransactionFate.Pending pending -> restore(pending, state, environment.self());
+        case TransactionFate.Dropped dropped -> tracker.restored(dropped, clock.millis());
+        case TransactionFate.Included included -> {}
+      }
+    }
+    expire();
+  }
+
+  private void restore(TransactionFate.Pending before, ChainState state, Optional<PublicKey> self) {
+    Transaction transaction = before.transaction().transaction();
+    Source source = self.equals(Optional.of(transaction.sender())) ? Mempool.OWN : Mempool.PORT;
+    Check check = pool.add(before.transaction(), source, verifier);
+    if (check instanceof Check.Applies) {
+      tracker.restored(before, source, clock.millis());
+    } else if (check instanceof Check.Refused(Rejection rejection)) {
+      boolean used = transaction.sequence() < state.account(transaction.sender()).nextSequence();
+      var dropped =
+          new TransactionFate.Dropped(before.id(), used ? DropReasons.SEQUENCE_USED : rejection);
+      tracker.restored(dropped, clock.millis());
+      unsaved.add(dropped);
+    }
+  }
+
+  int size() {
+    return pool.size();
+  }
+
+  long nextSequence(PublicKey sender) {
+    return pool.nextSequence(sender);
+  }
+
+  /** Runs the cheap checks. A pending transaction that a client sends again is offered again. */
+  List<Check> screen(Mempool.Batch batch) {
+    List<Check> checks = pool.check(batch.transactions(), batch.source());
+    for (int i = 0; i < checks.size(); i++) {
+      if (checks.get(i) instanceof Check.Known && isClient(batch.source())) {
+        tracker.submitted(batch.transactions().get(i), true, clock.millis());
+      }
+    }
+    save();
+    return checks;
+  }
+
+  /** Adds a transaction. One that this node has signed itself gets its costly checks here. */
+  Check add(SignedTransaction signed, Source source) {
+    long now = clock.millis();
+    if (!isClient(source) && tracker.hasJustExpired(signed, now)) {
+      return new Check.Refused(DropReasons.EXPIRED);
+    }
+    Check check =
+        source.equals(Mempool.OWN)
+            ? pool.add(signed, source, verifier)
+            : pool.addVerified(signed, source);
+    if (check instanceof Check.Applies) {
+      tracker.added(signed, source, now);
+    }
+    if (isClient(source) && !(check instanceof Check.Refused)) {
+      tracker.submitted(signed, check instanceof Check.Known, now);
+      save();
+    }
+    return check;
+  }
+
+  private static boolean isClient(Source source) {
+    return source.equals(Mempool.PORT) || source.equals(Mempool.OWN);
+  }
+
+  List<SignedTransaction> candidates() {
+    List<SignedTransaction> candidates = pool.candidates();
+    save();
+    return candidates;
+  }
+
+  void advance(ChainState state, BlockContext next, List<SignedTransaction> included) {
+    included.forEach(tracker::included);
+    pool.advance(state, next, included);
+    save();
+  }
+
+  /** Drops the expired transactions and those that depend on them. */
+  void expire() {
+    tracker.expired(clock.millis()).forEach(signed -> pool.drop(signed, DropReasons.EXPIRED));
+    save();
+  }
+
+  void dropAll(Rejection reason) {
+    pool.dropAll(reason);
+    save();
+  }
+
+  /**
+   * Returns the transactions that are due to be offered again. If there are any, it syncs the file.
+   * A sync for every transaction would cost much of the throughput, and most are in a block sooner.
+   */
+  List<TransactionTracker.Offer> offers() {
+    List<TransactionTracker.Offer> offers = tracker.offers(clock.millis());
+    if (!offers.isEmpty()) {
+      file.sync();
+    }
+    return offers;
+  }
+
+  Optional<TransactionFate> fate(Hash id) {
+    return tracker.fate(id, clock.millis());
+  }
+
+  private void save() {
+    if (unsaved.isEmpty()) {
+      return;
+    }
+    if (file.needsCompaction()) {
+      file.replace(tracker.local(clock.millis()));
+    } else {
+      file.append(unsaved);
+    }
+    unsaved.clear();
+  }
+
+  @Override
+  public void close() {
+    file.close();
+  }
+}

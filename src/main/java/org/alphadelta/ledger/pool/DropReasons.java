@@ -1,0 +1,38 @@
+package org.alphadelta.ledger.pool;
+
+import org.alphadelta.core.Rejection;
+import org.alphadelta.ledger.LedgerRejections;
+
+/**
+ * The reasons for which the mempool drops a transaction. A transaction that has become invalid for
+ * another reason, such as a vote after the deadline, is dropped with the rejection of that rule.
+ */
+public final class DropReasons {
+  public static final Rejection EXPIRED =
+      Rejection.of(
+          "expired", "No block included the transaction in time. Send it again, or replace it.");
+
+  public static final Rejection EARLIER_DROPPED =
+      Rejection.of(
+          "earlier-dropped",
+          "An earlier transaction of this sender was dropped, and this one depends on it. Send"
+              + " them again in the order of their sequence numbers.");
+
+  /** The only reason that is final on every node. */
+  public static final Rejection SEQUENCE_USED =
+      Rejection.of(
+          "sequence-used", "A block holds another transaction with the same sequence number.");
+
+  public static final Rejection CHAIN_LEFT =
+      Rejection.of(
+          "chain-left",
+          "This node has left the transaction's chain in an upgrade, or that chain has ended. The"
+              + " transaction is not valid on the new chain; sign a new one there.");
+
+  static final Rejection NOT_COVERED =
+      Rejection.of(
+          LedgerRejections.INSUFFICIENT_BALANCE,
+          "The sender's balance no longer covers the transfer. Fund the account and send it again.");
+
+  private DropReasons() {}
+}

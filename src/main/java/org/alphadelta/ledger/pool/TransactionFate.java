@@ -1,0 +1,24 @@
+package org.alphadelta.ledger.pool;
+
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.ledger.SignedTransaction;
+
+/** What became of a transaction that this node's mempool accepted. */
+public sealed interface TransactionFate {
+  /** Returns the id of the transaction. */
+  Hash id();
+
+  /** The transaction waits for a block, and expires after {@code remainingMillis} more. */
+  record Pending(Hash id, SignedTransaction transaction, long remainingMillis)
+      implements TransactionFate {}
+
+  /** The transaction has left the mempool because a block holds it. */
+  record Included(Hash id) implements TransactionFate {}
+
+  /**
+   * The transaction has left the mempool without a block. Another node may still include it until
+   * its sequence number is used. {@link DropReasons} creates most reasons.
+   */
+  record Dropped(Hash id, Rejection reason) implements TransactionFate {}
+}

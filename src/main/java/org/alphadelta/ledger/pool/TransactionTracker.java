@@ -1,0 +1,278 @@
+package org.alphadelta.ledger.pool;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.pool.TransactionPool.Source;
+
+/**
+ * Follows the transactions of a {@link TransactionPool} over time: when each is offered to peers
+ * again, when it expires, and why it was dropped. Times are milliseconds on the caller's monotonic
+ * clock. Not thread-safe.
+ *
+ * <p>Gossip has no acknowledgement, so a transaction counts as lost while no block includes it. An
+ * offer always starts at its sender's first pending transaction, because a peer refuses
+ * transactions after a gap.
+ *
+ * <p>A transaction is <em>local</em> if a client submitted it, or a later one of the same sender,
+ * to this node. Source: docs/adr/0147-offer-pending-transactions-again.md.
+ */
+public final class TransactionTracker {
+  /** The wait before a transaction is offered again. It doubles with each offer. */
+  public static final long FIRST_PAUSE_MILLIS = 3_000;
+
+  public static final long MAX_PAUSE_MILLIS = 12_000;
+
+  /** The most transactions that one call of {@link #offers} returns. */
+  public static final int MAX_OFFERED = 300;
+
+  static final int MAX_OFFERED_PER_SENDER = 100;
+
+  /**
+   * The number of dropped transactions that are remembered. Those of peers have their own limit, so
+   * that gossip cannot push out the records for which this node's clients ask.
+   */
+  static final int MAX_DROPPED_LOCAL = 10_000;
+
+  static final int MAX_DROPPED_OF_PEERS = 5_000;
+
+  /**
+   * The first pending transactions of one sender, in order.
+   *
+   * @param from the peer that delivered them all, or empty if every peer should get them
+   */
+  public record Offer(List<SignedTransaction> transactions, Optional<Source> from) {}
+
+  private static final class Entry {
+    final Hash id;
+    final SignedTransaction signed;
+    final Source source;
+    final long expiresAt;
+    long offerAt;
+    long pause = FIRST_PAUSE_MILLIS;
+    boolean local;
+
+    Entry(SignedTransaction signed, Source source, long expiresAt, long offerAt) {
+      this.id = signed.id();
+      this.signed = signed;
+      this.source = source;
+      this.expiresAt = expiresAt;
+      this.offerAt = offerAt;
+    }
+
+    PublicKey sender() {
+      return signed.transaction().sender();
+    }
+
+    long sequence() {
+      return signed.transaction().sequence();
+    }
+
+    TransactionFate fate(long now) {
+      return new TransactionFate.Pending(id, signed, Math.max(0, expiresAt - now));
+    }
+  }
+
+  private record Drop(Rejection reason, long at) {}
+
+  private final long lifetimeMillis;
+  private final Consumer<TransactionFate> localChanges;
+
+  /** The pending transactions, in order of arrival. */
+  private final Map<Hash, Entry> pending = new LinkedHashMap<>();
+
+  private final Map<PublicKey, TreeMap<Long, Entry>> senders = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Drop> droppedLocal = new LinkedHashMap<>();
+  private final SequencedMap<Hash, Drop> droppedOfPeers = new LinkedHashMap<>();
+
+  /**
+   * Creates a tracker without transactions.
+   *
+   * @param lifetimeMillis how long a transaction may wait
+   * @param localChanges receives each change in the fate of a local transaction
+   */
+  public TransactionTracker(long lifetimeMillis, Consumer<TransactionFate> localChanges) {
+    this.lifetimeMillis = lifetimeMillis;
+    this.localChanges = localChanges;
+  }
+
+  /** Starts to follow a transaction that has just entered the mempool. */
+  public void added(SignedTransaction signed, Source source, long now) {
+    follow(new Entry(signed, source, now + lifetimeMillis, now + FIRST_PAUSE_MILLIS));
+  }
+
+  /** Follows a local transaction that waited before a restart. It is due to be offered. */
+  public void restored(TransactionFate.Pending before, Source source, long now) {
+    long remaining = Math.min(before.remainingMillis(), lifetimeMillis);
+    Entry entry = new Entry(before.transaction(), source, now + remaining, now);
+    entry.local = true;
+    follow(entry);
+  }
+
+  /** Remembers a local transaction that was dropped before or during a restart. */
+  public void restored(TransactionFate.Dropped before, long now) {
+    remember(droppedLocal, MAX_DROPPED_LOCAL, before.id(), new Drop(before.reason(), now));
+  }
+
+  private void follow(Entry entry) {
+    forgetDrop(entry.id);
+    pending.put(entry.id, entry);
+    senders.computeIfAbsent(entry.sender(), key -> new TreeMap<>()).put(entry.sequence(), entry);
+  }
+
+  /**
+   * Notes that a client has submitted a pending transaction. It becomes local, with the earlier
+   * transactions on which it depends. Its expiry does not change.
+   *
+   * @param again whether it was pending before. Its sender is then due for an offer.
+   */
+  public void submitted(SignedTransaction signed, boolean again, long now) {
+    TreeMap<Long, Entry> queue = senders.get(signed.transaction().sender());
+    if (queue == null) {
+      return;
+    }
+    List<Entry> adopted =
+        queue.headMap(signed.transaction().sequence(), true).descendingMap().values().stream()
+            .takeWhile(entry -> !entry.local)
+            .toList();
+    for (Entry entry : adopted.reversed()) {
+      entry.local = true;
+      localChanges.accept(entry.fate(now));
+    }
+    if (again) {
+      first(queue).offerAt = Math.min(first(queue).offerAt, now);
+    }
+  }
+
+  /** Notes that a block holds a transaction, which need not have been pending. */
+  public void included(SignedTransaction signed) {
+    Hash id = signed.id();
+    if (remove(id) || droppedLocal.containsKey(id)) {
+      localChanges.accept(new TransactionFate.Included(id));
+    }
+    forgetDrop(id);
+  }
+
+  /** Notes that the mempool has dropped a pending transaction. */
+  public void dropped(SignedTransaction signed, Rejection reason, long now) {
+    Hash id = signed.id();
+    if (remove(id)) {
+      remember(droppedLocal, MAX_DROPPED_LOCAL, id, new Drop(reason, now));
+      localChanges.accept(new TransactionFate.Dropped(id, reason));
+    } else {
+      remember(droppedOfPeers, MAX_DROPPED_OF_PEERS, id, new Drop(reason, now));
+    }
+  }
+
+  /** Stops following a transaction. Returns whether it was pending and local. */
+  private boolean remove(Hash id) {
+    Entry entry = pending.remove(id);
+    if (entry == null) {
+      return false;
+    }
+    TreeMap<Long, Entry> queue = senders.get(entry.sender());
+    if (queue != null && queue.remove(entry.sequence(), entry) && queue.isEmpty()) {
+      senders.remove(entry.sender());
+    }
+    return entry.local;
+  }
+
+  private static void remember(SequencedMap<Hash, Drop> drops, int most, Hash id, Drop drop) {
+    drops.putLast(id, drop);
+    if (drops.size() > most) {
+      drops.pollFirstEntry();
+    }
+  }
+
+  private void forgetDrop(Hash id) {
+    droppedLocal.remove(id);
+    droppedOfPeers.remove(id);
+  }
+
+  /**
+   * Returns whether a local transaction expired less than one lifetime ago. Peers may still offer
+   * it during that time. If the node took it back, its sender could not replace it.
+   */
+  public boolean hasJustExpired(SignedTransaction signed, long now) {
+    Drop drop = droppedLocal.isEmpty() ? null : droppedLocal.get(signed.id());
+    return drop != null
+        && drop.reason().equals(DropReasons.EXPIRED)
+        && now - drop.at() < lifetimeMillis;
+  }
+
+  /** Returns the first pending transaction of each sender, if it has expired. */
+  public List<SignedTransaction> expired(long now) {
+    return senders.values().stream()
+        .map(TransactionTracker::first)
+        .filter(entry -> entry.expiresAt <= now)
+        .map(entry -> entry.signed)
+        .toList();
+  }
+
+  /**
+   * Returns the transactions to offer now, and schedules their next offer. The sender that has been
+   * due for the longest goes first, so every sender gets its turn.
+   */
+  public List<Offer> offers(long now) {
+    List<TreeMap<Long, Entry>> due =
+        senders.values().stream()
+            .filter(queue -> first(queue).offerAt <= now)
+            .sorted(Comparator.comparingLong(queue -> first(queue).offerAt))
+            .toList();
+    List<Offer> offers = new ArrayList<>();
+    int room = MAX_OFFERED;
+    for (TreeMap<Long, Entry> queue : due) {
+      List<Entry> entries = queue.values().stream().limit(MAX_OFFERED_PER_SENDER).toList();
+      room -= entries.size();
+      if (room < 0) {
+        break;
+      }
+      offers.add(offer(entries, now));
+    }
+    return List.copyOf(offers);
+  }
+
+  private static Offer offer(List<Entry> entries, long now) {
+    Entry first = entries.getFirst();
+    first.pause = Math.min(2 * first.pause, MAX_PAUSE_MILLIS);
+    entries.forEach(entry -> entry.offerAt = now + entry.pause);
+    boolean ofOnePeer = entries.stream().allMatch(e -> !e.local && e.source.equals(first.source));
+    return new Offer(
+        entries.stream().map(entry -> entry.signed).toList(),
+        ofOnePeer ? Optional.of(first.source) : Optional.empty());
+  }
+
+  private static Entry first(TreeMap<Long, Entry> queue) {
+    return queue.firstEntry().getValue();
+  }
+
+  /** Returns whether a transaction is pending or dropped, or empty if neither is known. */
+  public Optional<TransactionFate> fate(Hash id, long now) {
+    return Optional.ofNullable(pending.get(id))
+        .map(entry -> entry.fate(now))
+        .or(
+            () ->
+                Optional.ofNullable(droppedLocal.getOrDefault(id, droppedOfPeers.get(id)))
+                    .map(drop -> new TransactionFate.Dropped(id, drop.reason())));
+  }
+
+  /** Returns the dropped and then the pending local transactions, each oldest first. */
+  public List<TransactionFate> local(long now) {
+    return Stream.<TransactionFate>concat(
+            droppedLocal.entrySet().stream()
+                .map(drop -> new TransactionFate.Dropped(drop.getKey(), drop.getValue().reason())),
+            pending.values().stream().filter(entry -> entry.local).map(entry -> entry.fate(now)))
+        .toList();
+  }
+}

@@ -1,0 +1,268 @@
+package org.alphadelta.actor.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.ActorSystemTest;
+import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.ledger.pool.TransactionTracker;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage.TransactionGossip;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A transaction that an observer accepted is offered until it is in a block, or is dropped. */
+@Tag("slow")
+class TransactionDeliveryTest extends ActorSystemTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final Duration PAUSE = Duration.ofMillis(TransactionTracker.MAX_PAUSE_MILLIS);
+  private static final Duration HALF_LIFE = Pairs.MEMPOOL_LIFETIME.dividedBy(2);
+
+  private final TestChains chains = Pairs.chains(SOURCE);
+  private final AtomicLong nanos = new AtomicLong();
+  private ActorRef<Mempool.Command> mempool;
+  private ActorRef<TransactionRelay.Command> relay;
+
+  @BeforeEach
+  void live() {
+    life = new ActorSystemRun(home);
+    start();
+  }
+
+  private void start() {
+    NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
+    ChainSettings settings =
+        Pairs.settings(Actors.v(1), 1_000, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
+    mempool =
+        life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), Duration.ofSeconds(1)));
+    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node.checks()));
+    advance();
+    settle();
+  }
+
+  private void restartAfter(Duration down) {
+    settle();
+    life.kit.stop(relay);
+    life.kit.stop(mempool);
+    nanos.addAndGet(down.toNanos());
+    start();
+  }
+
+  private void advance(SignedTransaction... included) {
+    mempool.tell(
+        new Mempool.Advanced(
+            chains.alpha.state(), chains.alpha.next(Optional.empty()), List.of(included)));
+  }
+
+  private void block(SignedTransaction... included) {
+    chains.alphaBlock(included);
+    advance(included);
+  }
+
+  /** Waits until the relay and the mempool have handled all earlier messages. */
+  private void settle() {
+    assertThat(post(pay(4, 99))).isEqualTo("wrong-sequence");
+  }
+
+  /** Moves the clocks on, and lets the mempool sweep once. */
+  private void pass(Duration time) {
+    settle();
+    nanos.addAndGet(time.toNanos());
+    life.time.timePasses(Mempool.SWEEP_INTERVAL);
+    settle();
+  }
+
+  private FakePeer peer(String name, PeerClass peerClass) {
+    FakePeer peer =
+        new FakePeer(life, name, peerClass, event -> relay.tell(new TransactionRelay.Event(event)))
+            .connects();
+    settle();
+    return peer;
+  }
+
+  /** Lets a peer gossip, and waits until the mempool has the result. */
+  private static void gossips(FakePeer peer, SignedTransaction... transactions) {
+    peer.says(new TransactionGossip(List.of(transactions)));
+    assertThat(peer.next()).isInstanceOf(Peer.Handled.class);
+  }
+
+  private static List<SignedTransaction> reads(FakePeer peer) {
+    return peer.reads(TransactionGossip.class).transactions();
+  }
+
+  private SignedTransaction pay(int from, long sequence) {
+    return pay(from, sequence, 1);
+  }
+
+  private SignedTransaction pay(int from, long sequence, long amount) {
+    return TestChains.sign(
+        chains.alpha.chain(), Actors.pair(from), sequence, TestChains.pay(Actors.v(4), amount));
+  }
+
+  private String post(SignedTransaction transaction) {
+    TestProbe<CommandResult> client = life.probe();
+    relay.tell(new TransactionRelay.Submit(transaction, client.getRef()));
+    return client.receiveMessage() instanceof CommandResult.Refused refused
+        ? refused.code()
+        : "accepted";
+  }
+
+  /** Returns "pending", the reason of a drop, or "none". */
+  private String fate(SignedTransaction transaction) {
+    TestProbe<Optional<TransactionFate>> client = life.probe();
+    mempool.tell(new Mempool.Lookup(transaction.id(), client.getRef()));
+    return client
+        .receiveMessage()
+        .map(
+            fate ->
+                fate instanceof TransactionFate.Dropped dropped
+                    ? dropped.reason().code()
+                    : "pending")
+        .orElse("none");
+  }
+
+  @Test
+  void aValidatorThatComesBackGetsTheOldestTransactionToo() {
+    post(pay(2, 0));
+    LongStream.range(0, 100).forEach(sequence -> post(pay(3, sequence)));
+
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+
+    assertThat(reads(validator)).hasSize(100).startsWith(pay(2, 0), pay(3, 0));
+    assertThat(reads(validator)).containsExactly(pay(3, 99));
+  }
+
+  /** The next hop may have had a full mempool, a gap, or a lagging chain. It never says so. */
+  @Test
+  void aRelayOffersAgainUntilABlockHasTheTransaction() {
+    FakePeer edge = peer("edge", PeerClass.PINNED);
+    FakePeer next = peer("next", PeerClass.PINNED);
+    gossips(edge, pay(2, 0), pay(2, 1));
+    assertThat(reads(next)).hasSize(2);
+
+    pass(PAUSE);
+    assertThat(reads(next)).containsExactly(pay(2, 0), pay(2, 1));
+    block(pay(2, 0));
+    pass(PAUSE);
+    assertThat(reads(next)).containsExactly(pay(2, 1));
+    block(pay(2, 1));
+    pass(PAUSE);
+
+    next.hearsNothing();
+    edge.hearsNothing();
+    assertThat(fate(pay(2, 1))).isEqualTo("none");
+  }
+
+  @Test
+  void sendingItAgainOffersItWithItsPredecessorsEvenToTheirSource() {
+    FakePeer validator = peer("validator", PeerClass.MEMBER);
+    gossips(validator, pay(2, 0), pay(2, 1));
+
+    assertThat(post(pay(2, 1))).isEqualTo("accepted");
+    pass(Duration.ZERO);
+
+    assertThat(reads(validator)).containsExactly(pay(2, 0), pay(2, 1));
+    restartAfter(Duration.ZERO);
+    assertThat(fate(pay(2, 1))).isEqualTo("pending");
+  }
+
+  @Test
+  void aPeerThatDoesNotReadGetsNoFurtherOffer() {
+    post(pay(2, 0));
+    FakePeer slow = peer("slow", PeerClass.MEMBER);
+    Runnable read = slow.takesLater(TransactionGossip.class);
+
+    pass(PAUSE);
+    slow.hearsNothing();
+
+    read.run();
+    pass(PAUSE);
+    assertThat(reads(slow)).containsExactly(pay(2, 0));
+  }
+
+  @Test
+  void anUntrustedPeerGetsOffersOnlyAsTheLastResort() {
+    FakePeer stranger = peer("stranger", PeerClass.STRANGER);
+    post(pay(2, 0));
+    pass(PAUSE);
+    assertThat(reads(stranger)).containsExactly(pay(2, 0));
+
+    peer("validator", PeerClass.MEMBER);
+    pass(PAUSE);
+    stranger.hearsNothing();
+  }
+
+  @Test
+  void anExpiredTransactionTakesTheLaterOnesAlongAndFreesItsSender() {
+    post(pay(2, 0));
+    pass(HALF_LIFE);
+    post(pay(2, 1));
+    post(pay(3, 0));
+    pass(HALF_LIFE.minusMillis(1));
+    assertThat(fate(pay(2, 0))).isEqualTo("pending");
+
+    pass(Duration.ofMillis(1));
+
+    assertThat(fate(pay(2, 0))).isEqualTo("expired");
+    assertThat(fate(pay(2, 1))).isEqualTo("earlier-dropped");
+    assertThat(fate(pay(3, 0))).isEqualTo("pending");
+    gossips(peer("echo", PeerClass.STRANGER), pay(2, 0));
+    assertThat(post(pay(2, 0, 7))).as("a peer has not brought it back").isEqualTo("accepted");
+    assertThat(post(pay(2, 1))).isEqualTo("accepted");
+    assertThat(fate(pay(2, 1))).isEqualTo("pending");
+  }
+
+  @Test
+  void aRivalInABlockDropsOnlyWhatItInvalidates() {
+    List.of(pay(2, 0), pay(2, 1), pay(2, 2, 600)).forEach(this::post);
+
+    block(pay(2, 0, 500));
+
+    assertThat(fate(pay(2, 0))).isEqualTo("sequence-used");
+    assertThat(fate(pay(2, 1))).isEqualTo("pending");
+    assertThat(fate(pay(2, 2, 600))).isEqualTo("insufficient-balance");
+  }
+
+  @Test
+  void aRestartKeepsPendingAndDroppedTransactionsAndTheirExpiry() {
+    List.of(pay(1, 0), pay(2, 0), pay(2, 1), pay(3, 0)).forEach(this::post);
+    block(pay(2, 0), pay(3, 0, 5));
+    chains.alphaBlock(pay(1, 0, 5)); // The mempool stops before it learns of this block.
+
+    restartAfter(HALF_LIFE);
+
+    assertThat(fate(pay(1, 0))).isEqualTo("sequence-used");
+    assertThat(fate(pay(2, 0))).isEqualTo("none");
+    assertThat(fate(pay(3, 0))).isEqualTo("sequence-used");
+    assertThat(reads(peer("validator", PeerClass.MEMBER))).containsExactly(pay(2, 1));
+    restartAfter(HALF_LIFE);
+    assertThat(fate(pay(2, 1))).isEqualTo("expired");
+  }
+
+  @Test
+  void leavingTheChainDropsEverything() {
+    List.of(pay(2, 0), pay(2, 1)).forEach(this::post);
+
+    mempool.tell(new Mempool.Leave());
+
+    assertThat(List.of(fate(pay(2, 0)), fate(pay(2, 1)))).containsOnly("chain-left");
+  }
+}

@@ -1,0 +1,101 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Ports;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An RPC node accepts transfers while the only validator is down. */
+class LostTransactionIT {
+  private static final KeyPair A = KeyPair.ofSeed(Sha256.plain(Bytes.utf8("a")).bytes());
+
+  @TempDir private Path directory;
+
+  @Test
+  void anAcceptedTransferLandsOrIsReportedAsDropped() throws IOException {
+    try (SoleValidator validator = SoleValidator.found(directory)) {
+      int port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
+      set(validator.home(), "adn.p2p.port = " + port);
+      validator.start();
+      ChainId alpha = validator.alpha();
+      KeyPair b = validator.key();
+      Path home = directory.resolve("rpc");
+      SoleValidator.initialize(
+          home, SoleValidator.NETWORK, "--observer", "--peer", "127.0.0.1:" + port);
+      HomeSetup.pin(validator.genesis(0), home);
+      SignedTransaction stranded = pay(alpha, A, 1, 1);
+
+      try (Adn.RunningNode rpc = Adn.RunningNode.start(home, directory.resolve("rpc.log"))) {
+        validator.until(rpc, "/network/delta/height/latest", answer -> answer.status() == 200);
+        awaitStatus(validator, rpc, post(rpc, pay(alpha, b, 0, 1_000)), "included");
+        validator.stop();
+
+        SignedTransaction first = post(rpc, pay(alpha, A, 0, 1));
+        for (int sequence = 1; sequence <= 100; sequence++) {
+          post(rpc, pay(alpha, b, sequence, 1));
+        }
+        validator.start();
+
+        awaitStatus(validator, rpc, pay(alpha, b, 100, 1), "included");
+        awaitStatus(validator, rpc, first, "included");
+
+        validator.stop();
+        awaitStatus(validator, rpc, post(rpc, stranded), "pending");
+        rpc.kill();
+      }
+
+      set(home, "adn.mempool.expire-after = 1s");
+      try (Adn.RunningNode rpc = Adn.RunningNode.start(home, directory.resolve("again.log"))) {
+        JsonNode dropped = awaitStatus(validator, rpc, stranded, "dropped").path("dropped");
+        assertThat(dropped.path("reason").asText()).isEqualTo("expired");
+        assertThat(dropped.path("scope").asText()).isEqualTo("this-node");
+        post(rpc, pay(alpha, A, 1, 2)); // The sequence number is free again.
+      }
+    }
+  }
+
+  private static void set(Path home, String setting) throws IOException {
+    Files.writeString(new HomeLayout(home).config(), setting + "\n", StandardOpenOption.APPEND);
+  }
+
+  private static SignedTransaction pay(ChainId chain, KeyPair from, long sequence, long amount) {
+    Payload payload = new Payload.TransferPublic(A.publicKey(), amount);
+    return SignedTransaction.sign(
+        new Transaction(chain, from.publicKey(), sequence, payload), from);
+  }
+
+  private static SignedTransaction post(Adn.RunningNode node, SignedTransaction signed) {
+    JsonNode accepted =
+        NodeHttpClient.at(URI.create(node.rest()))
+            .post("/network/transaction/broadcast", "application/octet-stream", signed.canonical());
+    assertThat(accepted.path("id").asText()).isEqualTo(signed.id().hex());
+    return signed;
+  }
+
+  private static JsonNode awaitStatus(
+      SoleValidator client, Adn.RunningNode node, SignedTransaction signed, String status) {
+    return client
+        .until(
+            node,
+            "/network/alpha/transaction/" + signed.id().hex(),
+            answer -> answer.body().path("status").asText().equals(status))
+        .body();
+  }
+}
