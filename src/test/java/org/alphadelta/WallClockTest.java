@@ -36,6 +36,7 @@ class WallClockTest {
   private static final Map<String, String> READERS =
       Map.ofEntries(
           Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),
+          Map.entry("org.alphadelta.actor.chain.PairMonitor", "the age of the newest block"),
           Map.entry(
               "org.alphadelta.actor.peer.PeerSettings",
               "which of a validator's addresses is newest"),

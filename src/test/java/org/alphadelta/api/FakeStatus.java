@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.chain.Activity;
+import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.actor.node.NodePhase;
@@ -96,6 +97,7 @@ final class FakeStatus {
         world.committee.size(),
         world.committee.tolerates(),
         false,
-        new Liveness(400, false, world.committee.size(), List.of()));
+        new Liveness(400, false, world.committee.size(), List.of()),
+        Freshness.of(Freshness.State.CURRENT));
   }
 }

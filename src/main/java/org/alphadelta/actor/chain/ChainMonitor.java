@@ -78,7 +78,12 @@ final class ChainMonitor {
       }
     }
     long idle = sample.millis() - advanced;
-    return new Liveness(idle, idle > LATE_AFTER * longest(0), sample.committee().size(), missing);
+    return new Liveness(idle, idle > overdueMillis(), sample.committee().size(), missing);
+  }
+
+  /** Returns the time without a block after which the chain counts as stalled. */
+  long overdueMillis() {
+    return LATE_AFTER * longest(0);
   }
 
   private long longest(int round) {

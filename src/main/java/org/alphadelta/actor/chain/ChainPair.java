@@ -95,7 +95,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       ChainLedger.View view,
       long round,
       Activity activity,
-      Liveness liveness)
+      Liveness liveness,
+      Freshness freshness)
       implements Notification {}
 
   /**
@@ -287,6 +288,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       driveConsensus(ChainKind.DELTA);
     }
     monitor.advanced(advanced.kind());
+    if (advanced.kind() == ChainKind.ALPHA
+        && views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {
+      progress(ChainKind.DELTA); // this block may have made Delta's first block due
+    }
     progress(advanced.kind());
     closeIfOver();
   }
@@ -344,7 +349,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                           view,
                           monitor.round(kind),
                           lifecycle().activity(kind),
-                          monitor.liveness(kind)));
+                          monitor.liveness(kind),
+                          monitor.freshness(view, lifecycle().awaited(kind))));
               reports.progress(kind, view, closed);
             });
   }

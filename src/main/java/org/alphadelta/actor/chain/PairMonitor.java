@@ -13,14 +13,15 @@ import org.alphadelta.ledger.ChainHead;
 import org.slf4j.Logger;
 
 /**
- * Tracks the consensus round and the liveness of an Alpha chain and its Delta chain. It logs a line
- * when a chain stalls, loses its quorum or resumes.
+ * Tracks the consensus round, liveness and freshness of an Alpha chain and its Delta chain. It logs
+ * a line when a chain stalls, loses its quorum or resumes.
  */
 final class PairMonitor {
   private final GenesisPairId pair;
   private final ChainEnvironment environment;
   private final Logger log;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Liveness> liveness = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
 
@@ -36,6 +37,24 @@ final class PairMonitor {
 
   Liveness liveness(ChainKind kind) {
     return liveness.getOrDefault(kind, Liveness.IDLE);
+  }
+
+  /**
+   * Returns whether this node's copy of a chain is up to date now.
+   *
+   * @param awaited the committee that should produce the next block; empty if no block is expected
+   */
+  Freshness freshness(ChainLedger.View view, Committee awaited) {
+    ChainHead head = view.head();
+    if (head.concluded()) {
+      return Freshness.of(Freshness.State.ENDED);
+    }
+    if (environment.self().filter(head::departed).isPresent()) {
+      return Freshness.of(Freshness.State.LEFT);
+    }
+    return awaited.isEmpty()
+        ? Freshness.of(Freshness.State.CURRENT) // Delta waits for Alpha's first blocks
+        : check(view).of(head.height(), environment.clock().millis() - head.timeMillis());
   }
 
   /**
@@ -60,11 +79,11 @@ final class PairMonitor {
   private void polled(Consensus.Progress progress, ChainLedger.View view, Committee awaited) {
     ChainKind kind = view.head().chain().kind();
     rounds.put(kind, progress.round());
+    check(view).sample(view.height());
     Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
     environment.self().ifPresent(heard::add);
     Liveness now =
-        monitors
-            .computeIfAbsent(kind, key -> monitor(view))
+        monitor(view)
             .take(
                 new ChainMonitor.Sample(
                     environment.monotonic().millis(),
@@ -84,6 +103,14 @@ final class PairMonitor {
 
   private ChainMonitor monitor(ChainLedger.View view) {
     ChainHead head = view.head();
-    return new ChainMonitor(environment.settings().timeouts(head.kind(), head.parameters()));
+    return monitors.computeIfAbsent(
+        head.kind(),
+        kind -> new ChainMonitor(environment.settings().timeouts(kind, head.parameters())));
+  }
+
+  private FreshnessCheck check(ChainLedger.View view) {
+    return checks.computeIfAbsent(
+        view.head().kind(),
+        kind -> new FreshnessCheck(monitor(view).overdueMillis(), view.height()));
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.chain.Activity;
+import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.core.Hash;
@@ -95,7 +96,8 @@ public record NodeStatus(
       int committeeSize,
       int tolerates,
       boolean concluded,
-      Liveness liveness) {}
+      Liveness liveness,
+      Freshness freshness) {}
 
   public record ConnectedPeer(
       PublicKey nodeKey,

@@ -170,7 +170,7 @@ final class StatusBoard {
         .orElse(NodePhase.RUNNING);
   }
 
-  private static ChainProgress progress(ChainPair.Advanced chain, Optional<PublicKey> self) {
+  private ChainProgress progress(ChainPair.Advanced chain, Optional<PublicKey> self) {
     Committee next = chain.view().head().committee();
     return new ChainProgress(
         chain.pair(),
@@ -185,7 +185,10 @@ final class StatusBoard {
         next.size(),
         next.tolerates(),
         chain.view().head().concluded(),
-        chain.liveness());
+        chain.liveness(),
+        self.isEmpty() && !setup.follow().follows()
+            ? chain.freshness().inArchive()
+            : chain.freshness());
   }
 
   private static ConnectedPeer peer(

@@ -3,6 +3,7 @@ package org.alphadelta.api.routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.NodeStatus.ChainProgress;
 import org.alphadelta.api.http.Answer;
@@ -27,6 +28,8 @@ final class Health {
                 ledger(status, ChainKind.DELTA),
                 progress(status, ChainKind.ALPHA),
                 progress(status, ChainKind.DELTA),
+                current(status, ChainKind.ALPHA),
+                current(status, ChainKind.DELTA),
                 upgrade(status),
                 new ConditionJson(
                     "journal", journalAnswered, journalAnswered ? "ok" : "no response")));
@@ -39,12 +42,28 @@ final class Health {
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
   }
 
+  /** Returns the chain from which the node answers. Earlier and later chains may be open too. */
+  private static Optional<ChainProgress> chain(NodeStatus status, ChainKind kind) {
+    return status.chains().stream()
+        .filter(c -> c.kind() == kind && status.pair().filter(c.pair()::equals).isPresent())
+        .findFirst();
+  }
+
   private static ConditionJson ledger(NodeStatus status, ChainKind kind) {
-    List<ChainProgress> open = status.chains().stream().filter(c -> c.kind() == kind).toList();
+    Optional<ChainProgress> open = chain(status, kind);
     return new ConditionJson(
         "ledger_" + kind.label(),
-        !open.isEmpty(),
-        open.isEmpty() ? "not open" : "open at height " + open.get(0).height());
+        open.isPresent(),
+        open.map(c -> "open at height " + c.height()).orElse("not open"));
+  }
+
+  private static ConditionJson current(NodeStatus status, ChainKind kind) {
+    Freshness freshness =
+        chain(status, kind)
+            .map(ChainProgress::freshness)
+            .orElse(Freshness.of(Freshness.State.EMPTY));
+    return new ConditionJson(
+        "current_" + kind.label(), freshness.isCurrent(), freshness.sentence());
   }
 
   /**
@@ -52,11 +71,7 @@ final class Health {
    * stalled. A chain that is idle because no block is due does not count as stalled.
    */
   private static ConditionJson progress(NodeStatus status, ChainKind kind) {
-    Optional<ChainProgress> stalled =
-        status.chains().stream()
-            .filter(c -> c.kind() == kind && status.pair().filter(c.pair()::equals).isPresent())
-            .filter(c -> c.liveness().stalled())
-            .findFirst();
+    Optional<ChainProgress> stalled = chain(status, kind).filter(c -> c.liveness().stalled());
     return new ConditionJson(
         "progress_" + kind.label(),
         stalled.isEmpty(),

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
@@ -31,11 +32,11 @@ class ChainMonitorTest {
     "3, 4001, false, 1",
     "3, 6001, true, 1",
     "2, 4000, false, 0",
-    "2, 4001, true, 2",
+    "2, 4001, false, 2",
+    "2, 6001, true, 2",
     "1, 6001, true, 3",
   })
-  void aChainStandsStillWithoutBlocksOrWithoutAQuorum(
-      int heard, long idle, boolean stalled, int missing) {
+  void aChainIsStalledWhenABlockIsOverdue(int heard, long idle, boolean stalled, int missing) {
     sample(1_000, 7, FOUR, 0, 4);
     Liveness liveness = sample(1_000 + idle, 7, FOUR, 0, heard);
     assertThat(liveness.stalled()).isEqualTo(stalled);
@@ -61,7 +62,7 @@ class ChainMonitorTest {
     assertThat(sample(7_000, 7, FOUR, 0, 2).sentence(NetworkId.DEVNET))
         .contains("no block for 7 s, 2 of 4", "(last seen 7 s ago)");
     assertThat(sample(7_500, 8, FOUR, 0, 3).stalled()).isFalse();
-    assertThat(sample(13_600, 8, FOUR, 0, 4).late()).isTrue();
+    assertThat(sample(13_600, 8, FOUR, 0, 4).stalled()).isTrue();
   }
 
   @Test
@@ -85,7 +86,27 @@ class ChainMonitorTest {
     assertThat(sample(5_000, 8, TWO, 0, 2).missing()).isEmpty();
     Liveness alone = sample(10_000, 9, TWO, 0, 1);
     assertThat(alone.missing()).hasSize(1);
-    assertThat(alone.stalled()).as("two validators tolerate no fault").isTrue();
+    assertThat(sample(16_001, 9, TWO, 0, 1).stalled()).isTrue();
+  }
+
+  @Test
+  void aNodeThatGetsBlocksButHearsNoValidatorReportsNoStall() {
+    for (int second = 0; second < 20; second++) {
+      Liveness liveness = sample(second * 1_000L, second, FOUR, 0, 0);
+      assertThat(liveness.stalled()).isFalse();
+      assertThat(liveness.isWorseThan(Liveness.IDLE)).isFalse();
+    }
+  }
+
+  @Test
+  void aWarningNamesFewOfManyMissingValidators() {
+    List<Liveness.Missing> missing =
+        IntStream.range(0, 99)
+            .mapToObj(i -> new Liveness.Missing(Actors.v(1 + i % 4), Optional.of((long) i)))
+            .toList();
+    assertThat(new Liveness(7_000, true, 100, missing).sentence(NetworkId.DEVNET))
+        .hasSizeLessThan(1_000)
+        .contains(String.valueOf(99 - Liveness.MAX_NAMED));
   }
 
   private Liveness sample(long millis, long height, Committee committee, int round, int heard) {

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.flood;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -12,8 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.NodeApi;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.core.chain.ChainKind;
@@ -177,26 +173,16 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
     return Duration.ofNanos(slowest).toMillis();
   }
 
-  /**
-   * Returns whether a node passes {@code /readyz}. A node counts only connected validators as
-   * online, so with simulated validators it always reports a missing quorum. Its progress
-   * conditions are then ignored; the block rate shows the progress instead.
-   */
-  private boolean isReady(int port) {
+  private static boolean isReady(int port) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout((int) TIMEOUT.toMillis());
       socket
           .getOutputStream()
           .write(
-              "GET /readyz?verbose=true HTTP/1.1\r\nHost: node\r\nConnection: close\r\n\r\n"
+              "GET /readyz HTTP/1.1\r\nHost: node\r\nConnection: close\r\n\r\n"
                   .getBytes(StandardCharsets.US_ASCII));
       String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (resources.simulated().isEmpty() || !response.contains("\"conditions\"")) {
-        return response.startsWith("HTTP/1.1 200");
-      }
-      JsonNode body = new JsonMapper().readTree(response.substring(response.indexOf("\r\n\r\n")));
-      return Json.read(body, NodeApi.ReadyJson.class).conditions().orElseThrow().stream()
-          .allMatch(condition -> condition.ok() || condition.name().startsWith("progress_"));
+      return response.startsWith("HTTP/1.1 200");
     } catch (IOException refused) {
       return false;
     }

@@ -1,0 +1,60 @@
+package org.alphadelta.actor.chain;
+
+/**
+ * Whether this node's copy of a chain is up to date. It depends only on certified blocks and on
+ * this node's clock, never on a height that a peer claims.
+ *
+ * @param ageMillis this node's clock minus the newest block's timestamp; 0 if it does not matter
+ */
+public record Freshness(State state, long ageMillis) {
+  public enum State {
+    /** The newest block is recent, or the chain may not produce its first block yet. */
+    CURRENT,
+    /** This node has no block, so nothing shows where the chain is. */
+    EMPTY,
+    /** The newest block is so old that the chain should have produced further blocks. */
+    OLD,
+    /** This node is applying earlier blocks in quick succession. */
+    CATCHING_UP,
+    /** The newest block's timestamp is in the future, and no block has arrived since the start. */
+    UNDATED,
+    /** This validator has left the chain in an upgrade, and the chain continues without it. */
+    LEFT,
+    /** An upgrade has ended the chain, and this node should move to its successor. */
+    ENDED,
+    /** An upgrade has ended the chain, and the operator has chosen to serve its history. */
+    ARCHIVED
+  }
+
+  public static Freshness of(State state) {
+    return new Freshness(state, 0);
+  }
+
+  public boolean isCurrent() {
+    return state == State.CURRENT || state == State.ARCHIVED;
+  }
+
+  /** Returns the freshness of the same chain on a node that does not follow upgrades. */
+  public Freshness inArchive() {
+    return state == State.ENDED ? of(State.ARCHIVED) : this;
+  }
+
+  /** Returns a description for the operator. */
+  public String sentence() {
+    long seconds = Math.abs(ageMillis) / 1000;
+    return switch (state) {
+      case CURRENT -> "ok";
+      case EMPTY -> "this node has no block yet";
+      case OLD ->
+          "the newest block is "
+              + seconds
+              + " s old: this node is behind, the chain is stalled, or this machine's clock is fast";
+      case CATCHING_UP -> "this node is catching up";
+      case UNDATED ->
+          "the newest block is dated " + seconds + " s in the future; waiting for a further block";
+      case LEFT -> "this validator has left the chain, which continues without it";
+      case ENDED -> "an upgrade has ended the chain, and this node does not run its successor yet";
+      case ARCHIVED -> "the chain has ended, and this node has its last block";
+    };
+  }
+}
