@@ -97,6 +97,12 @@ enum RemovedDefence {
 
   // State chunks
 
+  WORKING_CONNECTION_STAYS(
+      "actor.peer.ConnectionSlotsTest#aSecondMachineWithTheSameNodeKeyDoesNotEvictAWorkingConnection",
+      edit("actor.peer.ConnectionSlots", " && !isPreferred(older)", "")),
+  OLD_BLOCK_IS_NOT_READY(
+      "actor.chain.FreshnessCheckTest",
+      edit("actor.chain.FreshnessCheck", "ageMillis > overdueMillis + DELAY_MILLIS", "false")),
   CHUNK_HASH(
       "ledger.tree.StatePartitionerTest#aPartRefusesEveryOtherChunk",
       edit("ledger.tree.StatePart", "return node.hash().equals(hash)", "return true")),

@@ -17,6 +17,7 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.SignedEndpoint;
@@ -148,9 +149,22 @@ final class AddressBook {
             KnownEndpoint.first(gossiped, sender, nowMillis),
             (known, first) -> known.replacedBy(gossiped, sender, nowMillis));
         learned.add(gossiped);
+        forgetEarlierNode(gossiped.endpoint());
       }
     }
     return learned;
+  }
+
+  /**
+   * Forgets the node that answered at an address which a validator now advertises for another node.
+   * Otherwise the address would not be dialed while the earlier node is connected from elsewhere.
+   */
+  private void forgetEarlierNode(Endpoint endpoint) {
+    if (isPreferred(endpoint.validator())
+        && !settings.peers().containsKey(endpoint.address())
+        && !nodeAt.get(endpoint.address()).equals(Optional.of(endpoint.nodeKey()))) {
+      nodeAt.remove(endpoint.address());
+    }
   }
 
   boolean isPreferred(PublicKey validator) {

@@ -208,6 +208,14 @@ class AddressBookTest {
   }
 
   @Test
+  void anAddressThatHasPassedToAnotherValidatorIsDialedAgain() {
+    SignedEndpoint moved = endpoint(Actors.pair(1), 1, 1);
+    book.found(moved.endpoint().address(), key(77).publicKey());
+    learns(moved, "a", 0);
+    assertThat(book.nodeAt(moved.endpoint().address())).isEmpty();
+  }
+
+  @Test
   void remembersAFewUnadvertisedHostsPerMember() throws Exception {
     KnownHosts hosts = new KnownHosts(book, 0);
     PeerConnection member = from(1, 1, PeerClass.MEMBER);

@@ -12,6 +12,7 @@ import org.alphadelta.harness.Relay;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Scope;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class DroppedConnectionIT {
   }
 
   @Test
+  @Tag("full")
   void theDialerDialsAgainWhenNeitherSideIsTold() throws IOException {
     reconnects(dead -> {});
   }
