@@ -38,7 +38,8 @@ class LabelsTest {
         .containsExactly("open", "withdrawn", "rejected", "lapsed", "approved");
     assertThat(labels(GenesisSource.values())).containsExactly("import", "cache", "peers");
     assertThat(labels(Activity.values()))
-        .containsExactly("agreeing", "syncing", "closing", "stopped", "archived");
+        .containsExactly(
+            "agreeing", "below-watermark", "syncing", "closing", "stopped", "archived");
     assertThat(labels(NodePhase.values()))
         .containsExactly(
             "unknown", "fetching", "verified", "running", "switching", "blocked", "handed-over");

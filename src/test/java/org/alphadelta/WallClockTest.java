@@ -35,6 +35,8 @@ class WallClockTest {
   /** Who may look at the wall clock, each with what for. */
   private static final Map<String, String> READERS =
       Map.ofEntries(
+          Map.entry("org.alphadelta.actor.chain.BlockFetcher", "comparing clocks with the peers"),
+          Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),
           Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),
           Map.entry("org.alphadelta.actor.chain.PairMonitor", "the age of the newest block"),
           Map.entry(

@@ -74,8 +74,8 @@ public final class UpgradeProtocol {
   public record DeltaClosed(GenesisPairId source, long height, Hash block) implements Command {}
 
   /**
-   * Reports how far the local clock is ahead of the timestamp in a new Alpha block. Sent for each
-   * Alpha block that another validator proposed.
+   * Reports how far the local clock is ahead of the clocks of the other committee members. Sent at
+   * least once a second while members are connected.
    */
   public record ClockCompared(GenesisPairId source, long aheadMillis) implements Command {}
 

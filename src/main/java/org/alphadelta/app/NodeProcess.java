@@ -187,7 +187,7 @@ final class NodeProcess {
     try {
       open(system, peers);
     } catch (BindFailure e) {
-      return unopened(system, new Node.Stop(ExitCode.USAGE, String.valueOf(e.getMessage())));
+      return unopened(system, new Node.Stop(e.exitCode(), String.valueOf(e.getMessage())));
     } catch (CompletionException e) {
       return unopened(system, unopened(e));
     }

@@ -1,17 +1,15 @@
 package org.alphadelta.app;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.wire.ListenAddress;
 
 /**
  * Checks that the configured ports are free before the node changes any file. Each port is released
@@ -22,9 +20,7 @@ final class PortCheck {
 
   private PortCheck() {}
 
-  /**
-   * Throws a usage error that names the configuration key of the first port that cannot be bound.
-   */
+  /** Throws an error that names the configuration key of the first port that cannot be bound. */
   static void requireFree(NodeConfig config) {
     require(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port());
     require(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port());
@@ -46,10 +42,8 @@ final class PortCheck {
       }
       socket.bind(address);
     } catch (IOException e) {
-      throw OperatorError.usage(
-          lenientFormat(
-              "%s: cannot listen on %s (%s). Choose a free port and an address of this machine.",
-              key.key(), ListenAddress.text(host, port), e.getMessage()));
+      BindFailure failure = new BindFailure(host, port, e);
+      throw new OperatorError(failure.exitCode(), key.key() + ": " + failure.getMessage());
     }
   }
 }

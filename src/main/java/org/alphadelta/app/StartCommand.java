@@ -36,6 +36,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -76,7 +77,15 @@ final class StartCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    return archive ? serve() : start();
+    LateFiles.requireHome(new Home(home.path()));
+    HomeLayout layout = HomeFiles.layout(home.existing());
+    LateFiles.awaitUnlocked(layout, shell()::say);
+    try {
+      return archive ? serve() : start();
+    } catch (StoreDamage damage) {
+      Optional<OperatorError> unmounted = LateFiles.explain(damage, layout);
+      throw unmounted.isPresent() ? unmounted.get() : damage;
+    }
   }
 
   private int start() throws IOException, ConfigException, KeyFileException {
@@ -85,6 +94,7 @@ final class StartCommand extends AdnCommand {
     NodeConfig config = HomeFiles.config(existing, context);
     Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, layout);
     requireBuild(config, handedOver);
+    LateFiles.requireSecrets(config);
     if (config.clustered() && handedOver.filter(takeover(layout)::isDue).isPresent()) {
       leaveCluster(config);
     }
@@ -103,6 +113,7 @@ final class StartCommand extends AdnCommand {
             config, handedOver.map(pair -> takeover(layout).pins(pinned, pair)).orElse(pinned));
       }
       requireOnlyMachine(layout);
+      LateFiles.requireChains(layout);
       List<String> recovered = check(layout);
       HomeFiles.requireBuildRuns(
           handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)),

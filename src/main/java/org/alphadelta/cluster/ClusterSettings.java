@@ -14,6 +14,7 @@ import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.Settings;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.wire.ListenAddress;
 
@@ -132,9 +133,10 @@ public record ClusterSettings(
     try {
       return InetAddress.getByName(host);
     } catch (UnknownHostException e) {
-      throw OperatorError.usage(
+      throw new OperatorError(
+          ExitCode.NOT_READY,
           lenientFormat(
-              "%s: cannot resolve %s. Use an address of this machine.",
+              "%s: cannot resolve %s. If this persists, use an address of this machine.",
               ClusterKeys.HOST.key(), host));
     }
   }

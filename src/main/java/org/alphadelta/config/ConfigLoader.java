@@ -168,6 +168,9 @@ public final class ConfigLoader {
     known.forEach(setting -> keys.put(setting.variable(), setting.key()));
     for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
       String name = variable.getKey();
+      if (ServiceLinks.isInjected(name, variable.getValue())) {
+        continue;
+      }
       String key = keys.get(name);
       if (key != null) {
         raw.put(

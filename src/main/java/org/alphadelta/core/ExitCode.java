@@ -40,6 +40,12 @@ public final class ExitCode {
   /** The disk is full. Free some space, then start the node again. */
   public static final int NO_ROOM = 12;
 
+  /**
+   * An address, a port or a file that the node needs is not available yet. A later start may
+   * succeed.
+   */
+  public static final int NOT_READY = 13;
+
   /** The node has finished an upgrade to mainnet. Start the mainnet build to continue. */
   public static final int OTHER_BUILD = 20;
 

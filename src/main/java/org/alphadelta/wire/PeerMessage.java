@@ -113,7 +113,7 @@ public sealed interface PeerMessage extends WireMessage
    * Announces the height and hash of the sender's latest committed block, without proof. At height
    * 0, {@code head} is the genesis hash.
    */
-  record ChainStatus(ChainKind chain, long height, Hash head) implements OfChain {
+  record ChainStatus(ChainKind chain, long height, Hash head, long clockMillis) implements OfChain {
     public static final Codec<ChainStatus> CODEC =
         Codec.of(
             "chain status",
@@ -121,10 +121,17 @@ public sealed interface PeerMessage extends WireMessage
             Field.of(1, "chain", ChainKind.TYPE, ChainStatus::chain),
             Field.of(2, "height", FieldType.UINT64, ChainStatus::height),
             Field.of(3, "head", FieldType.HASH, ChainStatus::head),
+            Field.of(4, "clock_millis", FieldType.UINT64, ChainStatus::clockMillis),
             ChainStatus::new);
 
     public ChainStatus {
       Bounds.require(height >= 0, "a height", height);
+      Bounds.require(clockMillis >= 0, "a time", clockMillis);
+    }
+
+    /** Creates a status without the sender's wall clock ({@code clockMillis}, Unix time). */
+    public ChainStatus(ChainKind chain, long height, Hash head) {
+      this(chain, height, head, 0);
     }
   }
 

@@ -48,6 +48,7 @@ class BadInputIT {
   private static final int NO = 3;
   private static final int SAFETY_STOP = 10;
   private static final int WRONG_BUILD = 11;
+  private static final int NOT_READY = 13;
 
   @TempDir private static Path directory;
   private static Optional<SoleValidator> founded = Optional.empty();
@@ -193,11 +194,43 @@ class BadInputIT {
     add(home, key + " = " + taken);
     refuses(
         home,
-        USAGE,
+        NOT_READY,
         List.of(key + "|127.0.0.1:" + taken + "|Address already in use"),
         "start",
         "--home",
         home.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"adn.p2p.host", "adn.rest.host"})
+  void anAddressThatHasNotAppearedYetAllowsARestart(String key) throws IOException {
+    Path home = home(key);
+    add(home, key + " = 192.0.2.77");
+    refuses(home, NOT_READY, List.of("192.0.2.77"), "start", "--home", home.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"keys/passphrase", "keys/validator.key", "keys", "config", "''"})
+  void aSecretOrHomeThatIsNotMountedYetAllowsARestart(String name) {
+    Path home = home("late-" + name.replace('/', '-'));
+    Directories.delete(home.resolve(name));
+    says(Adn.run("start", "--home", home.toString()), NOT_READY, List.of(home.toString()));
+  }
+
+  @Test
+  void aDataVolumeThatIsNotMountedYetAllowsARestart() throws IOException {
+    Path home = SoleValidator.used(directory.resolve("late-volume")).home();
+    for (String name : List.of("signing", "chains", "journal")) {
+      Path folder = home.resolve(name);
+      Path volume = Files.move(folder, directory.resolve("volume"));
+      Files.createDirectory(folder);
+      refuses(home, NOT_READY, List.of(folder.toString()), "start", "--home", home.toString());
+      Files.delete(folder);
+      Files.createSymbolicLink(folder, directory.resolve("unmounted"));
+      says(Adn.run("start", "--home", home.toString()), NOT_READY, List.of(folder.toString()));
+      Files.delete(folder);
+      Files.move(volume, folder);
+    }
   }
 
   @Test

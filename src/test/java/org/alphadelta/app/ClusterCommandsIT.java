@@ -435,7 +435,7 @@ class ClusterCommandsIT extends OnPostgres {
     init(home, "m1");
     Path key = home.resolve("keys").resolve("cluster.key");
     Files.delete(key);
-    isUsageError(at(home, "start"), "cluster.key is missing");
+    assertThat(at(home, "start").exitCode()).isEqualTo(ExitCode.NOT_READY);
     assertThat(init(home, "m2").exitCode()).as("makes no second key").isEqualTo(ExitCode.USAGE);
     Files.copy(key.resolveSibling("node.key"), key);
     isUsageError(at(home, "start"), "the other machines use");

@@ -187,10 +187,13 @@ class SignStateIT {
           chain,
           "--height",
           String.valueOf(FAR),
+          "--unchecked",
           "--yes");
     }
     node = start(first);
     reaches(node, height(other));
+    assertThat(json(ask(node, "/v1/node/status")).at("/chains/0/activity").asText())
+        .isEqualTo("below-watermark");
     stop(node);
     assertThat(watermarks(first))
         .as("it syncs and signs nothing")

@@ -55,6 +55,7 @@ class CatchUpIT {
                 kind.label(),
                 "--height",
                 NEVER_SIGNED,
+                "--unchecked",
                 "--yes"));
       }
       network.start(lost);

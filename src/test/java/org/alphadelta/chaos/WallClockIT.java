@@ -26,6 +26,7 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.SettableClock;
 import org.alphadelta.harness.Waiting;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,40 @@ class WallClockIT {
       assertThat(offset(odd)).isLessThan(ABOUT.negated());
       goesOn(all);
     }
+  }
+
+  @Test
+  @Tag("full")
+  void afterAllClocksWereADayAheadOnlyAClockThatIsStillWrongIsReported() throws IOException {
+    Optional<SettableClock> settable = SettableClock.at(directory.resolve("clock"));
+    assumeTrue(settable.isPresent(), "faketime is not installed");
+    SettableClock clock = settable.orElseThrow();
+    SettableClock shared = SettableClock.at(directory.resolve("shared")).orElseThrow();
+    try (LiveNetwork network = LiveNetwork.found(directory.resolve("homes"), 4, TIMING)) {
+      List<LiveMember> all = network.members();
+      LiveMember odd = all.getLast();
+      all.subList(0, 3).forEach(member -> network.start(member, shared.environment()));
+      network.start(odd, clock.environment());
+      await("both chains", () -> all.stream().allMatch(m -> m.height(ChainKind.DELTA) >= 1));
+      ProposedUpgrade.submit(network, TIMING).approve(List.of(odd));
+
+      for (Duration ahead : List.of(Duration.ofDays(1), Duration.ZERO)) {
+        List.of(shared, clock).forEach(one -> one.set(ahead));
+        await("all clocks", () -> all.stream().allMatch(m -> isAbout(ahead, offset(m))));
+        advances(odd);
+      }
+      preflight(odd, "preflighted");
+
+      clock.set(HOUR.negated());
+      await("a clock that is behind", () -> isAbout(HOUR.negated(), offset(odd)));
+      advances(odd);
+      preflight(odd, "blocked");
+    }
+  }
+
+  private static void advances(LiveMember member) {
+    long from = member.height(ChainKind.ALPHA);
+    await("new blocks", () -> member.height(ChainKind.ALPHA) >= from + 2 * HEIGHTS);
   }
 
   /** The preflight checks the clock long before the activation height. */

@@ -1,6 +1,7 @@
 package org.alphadelta.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Files;
@@ -217,6 +218,46 @@ class ConfigLoaderTest {
             List.of());
 
     assertThat(config.network()).isEqualTo(NetworkId.TESTNET);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ADN_PORT, tcp://10.0.0.7:4130",
+    "ADN_SERVICE_HOST, 10.0.0.7",
+    "ADN_SERVICE_PORT_P2P, 4130",
+    "ADN_REST_SERVICE_PORT, 80",
+    "ADN_PORT_26656_TCP, tcp://10.0.0.7:26656",
+    "ADN_PORT_26656_TCP_ADDR, 10.0.0.7",
+    "ADN_0_PORT_53_UDP_PROTO, udp",
+    "ADN_PORT_4130_TCP_PORT_END, 4131",
+    "ADN_P2P_PORT, tcp://10.0.0.7:9",
+    "ADN_REST_PORT, tcp://[fd00::7]:80",
+    "ADN_LOG_PORT, udp://10.0.0.7:514",
+    "ADN_NAME, /web/adn",
+    "ADN_CLUSTER_DATABASE_NAME, /web/adn-cluster-database",
+    "ADN_ENV_ADN_NETWORK, mainnet"
+  })
+  void ignoresWhatKubernetesAndDockerInject(String name, String value) throws Exception {
+    write("adn.network = testnet");
+
+    NodeConfig config = ConfigLoader.load(home, Map.of(), Map.of(name, value), List.of());
+
+    assertThat(config.p2p().port()).isEqualTo(4130);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ADN_PORT, 4130", "ADN_P2P_PROT, 4130", "ADN_P2P_PORT, tcp", "ADN_NAME, node1"})
+  void stillCatchesAMistypedVariable(String name, String value) {
+    Map<String, String> environment = Map.of(name, value, "ADN_SERVICE_HOST", "10.0.0.7");
+
+    assertThatThrownBy(
+            () -> {
+              write("adn.network = testnet");
+              ConfigLoader.load(home, Map.of(), environment, List.of());
+            })
+        .isInstanceOfSatisfying(
+            ConfigException.class,
+            e -> assertThat(e.lines()).singleElement().asString().contains(name));
   }
 
   @Test

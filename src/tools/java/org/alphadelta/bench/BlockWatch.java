@@ -35,7 +35,7 @@ final class BlockWatch implements AutoCloseable {
    * reader} in order.
    */
   void next(GenesisPairId pair, Consumer<Block> reader) throws IOException {
-    if (peer.next() instanceof ChainStatus(ChainKind kind, long newest, var hash)
+    if (peer.next() instanceof ChainStatus(ChainKind kind, long newest, var hash, var clock)
         && kind == ChainKind.ALPHA) {
       while (height < newest) {
         height++;

@@ -353,11 +353,8 @@ class ChainSwapTest {
     life.progress("preflighted");
   }
 
-  /** Reports enough blocks with this clock difference to replace all earlier samples. */
   private void clock(Duration ahead) {
-    for (int block = 0; block < ClockComparison.LEAST; block++) {
-      life.swap.tell(new ClockCompared(WORLD.sourceId(), ahead.toMillis()));
-    }
+    life.swap.tell(new ClockCompared(WORLD.sourceId(), ahead.toMillis()));
   }
 
   @Test

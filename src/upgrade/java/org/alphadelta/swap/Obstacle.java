@@ -20,6 +20,7 @@ import org.alphadelta.core.codec.Numbered;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisDifference;
 import org.alphadelta.genesis.HeapShortage;
+import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.swap.ChainSwapEvent.Blocked;
 
@@ -203,6 +204,23 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
                 "build",
                 "a build that cannot run the target",
                 "a build for " + target.network() + " to be started on this home"));
+  }
+
+  /**
+   * Returns an obstacle if this machine's clock is so far off that this validator and the others
+   * would reject each other's blocks.
+   */
+  static Optional<Obstacle> ofClock(long aheadMillis) {
+    if (Math.abs(aheadMillis) <= BlockExecutor.MAX_DRIFT_MILLIS) {
+      return Optional.empty();
+    }
+    // The text omits the exact difference, or every check would journal a new obstacle.
+    return Optional.of(
+        of(
+            Kind.CLOCK_WRONG,
+            "clock of this machine",
+            "a time " + (aheadMillis < 0 ? "behind" : "ahead of") + " other validators",
+            "at most " + BlockExecutor.MAX_DRIFT_MILLIS + " ms from them"));
   }
 
   /**

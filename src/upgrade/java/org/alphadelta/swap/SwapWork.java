@@ -78,7 +78,7 @@ final class SwapWork {
    */
   private final Set<Hash> checked = new TreeSet<>();
 
-  private final ClockComparison clocks = new ClockComparison();
+  private long clockAheadMillis;
   private final MonotonicClock clock = MonotonicClock.system();
   private Duration lastPreflight = Duration.ZERO;
   private Occasion occasion = Occasion.TIME;
@@ -228,7 +228,7 @@ final class SwapWork {
       case DeltaClosed c ->
           Optional.of(new SwapCommand.CloseSource(c.source(), c.height(), c.block()));
       case ClockCompared c -> {
-        clocks.add(c.aheadMillis());
+        clockAheadMillis = c.aheadMillis();
         yield Optional.empty();
       }
       case Retry c -> {
@@ -319,7 +319,7 @@ final class SwapWork {
   private RebuiltPair preflight(GenesisPairId source, Proposal proposal) {
     return Obstacle.ofBuilds(
             runs, Launcher.ofProcess(), UpgradeCertificates.successor(proposal.terms()))
-        .or(clocks::obstacle)
+        .or(() -> Obstacle.ofClock(clockAheadMillis))
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> files.preflight(source, proposal.terms(), HEAP_BYTES));
   }

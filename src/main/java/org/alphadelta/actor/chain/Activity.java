@@ -9,6 +9,11 @@ import org.alphadelta.core.Labeled;
 public enum Activity implements Labeled {
   /** The validator takes part in consensus on the next height. */
   AGREEING,
+  /**
+   * The validator is in the next committee, but signs nothing until the chain has passed the
+   * watermark that its operator has raised.
+   */
+  BELOW_WATERMARK,
   /** The node only follows the chain, because it is not in the next committee. */
   SYNCING,
   /**

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,10 @@ import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -66,6 +69,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private final SignatureVerifier verifier;
   private final MonotonicClock clock;
+  private final InstantSource wallClock;
+  private final Optional<PublicKey> self;
+  private final MemberClocks memberClocks = new MemberClocks();
   private final ActorRef<ChainLedger.Command> ledger;
   private final ActorRef<Consensus.EvidenceFound> evidence;
   private final ActorRef<ChainLedger.Taken> taken;
@@ -105,6 +111,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     context.setLoggerName(BlockFetcher.class);
     this.verifier = environment.node().verifier();
     this.clock = environment.monotonic();
+    this.self = environment.self();
+    this.wallClock = environment.clock();
     this.head = head;
     this.announcedMillis = clock.millis();
     this.lacking = new RateLimitedLog(clock);
@@ -147,7 +155,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         sync.joined(connection);
         connection.send(status());
       }
-      case PeerConnection.Closed closed -> sync.left(connection);
+      case PeerConnection.Closed closed -> {
+        sync.left(connection);
+        connection.validator().ifPresent(memberClocks::left);
+      }
       case PeerConnection.Received received -> {
         received(connection, received.message());
         received.done();
@@ -163,6 +174,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     announcedMillis = clock.millis();
     unannounced = false;
     PeerConnection.broadcast(to, status());
+    memberClocks
+        .aheadMillis(head.committee())
+        .ifPresent(ahead -> ledger.tell(new ChainLedger.ClockCompared(ahead)));
   }
 
   /**
@@ -185,12 +199,23 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private PeerMessage status() {
-    return new PeerMessage.ChainStatus(head.kind(), head.height(), head.hash());
+    return new PeerMessage.ChainStatus(
+        head.kind(), head.height(), head.hash(), Math.max(0, wallClock.millis()));
+  }
+
+  private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
+    if (head.kind() == ChainKind.ALPHA
+        && status.clockMillis() > 0
+        && head.committee().contains(validator)
+        && !self.equals(Optional.of(validator))) {
+      memberClocks.announced(validator, wallClock.millis() - status.clockMillis());
+    }
   }
 
   private void received(PeerConnection connection, PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus status) {
       sync.claimed(connection, status.height());
+      connection.validator().ifPresent(validator -> compareClock(validator, status));
       connection
           .validator()
           .ifPresent(member -> heights.heard(head.chain(), member, status.height()));

@@ -110,8 +110,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    */
   record Postponed(ChainKind kind, CertifiedBlock decided) implements Notification {}
 
-  /** Reports how far the local clock is ahead of the timestamp of another validator's block. */
-  record ClockCompared(long aheadMillis) implements Notification {}
+  /** The estimate of {@link MemberClocks}. The ledger passes it on from {@link BlockFetcher}. */
+  record ClockCompared(long aheadMillis) implements Command, Notification {}
 
   /** The committee has certified a block that this node finds invalid. The node must stop. */
   record Contradicted(ChainKind kind, String reason) implements Notification {}
@@ -194,6 +194,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
         replyTo.tell(new Taken(head));
       }
       case AlphaAdvanced advanced -> validateHeld();
+      case ClockCompared compared -> pair.tell(compared);
       case RetryDue due -> validateHeld();
     }
     return this;
@@ -264,7 +265,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
     Optional<LedgerStep.Applied> known = executor.known(head, decided.certificate());
     if (known.isPresent()) {
-      compareClock(known.get().block().block());
       advance(known.get(), List.of());
       return;
     }
@@ -273,23 +273,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
           contradicted("a decided block is malformed: " + malformed.rejection().sentence());
       case Decoded.Ok<Block> ok -> {
         CertifiedBlock block = new CertifiedBlock(ok.value(), decided.certificate());
-        compareClock(block.block());
         take(block);
         if (head.height() < block.block().height()) {
           pair.tell(new Postponed(kind(), block));
         }
       }
-    }
-  }
-
-  /**
-   * Reports how far the local clock is ahead of the timestamp of a newly decided Alpha block that
-   * another validator proposed. Blocks fetched through sync are not compared, because their
-   * timestamps are old.
-   */
-  private void compareClock(Block block) {
-    if (kind() == ChainKind.ALPHA && !self.equals(Optional.of(block.header().proposer()))) {
-      pair.tell(new ClockCompared(clock.millis() - block.header().timeMillis()));
     }
   }
 

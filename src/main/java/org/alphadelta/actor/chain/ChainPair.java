@@ -88,13 +88,18 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     GenesisPairId pair();
   }
 
-  /** The status of a chain. Sent when the chain opens, after every block and once a second. */
+  /**
+   * The status of a chain. Sent when the chain opens, after every block and once a second.
+   *
+   * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
+   */
   public record Advanced(
       GenesisPairId pair,
       ChainKind kind,
       ChainLedger.View view,
       long round,
       Activity activity,
+      long withheldHeight,
       Liveness liveness,
       Freshness freshness)
       implements Notification {}
@@ -124,6 +129,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final Set<ChainKind> marked = EnumSet.noneOf(ChainKind.class);
   private final ChainViews views = new ChainViews();
   private final PairMonitor monitor;
+  private final RaisedWatermarks watermarks;
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
   private Optional<LoadingChain> delta = Optional.empty();
@@ -147,6 +153,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.pair = pair;
     this.environment = environment;
     this.links = links;
+    this.watermarks = RaisedWatermarks.read(environment.node().home(), environment.self());
     this.monitor = new PairMonitor(pair.id(), environment, context.getLog());
     this.reports =
         new PairReports(
@@ -348,7 +355,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                           kind,
                           view,
                           monitor.round(kind),
-                          lifecycle().activity(kind),
+                          watermarks.activity(lifecycle().activity(kind), view.head()),
+                          watermarks.withheldHeight(view.head().chain()),
                           monitor.liveness(kind),
                           monitor.freshness(view, lifecycle().awaited(kind))));
               reports.progress(kind, view, closed);

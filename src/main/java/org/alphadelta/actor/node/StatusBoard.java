@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.genesis.GenesisFetcher;
@@ -262,6 +263,14 @@ final class StatusBoard {
     current.map(foreseen::get).ifPresent(warnings::addAll);
     current.map(this::hopeless).ifPresent(warnings::addAll);
     for (ChainPair.Advanced chain : chains.values()) {
+      if (chain.activity() == Activity.BELOW_WATERMARK) {
+        warnings.add(
+            "this validator signs nothing on "
+                + chain.kind()
+                + " until the other validators have made block "
+                + chain.withheldHeight()
+                + ", because its watermark was raised; see docs/damage.md");
+      }
       if (chain.liveness().stalled()) {
         warnings.add(chain.liveness().warning(chain.pair(), chain.kind(), chain.view().height()));
       }

@@ -8,6 +8,7 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -81,6 +82,9 @@ final class SigningReport {
    * "every round". It occurs when an operator has forbidden signing for a whole height.
    */
   static String position(Position position) {
+    if (position.step() == SigningStep.NONE && position.height() > 0) {
+      return "the start of height " + position.height();
+    }
     return position.round() == Integer.MAX_VALUE
         ? "height " + position.height() + ", every round"
         : "height " + position.height() + ", round " + position.round() + ", " + position.step();

@@ -114,7 +114,10 @@ final class MessageValidator {
     }
     if (mine) {
       signer.orElseThrow().compare(new OwnMessage.OfVote(signed));
-      return;
+      // A vote from before a lost disk cannot be signed again, but a quorum may need it.
+      if (!signer.orElseThrow().isRaisedWithin(height.number)) {
+        return;
+      }
     }
     height.accuse(vote);
     writer.append(new LogEntry.VoteReceived(signed));

@@ -28,6 +28,9 @@ public final class MessageSigner {
   private Optional<SignRecord> record = Optional.empty();
   private boolean signed;
 
+  /** Whether the operator had put the watermark at the start of a height when this node started. */
+  private boolean resumes;
+
   /** The result of a signing request. */
   public sealed interface Outcome {
     record Signed(OwnMessage message) implements Outcome {}
@@ -60,6 +63,7 @@ public final class MessageSigner {
   SignRecord open() throws IOException, SafetyViolation {
     if (record.isEmpty()) {
       record = state.load();
+      resumes = record.filter(SignRecord::isAtStartOfHeight).isPresent();
     }
     SignRecord found =
         record.orElseThrow(
@@ -91,6 +95,17 @@ public final class MessageSigner {
 
   public boolean mayEverSign(long height) throws IOException, SafetyViolation {
     return !open().isPastMark(height);
+  }
+
+  /**
+   * Returns whether the watermark was raised to a position inside this height, and nothing has been
+   * signed since. The key's earlier votes at that height are then known only to its peers.
+   */
+  public boolean isRaisedWithin(long height) throws IOException, SafetyViolation {
+    SignRecord here = open();
+    return here.isRaised()
+        && here.watermark().height() == height
+        && here.watermark().round() != Integer.MAX_VALUE;
   }
 
   public Outcome sign(BlockProposal proposal) throws IOException, SafetyViolation {
@@ -125,11 +140,19 @@ public final class MessageSigner {
   /**
    * Checks that a message received from the network with a valid signature of this validator's key
    * could have been signed by this node. If not, another process uses the key or the disk has lost
-   * data (consensus rule 25).
+   * data (consensus rule 25). If the operator has declared that loss by putting the watermark at
+   * the start of the message's height, the message raises the watermark instead, until this node
+   * first signs.
    *
    * @throws SafetyViolation if the message contradicts the stored record of the last signature
    */
   public void compare(OwnMessage seen) throws IOException, SafetyViolation {
+    SignRecord here = open();
+    if (resumes && isRaisedWithin(seen.position().height()) && here.contradicts(seen)) {
+      SignRecord raised = here.raisedTo(seen.position());
+      state.store(raised);
+      record = Optional.of(raised);
+    }
     if (open().contradicts(seen)) {
       throw new SafetyViolation(
           "received a valid signature of this validator's key at height/round/step "

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusRejections;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -86,6 +87,11 @@ public record SignRecord(
    */
   public boolean isRaised() {
     return last.isEmpty() && !watermark.equals(Position.NONE);
+  }
+
+  /** Returns whether the operator has put the watermark before the first message of a height. */
+  boolean isAtStartOfHeight() {
+    return isRaised() && watermark.step() == SigningStep.NONE;
   }
 
   /** Decides whether a message may be signed. The signature inside {@code wanted} is ignored. */

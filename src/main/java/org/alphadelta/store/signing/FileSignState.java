@@ -56,7 +56,12 @@ public final class FileSignState implements SignState {
    * yet. Loading and storing never create the file.
    */
   public void create() throws IOException {
-    Bytes first = SignRecord.fresh(chain, key).canonical();
+    create(SignRecord.fresh(chain, key));
+  }
+
+  /** Creates the file with its first record, so that no crash can leave a lower watermark. */
+  public void create(SignRecord record) throws IOException {
+    Bytes first = record.canonical();
     slots = Optional.of(use.guarded(() -> SlotFile.create(disk, path, SLOT_BYTES, first)));
   }
 

@@ -188,8 +188,8 @@ public final class SigningCheck {
           end.offset(),
           lenientFormat(
               "the block store ends at height %s, but consensus had already started height %s;"
-                  + " move this chain's directory away and run 'adn signer watermark raise' above"
-                  + " that height, so that the node fetches the blocks again",
+                  + " move this chain's directory away and run 'adn signer watermark raise',"
+                  + " so that the node fetches the blocks again",
               stored, begun));
     }
   }
@@ -313,6 +313,6 @@ public final class SigningCheck {
         0,
         "the consensus log is missing or empty, although this validator signed at "
             + record.watermark()
-            + "; to continue without it, run 'adn signer watermark raise' above that height");
+            + "; to continue without it, run 'adn signer watermark raise'");
   }
 }

@@ -13,6 +13,8 @@ import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.Peer;
+import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -109,8 +111,32 @@ class BlockFetcherTest extends ActorSystemTest {
     for (int i = 0; i < 2; i++) {
       nanos.addAndGet(Duration.ofSeconds(1).toNanos());
       life.time.timePasses(Duration.ofSeconds(1));
-      assertThat(peer.hears(ChainStatus.class)).isEqualTo(first);
+      assertThat(peer.hears(ChainStatus.class).head()).isEqualTo(first.head());
     }
+  }
+
+  @Test
+  void comparesItsClockWithTheClocksThatMembersAnnounce() {
+    long hour = Duration.ofHours(1).toMillis();
+    long before = System.currentTimeMillis();
+    assertThat(peer("peer", 0).hears(ChainStatus.class).clockMillis())
+        .isGreaterThanOrEqualTo(before);
+    TestProbe<Peer.Command> members = life.probe();
+    for (int member = 1; member <= 2; member++) {
+      fetcher.tell(
+          new BlockFetcher.Event(
+              new PeerConnection.Received(
+                  FakePeer.ofMember(members.getRef(), member, PAIR),
+                  new ChainStatus(ChainKind.ALPHA, 0, chains.alpha.hash(), before - hour),
+                  0)));
+    }
+    pair.expectMessageClass(ChainLedger.Advanced.class);
+
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    life.time.timePasses(Duration.ofSeconds(1));
+
+    assertThat(pair.expectMessageClass(ChainLedger.ClockCompared.class).aheadMillis())
+        .isBetween(hour, hour + ActorSystemRun.PATIENCE.toMillis());
   }
 
   @Test

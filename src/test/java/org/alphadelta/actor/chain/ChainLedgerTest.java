@@ -107,9 +107,6 @@ class ChainLedgerTest extends ActorSystemTest {
 
   private void advanced() {
     ChainLedger.Notification next = pair.receiveMessage();
-    if (next instanceof ChainLedger.ClockCompared) {
-      next = pair.receiveMessage();
-    }
     ChainLedger.Advanced advanced = (ChainLedger.Advanced) next;
     head = advanced.view().head();
     mempool.tell(new Mempool.Advanced(head.state(), advanced.next(), advanced.included()));
@@ -164,18 +161,6 @@ class ChainLedgerTest extends ActorSystemTest {
     }
     assertThat(store.height()).isEqualTo(3);
     assertThat(checked).hasSize(60).allSatisfy((question, times) -> assertThat(times).isOne());
-  }
-
-  @Test
-  void itsClockIsComparedWithTheTimesOfOtherProposersOnly() {
-    long behind = Duration.ofMinutes(1).toMillis();
-    Block foreign = foreignBlock(System.currentTimeMillis() - behind, List.of());
-    ledger.tell(decided(new ChainLedger.Built(1, 0, foreign.hash(), foreign.canonical())));
-    assertThat(pair.expectMessageClass(ChainLedger.ClockCompared.class).aheadMillis())
-        .isBetween(behind, behind + ActorSystemRun.PATIENCE.toMillis());
-    advanced();
-    ledger.tell(decided(build()));
-    pair.expectMessageClass(ChainLedger.Advanced.class);
   }
 
   private FakePeer peer(String name) {

@@ -105,7 +105,8 @@ class SignerCommandTest {
   }
 
   private Cli.Outcome raise(String options, Object... values) {
-    Stream<String> command = Stream.of(Typed.words("signer watermark raise --home %s", home));
+    Stream<String> command =
+        Stream.of(Typed.words("signer watermark raise --unchecked --home %s", home));
     return cli.run(Stream.concat(command, Stream.of(Typed.words(options, values))).toArray());
   }
 
@@ -158,7 +159,7 @@ class SignerCommandTest {
   @Test
   void aRaisedHeightIsNeverSignedInAnyRound() throws Exception {
     Cli.Outcome raised = raise("--chain alpha --height 20 --yes -o json").exitsWith(0);
-    assertThat(raised.json().path("watermark").path("height").asText()).isEqualTo("20");
+    assertThat(raised.json().at("/sign_states/0/watermark/height").asText()).isEqualTo("20");
     assertThat(maySign(ALPHA, 20, 900, VoteType.PRECOMMIT)).isFalse();
     assertThat(maySign(ALPHA, 12, 1, VoteType.PREVOTE)).isFalse();
     assertThat(maySign(ALPHA, 21, 0, VoteType.PREVOTE)).isTrue();
@@ -184,6 +185,14 @@ class SignerCommandTest {
         .singleElement()
         .asString()
         .contains(ALPHA.toString(), "height 12, round 1, prevote");
+    assertThat(signing()).isEqualTo(before);
+  }
+
+  @Test
+  void yesAloneDoesNotSetAHeightThatNobodyHasChecked() {
+    Map<String, Hash> before = signing();
+    cli.type("signer watermark raise --home %s --chain alpha --height 33 --yes", home)
+        .exitsWith(ExitCode.USAGE);
     assertThat(signing()).isEqualTo(before);
   }
 

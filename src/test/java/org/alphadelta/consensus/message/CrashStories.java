@@ -6,6 +6,7 @@ import static org.alphadelta.consensus.engine.EngineStage.BODY_B;
 import static org.alphadelta.consensus.engine.Said.answer;
 import static org.alphadelta.consensus.engine.Said.decisions;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -208,6 +209,50 @@ public class CrashStories {
     assertThat(stage.votesSaid()).extracting(Vote::round).containsExactly(1);
     stage.restart().start(1).doesNotStop();
     stage.powerLoss().ready().doesNotStop();
+  }
+
+  /** Returns one of two validators whose disk was lost, and whose operator resumes at height 1. */
+  private static EngineStage resumed(int self) {
+    EngineStage stage = new EngineStage(2, self);
+    SignRecord fresh = SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(self));
+    return stage
+        .withRecord(Optional.of(fresh.raisedTo(new Position(1, 0, SigningStep.NONE))))
+        .start(1);
+  }
+
+  @Test
+  void rule25_afterALostDiskTheVotesThatAPeerShowsCountAndAreNotSignedAgain() {
+    EngineStage stage = resumed(1);
+    SignedVote own = stage.vote(VoteType.PREVOTE, 1, 0, NIL, 1);
+    stage.answers(1, 0, List.of(own, stage.vote(VoteType.PREVOTE, 1, 0, NIL, 0))).doesNotStop();
+    assertThat(stage.record().watermark()).isEqualTo(new Position(1, 0, SigningStep.PREVOTE));
+    assertThat(stage.hearsProposal(0, BODY_A).votesSaid())
+        .extracting(Vote::type, Vote::value)
+        .containsExactly(tuple(VoteType.PRECOMMIT, NIL));
+    stage.powerLoss().start(1).doesNotStop();
+  }
+
+  @Test
+  void rule25_afterALostDiskAProposerWhoseBlockIsGoneStillEndsTheRound() {
+    EngineStage stage = resumed(0);
+    SignedVote own = stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 0);
+    stage.answers(1, 1, List.of(own, stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 1)));
+    assertThat(stage.doesNotStop().effects())
+        .filteredOn(Effect.Schedule.class::isInstance)
+        .extracting(effect -> ((Effect.Schedule) effect).timeout())
+        .contains(new Timeout(1, 0, TimeoutKind.PROPOSE));
+    assertThat(stage.elapses(TimeoutKind.PROPOSE, 0).votesSaid()).isEmpty();
+    assertThat(stage.elapses(TimeoutKind.PREVOTE, 0).votesSaid())
+        .extracting(Vote::type)
+        .containsExactly(VoteType.PRECOMMIT);
+  }
+
+  @Test
+  void rule25_afterALostDiskAnOwnSignatureAtALaterHeightStillStops() {
+    EngineStage stage = resumed(1);
+    stage
+        .on(new EngineInput.SeeOwn(stage.vote(VoteType.PRECOMMIT, 2, 0, VALUE_A, 1)))
+        .stops("did not create");
   }
 
   @Test

@@ -93,6 +93,17 @@ class NodeChecksTest {
   }
 
   @Test
+  void blockTimesThatEarlierClocksPushedAheadDoNotMakeThisClockWrong() throws Exception {
+    String block = block(OTHER);
+    for (int height = 7; height < 3_100; height++) {
+      String later = block.replace(String.valueOf(TIME), String.valueOf(TIME + height));
+      node.on("GET /network/alpha/block/" + height, 200, later);
+    }
+    long dayBefore = TIME - Duration.ofDays(1).toMillis();
+    assertThat(clock(dayBefore, OTHER, Duration.ofMinutes(1)).answer()).isEqualTo(Answer.OK);
+  }
+
+  @Test
   void clockCheckIgnoresOwnAndOldBlocks() throws Exception {
     assertThat(clock(TIME, SELF, Duration.ofMillis(500)).answer()).isEqualTo(Answer.NOT_YET);
     node.on(LATEST, head(7)).otherwise(200, block(OTHER));

@@ -2,9 +2,11 @@ package org.alphadelta.swap.cli;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.ChainApi.HeaderJson;
@@ -16,6 +18,7 @@ import org.alphadelta.api.json.NodeApi.VersionJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.BlockExecutor;
@@ -54,7 +57,9 @@ final class NodeChecks {
 
   /**
    * Compares this machine's clock with the timestamp of the next block from another validator.
-   * Honest validators reject a block whose timestamp is too far ahead of their own clock.
+   * Honest validators reject a block whose timestamp is too far ahead of their own clock. One
+   * proposer may lie, so a difference counts only if more than a third of the committee show it, or
+   * if a proposer shows it twice before any other contradicts it.
    */
   Check clock() throws InterruptedException {
     StatusJson status = node.get("/v1/node/status", StatusJson.class);
@@ -65,14 +70,25 @@ final class NodeChecks {
     MonotonicClock elapsed = MonotonicClock.system();
     long end = elapsed.millis() + patience.toMillis();
     long seen = node.get("/network/alpha/height/latest", HeadJson.class).height();
+    int committee = status.chain(ChainKind.ALPHA).map(chain -> chain.committeeSize()).orElse(0);
+    Set<Address> differing = new HashSet<>();
     while (elapsed.millis() < end) {
       Thread.sleep(POLL_INTERVAL);
       long height = node.get("/network/alpha/height/latest", HeadJson.class).height();
       if (height > seen) {
         long now = clock.millis();
-        HeaderJson header = node.get("/network/alpha/block/" + height, BlockJson.class).header();
+        HeaderJson header = header(height);
         if (!self.equals(Optional.of(header.proposer()))) {
-          return compared(now - header.timeMillis(), height);
+          Check check = compared(now - header.timeMillis(), height);
+          if (check.answer() == Answer.OK) {
+            return check;
+          }
+          if (header.timeMillis() > now && followsParent(header, height)) {
+            return reportedByNode();
+          }
+          if (!differing.add(header.proposer()) || Quorum.oneHonest(differing.size(), committee)) {
+            return check;
+          }
         }
         seen = height;
       }
@@ -83,6 +99,32 @@ final class NodeChecks {
         "cannot compare clocks: no other validator proposed a block within "
             + patience.toSeconds()
             + " s");
+  }
+
+  private HeaderJson header(long height) {
+    return node.get("/network/alpha/block/" + height, BlockJson.class).header();
+  }
+
+  /**
+   * Returns whether a block has the earliest time that its parent allows. Such a time says nothing
+   * about the proposer's clock, which may be far behind it.
+   */
+  private boolean followsParent(HeaderJson header, long height) {
+    return height > 1 && header.timeMillis() == header(height - 1).timeMillis() + 1;
+  }
+
+  /** Returns the node's own verdict, which rests on the clocks that its peers announce. */
+  private Check reportedByNode() {
+    return node.get("/v1/node/status", StatusJson.class).warnings().stream()
+        .filter(warning -> warning.contains("clock-wrong"))
+        .findFirst()
+        .map(warning -> new Check("clock", Answer.FAILS, warning))
+        .orElse(
+            new Check(
+                "clock",
+                Answer.OK,
+                "block times are ahead because of earlier wrong clocks; the node reports no"
+                    + " difference from its peers' clocks"));
   }
 
   /** Returns whether this validator is the only member of its Alpha committee. */

@@ -1,0 +1,153 @@
+package org.alphadelta.app;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.alphadelta.cluster.ClusterKey;
+import org.alphadelta.cluster.ClusterSettings;
+import org.alphadelta.config.ClusterKeys;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.signing.SigningFolder;
+
+/**
+ * Recognizes a start that came too early: a volume or a secret is not mounted yet, or the previous
+ * process is still stopping. A missing file gives {@link ExitCode#NOT_READY}, after which a service
+ * manager starts the node again. A file with wrong content remains a mistake or damage.
+ */
+final class LateFiles {
+  private static final Duration LOCK_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration LOCK_POLL = Duration.ofMillis(100);
+
+  private LateFiles() {}
+
+  /** Fails if the home or its configuration is absent, or if a link in the home leads nowhere. */
+  static void requireHome(Home home) throws IOException {
+    boolean isSomethingElse =
+        Files.isRegularFile(home.root())
+            || (!entries(home.root()).isEmpty()
+                && !Files.exists(home.keys())
+                && !Files.isDirectory(home.configDirectory())
+                && !Files.isSymbolicLink(home.configDirectory()));
+    if (!isSomethingElse && Files.notExists(home.configFile())) {
+      throw notReady(
+          home.root()
+              + " is not a node's home: it has no config/adn.conf. Mount its volume, check the"
+              + " path, or create a home with 'adn init'.");
+    }
+    for (Path folder : List.of(home.root(), home.configDirectory())) {
+      for (Path entry : entries(folder)) {
+        if (Files.isSymbolicLink(entry) && Files.notExists(entry)) {
+          throw notReady(
+              entry
+                  + " is a link to "
+                  + Files.readSymbolicLink(entry)
+                  + ", which does not exist. Mount its volume, or correct the link.");
+        }
+      }
+    }
+  }
+
+  /** Fails if a key, a password or a certificate that the configuration needs is absent. */
+  static void requireSecrets(NodeConfig config) {
+    Home home = config.home();
+    List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), home.nodeKey()));
+    if (config.role() == NodeConfig.NodeRole.VALIDATOR) {
+      secrets.add(home.validatorKey());
+    }
+    if (config.clustered()) {
+      secrets.add(ClusterKey.file(new HomeLayout(home.root())));
+      if (config.settings().get(ClusterKeys.DATABASE_TLS)) {
+        secrets.add(ClusterSettings.authority(home));
+      }
+      // The default file is optional, because a database may need no password.
+      if (!config.settings().entry(ClusterKeys.DATABASE_PASSWORD_FILE).origin().equals("default")) {
+        secrets.add(home.root().resolve(config.settings().get(ClusterKeys.DATABASE_PASSWORD_FILE)));
+      }
+    }
+    for (Path secret : secrets) {
+      if (Files.notExists(secret)) {
+        throw notReady(secret + " is missing. Mount or copy the file there.");
+      }
+    }
+  }
+
+  /**
+   * Fails if {@code chains/} is an empty directory although the validator has signed. The node
+   * would otherwise fill the mount point and then make a safety stop.
+   */
+  static void requireChains(HomeLayout home) throws IOException {
+    if (isEmptyDirectory(home.chains())
+        && Files.notExists(home.upgradeInfo())
+        && new SigningFolder(home)
+            .entries().stream()
+                .anyMatch(
+                    entry ->
+                        entry instanceof SigningFolder.State state
+                            && state.record().last().isPresent())) {
+      throw unmounted(home.chains());
+    }
+  }
+
+  /** Returns the error for a failed start-up check if an empty mount point can explain it. */
+  static Optional<OperatorError> explain(StoreDamage damage, HomeLayout home) throws IOException {
+    for (Path folder : List.of(home.signing(), home.journal(), home.chains())) {
+      if (isEmptyDirectory(folder)
+          && (damage.file().startsWith(folder) || damage.file().equals(home.journalAnchor()))) {
+        return Optional.of(unmounted(folder));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Gives a previous process that still holds the home's lock some time to exit. */
+  static void awaitUnlocked(HomeLayout home, Consumer<String> say) {
+    if (HomeLock.heldBy(home).isEmpty()) {
+      return;
+    }
+    say.accept(
+        "note: another process uses this home. Waiting up to "
+            + LOCK_PATIENCE.toSeconds()
+            + " s for it to exit.");
+    long polls = LOCK_PATIENCE.dividedBy(LOCK_POLL);
+    for (long poll = 0; poll < polls && HomeLock.heldBy(home).isPresent(); poll++) {
+      LockSupport.parkNanos(LOCK_POLL.toNanos());
+    }
+  }
+
+  private static OperatorError unmounted(Path folder) {
+    return notReady(
+        folder
+            + " is empty, although this node has run before. Mount its volume. If the data is"
+            + " lost, see docs/damage.md.");
+  }
+
+  private static OperatorError notReady(String message) {
+    return new OperatorError(ExitCode.NOT_READY, message);
+  }
+
+  private static boolean isEmptyDirectory(Path folder) throws IOException {
+    return Files.isDirectory(folder) && entries(folder).isEmpty();
+  }
+
+  private static List<Path> entries(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.filter(entry -> !entry.endsWith("lost+found")).sorted().toList();
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package org.alphadelta.cli.node;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.ProvenEntry;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.ledger.tree.StateKey;
+
+/**
+ * Asks untrusted nodes how far the chains are, and verifies each answer from the pin file. A node
+ * cannot claim too much, because a height needs a commit certificate. It can be behind, so this
+ * class also waits for a block that was made after it began to ask.
+ */
+final class CertifiedHeights {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  private final List<NodeHttpClient> nodes = new ArrayList<>();
+  private final Map<ChainKind, ChainTip> tips = new EnumMap<>(ChainKind.class);
+  private final List<GenesisPair> pairs = new ArrayList<>();
+  private final long beganMillis = System.currentTimeMillis();
+  private final Shell shell;
+  private final PublicKey key;
+
+  /**
+   * Fetches the genesis from each node and verifies it against the pin file. A node that fails,
+   * here or later, is skipped with a note. The error of the last remaining node ends the command.
+   */
+  CertifiedHeights(List<NodeHttpClient> named, Path pins, PublicKey key, Shell shell)
+      throws IOException, ConfigException {
+    this.shell = shell;
+    this.key = key;
+    nodes.addAll(named);
+    for (NodeHttpClient node : named) {
+      try {
+        pairs.add(RemoteGenesis.pair(node, Optional.of(pins), shell));
+      } catch (OperatorError failure) {
+        skip(node, failure);
+      }
+    }
+    if (pairs.stream().map(GenesisPair::id).distinct().count() > 1) {
+      throw OperatorError.no(
+          "The nodes run different generations. Name only nodes of this validator's chains.");
+    }
+  }
+
+  GenesisPair pair() {
+    return pairs.getFirst();
+  }
+
+  /**
+   * Polls the nodes until each chain has made a block without the key, or is known to need it, or
+   * until {@code patience} has passed.
+   *
+   * @throws OperatorError with exit code 10 if a new block carries the key's signature
+   */
+  List<ChainTip> watch(List<ChainKind> kinds, Duration patience) throws InterruptedException {
+    MonotonicClock clock = MonotonicClock.system();
+    long end = clock.millis() + patience.toMillis();
+    while (true) {
+      for (ChainKind kind : kinds) {
+        poll(kind);
+      }
+      if (tips.values().stream().allMatch(tip -> tip.advancesWithoutKey() || tip.needsKey())
+          || clock.millis() >= end) {
+        return List.copyOf(tips.values());
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  private void poll(ChainKind kind) {
+    Optional<ChainTip> before = Optional.ofNullable(tips.get(kind));
+    for (NodeHttpClient node : List.copyOf(nodes)) {
+      try {
+        tips.merge(kind, ask(node, kind, before), (a, b) -> b.height() > a.height() ? b : a);
+      } catch (OperatorError failure) {
+        if (failure.exitCode() == ExitCode.SAFETY_STOP) {
+          throw failure;
+        }
+        skip(node, failure);
+      }
+    }
+  }
+
+  private ChainTip ask(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
+    // A state proof brings the latest certified header, and proves any change of the committee.
+    String account = new Address(pair().id().network(), key).toString();
+    ProvenEntry latest =
+        ProvenEntry.fetch(
+            node, pair(), new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account));
+    Optional<Header> made =
+        latest
+            .header()
+            .filter(header -> before.filter(tip -> header.height() > tip.height()).isPresent())
+            .filter(header -> header.timeMillis() >= beganMillis);
+    made.ifPresent(header -> requireUnsigned(node, latest, header));
+    return ChainTip.of(
+        latest.trust().chain(),
+        latest.height(),
+        latest.trust().committee(latest.height() + 1, latest.split()),
+        key,
+        made.isPresent());
+  }
+
+  private void requireUnsigned(NodeHttpClient node, ProvenEntry latest, Header header) {
+    JsonNode block =
+        node.get("/network/" + header.chain().kind().label() + "/block/" + header.height());
+    CommitCertificate certificate =
+        ProvenEntry.canonical(block.path("certificate"), CommitCertificate.CODEC, node);
+    ProvenEntry.require(latest.trust().checkHeader(header, certificate, latest.split()), node);
+    if (!new OwnSignatures(Optional.of(key)).in(certificate).isEmpty()) {
+      throw new OperatorError(
+          ExitCode.SAFETY_STOP,
+          lenientFormat(
+              "This validator's key has just signed block %s of %s. Stop the other process that"
+                  + " uses the key, and run this command again.",
+              header.height(), header.chain()));
+    }
+  }
+
+  private void skip(NodeHttpClient node, OperatorError failure) {
+    nodes.remove(node);
+    if (nodes.isEmpty()) {
+      throw failure;
+    }
+    shell.say("note: skipping " + node + ": " + failure.getMessage());
+  }
+}

@@ -1,0 +1,46 @@
+package org.alphadelta.actor.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.governance.Actors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MemberClocksTest {
+  private final MemberClocks clocks = new MemberClocks();
+
+  @ParameterizedTest(name = "{3}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          4 | 900 901 902         | 901  | ahead
+          4 | -900 -901 -902      | -901 | behind
+          4 | -900 0 0            | 0    | one member cannot accuse
+          4 | 900                 | 0    | not even as the only one connected
+          4 | 900 0               | 0    | nor as one of two
+          4 | -900 -900 0         | -900 | one member cannot hide a difference
+          4 | 900 0 -900          | 0    | opposite differences do not add up
+          7 | 900 900 900 0 0 0   | 0    | half of the members are not most of them
+          2 | 900                 | 900  | two validators cannot tell who is wrong
+          """)
+  void believesWhatMostMembersConfirm(int size, String aheadMillis, long expected, String why) {
+    Committee committee = Actors.committee(size, 0);
+    String[] samples = aheadMillis.split(" ", -1);
+    for (int i = 0; i < samples.length; i++) {
+      clocks.announced(committee.keys().get(i), Long.parseLong(samples[i]));
+    }
+    assertThat(clocks.aheadMillis(committee)).as(why).contains(expected);
+  }
+
+  @Test
+  void forgetsClocksThatWereCorrectedOrAreGone() {
+    Committee committee = Actors.committee(4, 0);
+    committee.keys().subList(0, 3).forEach(member -> clocks.announced(member, -86_400_000));
+    clocks.announced(committee.keys().get(0), 0);
+    clocks.left(committee.keys().get(1));
+    assertThat(clocks.aheadMillis(committee)).contains(0L);
+  }
+}

@@ -1,0 +1,137 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Waiting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Kills a validator, deletes its home, and types the commands of "The disk is lost" in {@code
+ * docs/damage.md}. Only the keys and the pin file survive.
+ */
+@NotInMainnetBuild
+class LostDiskIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final int INIT = 0;
+  private static final int COPY = 1;
+  private static final int RAISE = 2;
+  private static final int START = 3;
+  private static final int RAISE_WITH_RISK = 4;
+
+  @TempDir private Path directory;
+  private LiveNetwork network;
+  private LiveMember lost;
+  private LiveMember other;
+
+  @AfterEach
+  void end() {
+    network.close();
+  }
+
+  @Test
+  void oneOfFourSignsAgainAboveEverythingThatItMayHaveSigned() throws IOException {
+    losesItsDisk(4);
+    type(RAISE, "--chain alpha --height 1 --yes", ExitCode.NO);
+    type(RAISE, "--chain alpha --height 330000 --yes", ExitCode.NO);
+    type(RAISE, "--node http://127.0.0.1:1 --yes", ExitCode.DONE);
+    signsAgain();
+  }
+
+  @Test
+  void oneOfTwoIsToldThatNoPositionIsSafeAndContinuesWhenTheOperatorAcceptsThat()
+      throws IOException {
+    losesItsDisk(2);
+    long inProgress = other.height(ChainKind.ALPHA) + 1;
+    type(RAISE, "--chain alpha --height " + inProgress + " --yes", ExitCode.NO);
+    assertThat(type(RAISE, "--yes", ExitCode.NO).err()).contains("--accept-double-signing");
+    assertThat(lost.home().resolve("signing")).doesNotExist();
+    type(RAISE_WITH_RISK, "--yes", ExitCode.DONE);
+    signsAgain();
+  }
+
+  private void losesItsDisk(int validators) throws IOException {
+    network = LiveNetwork.found(directory, validators, 100);
+    lost = network.members().getFirst();
+    other = network.members().getLast();
+    Path backup = directory.resolve("backup");
+    Directories.copy(lost.home().resolve("keys"), backup);
+    network.members().forEach(network::start);
+    await("both chains", () -> lost.status().isPresent() && signed(ChainKind.DELTA) >= 1);
+    network.kill(lost);
+    Directories.delete(lost.home());
+
+    String ports = "--p2p-host 127.0.0.1 --p2p-port " + lost.p2pPort();
+    type(INIT, ports + " --rest-port " + lost.restPort(), ExitCode.DONE);
+    assertThat(guide().get(COPY)).isEqualTo("cp -p backup/keys/* node1/keys/");
+    type(RAISE, "--yes", ExitCode.NO); // the new keys are not those of a validator
+    try (Stream<Path> files = Files.list(backup)) {
+      for (Path file : files.toList()) {
+        Files.copy(
+            file,
+            lost.home().resolve("keys").resolve(file.getFileName()),
+            StandardCopyOption.REPLACE_EXISTING,
+            StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+  }
+
+  private void signsAgain() throws IOException {
+    assertThat(guide().get(START)).isEqualTo("adn start --home node1");
+    network.start(lost);
+    for (ChainKind kind : ChainKind.values()) {
+      long from = other.height(kind);
+      await(kind + " is signed again", () -> !network.isAlive(lost) || signed(kind) > from + 1);
+      assertThat(network.isAlive(lost)).as(network.lastWords(lost)).isTrue();
+    }
+    assertThat(other.status().orElseThrow().evidence()).isZero();
+  }
+
+  private long signed(ChainKind kind) {
+    return lost.status()
+        .flatMap(status -> status.chain(kind))
+        .map(ChainStatusJson::signedHeight)
+        .orElse(0L);
+  }
+
+  private Adn.Outcome type(int command, String more, int exitCode) throws IOException {
+    String line =
+        (guide().get(command) + " " + more)
+            .replace("node1", lost.home().toString())
+            .replace("testnet", "devnet")
+            .replace("pins.json", directory.resolve("genesis/pins.json").toString())
+            .replace("10.0.0.2:4130", "127.0.0.1:" + other.p2pPort())
+            .replace("10.0.0.2:4180", "127.0.0.1:" + other.restPort());
+    Adn.Outcome outcome = Adn.run(line.substring("adn ".length()).split(" ", -1));
+    assertThat(outcome.exitCode()).as(line + "\n" + outcome.err()).isEqualTo(exitCode);
+    return outcome;
+  }
+
+  private static List<String> guide() throws IOException {
+    return Files.readAllLines(Path.of("docs/damage.md")).stream()
+        .dropWhile(line -> !line.equals("## The disk is lost"))
+        .filter(line -> line.matches(" {4,}(adn|cp) .*"))
+        .map(String::strip)
+        .toList();
+  }
+
+  private static void await(String what, BooleanSupplier condition) {
+    assertThat(Waiting.until(PATIENCE, condition)).as(what).isTrue();
+  }
+}
