@@ -50,6 +50,11 @@ abstract class Benchmark implements Callable<Integer> {
     return ExitCode.DONE;
   }
 
+  /** Prints a line of progress on stderr. */
+  final void say(String line) {
+    spec.commandLine().getErr().println(line);
+  }
+
   /**
    * Prints a JSON report as text, one value per line. A nested value is prefixed with the names of
    * the JSON objects that contain it.

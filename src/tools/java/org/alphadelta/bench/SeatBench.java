@@ -24,25 +24,28 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
  * The {@code adn bench seat} command. A validator that runs on several machines records each
  * signature in a shared PostgreSQL database. This command times that write and compares it with a
- * plain {@code UPDATE}.
+ * plain {@code UPDATE}. With {@code --moves} or {@code --restarts}, it runs {@link SeatMaintenance}
+ * instead.
  */
 @Command(
     name = "seat",
     description =
         "Measures the database write with which a validator that runs on several machines "
             + "records each signature. Compares it with a plain UPDATE, on a temporary "
-            + "PostgreSQL server.",
+            + "PostgreSQL server. With --moves or --restarts, counts instead the heights that such a validator misses during maintenance, among four validators with 2 s blocks.",
     mixinStandardHelpOptions = true)
 final class SeatBench extends Benchmark {
   private static final PublicKey VALIDATOR = PublicKey.ofHex("ab".repeat(32));
@@ -56,11 +59,23 @@ final class SeatBench extends Benchmark {
               + "warm-up writes (default: ${DEFAULT-VALUE}).")
   private int writes = 5_000;
 
+  @Option(names = "--moves", description = "Number of planned moves of the seat (default: 0).")
+  private int moves;
+
+  @Option(
+      names = "--restarts",
+      description = "Number of rolling restarts, each of all three machines (default: 0).")
+  private int restarts;
+
+  @Mixin private final HomesOption homes = new HomesOption();
+
   @Override
   Optional<String> usageError() {
     return Postgres.programs().isEmpty()
         ? Optional.of("PostgreSQL is not installed. On Debian, install the package postgresql.")
-        : outside("--writes", List.of(writes), 1, 1_000_000);
+        : outside("--writes", List.of(writes), 1, 1_000_000)
+            .or(() -> outside("--moves", List.of(moves), 0, 1_000))
+            .or(() -> outside("--restarts", List.of(restarts), 0, 1_000));
   }
 
   /**
@@ -74,7 +89,16 @@ final class SeatBench extends Benchmark {
   record Report(int bareUpdateUs, int signerWriteUs, int ofThatOwnFileUs, BigDecimal ofBare) {}
 
   @Override
-  Report measure() throws IOException {
+  Object measure() throws IOException {
+    if (moves + restarts == 0) {
+      return measureWrites();
+    }
+    Path directory = homes.directory("adn-seat");
+    say("homes and logs: " + directory);
+    return SeatMaintenance.measure(directory, moves, restarts, this::say);
+  }
+
+  private Report measureWrites() throws IOException {
     try (Postgres server = Postgres.start();
         TemporaryFolder folder = TemporaryFolder.create()) {
       server.sql(
