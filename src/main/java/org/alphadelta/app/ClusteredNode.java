@@ -1,15 +1,17 @@
 package org.alphadelta.app;
 
+import akka.Done;
 import akka.actor.setup.ActorSystemSetup;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.ClusterTls;
 import org.alphadelta.actor.machine.HolderRoute;
@@ -27,6 +29,7 @@ import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.MachinePoller;
 import org.alphadelta.cluster.Seat;
+import org.alphadelta.cluster.SeatHandoff;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.cluster.SharedJournal;
@@ -35,6 +38,7 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -65,18 +69,10 @@ final class ClusteredNode {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * When a clustered validator's signing machine is told to shut down, it first waits for a pause
-   * between consensus votes, so that the failover misses no vote. This is the longest that it
-   * waits.
+   * After a move, the former holder waits this long before it starts to follow. Its handshakes
+   * would otherwise compete with those of the new holder, which has only one pause to connect.
    */
-  private static final Duration STOP_GAP_TIMEOUT = Duration.ofSeconds(3);
-
-  /**
-   * When an operator moves signing to another machine of a clustered validator, the signing machine
-   * first waits for a pause between consensus votes. This is the longest that it waits. It is
-   * short, because the operator is waiting too.
-   */
-  private static final Duration MOVE_GAP_TIMEOUT = Duration.ofMillis(400);
+  private static final Duration NEW_HOLDER_FIRST = Duration.ofSeconds(2);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration WARM_UP_TIMEOUT = Duration.ofSeconds(20);
@@ -162,6 +158,7 @@ final class ClusteredNode {
 
   private void stop() {
     stopping = true;
+    machines.stopping();
     if (!ended.isDone()) {
       stop.run();
       ended.completeOnTimeout(false, STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
@@ -203,7 +200,7 @@ final class ClusteredNode {
   }
 
   private void warmUp() {
-    JournalWarmUp.run(database);
+    CompletionStage<Done> journal = JournalWarmUp.start(database);
     try {
       ConsensusWarmUp.run(
           pins.network(), home.follower().records().resolve("rehearsal"), context.shell().random());
@@ -211,6 +208,8 @@ final class ClusteredNode {
       say(
           "the consensus warm-up failed, so this machine's first vote may be slow: "
               + e.getMessage());
+    } finally {
+      journal.whenComplete((done, failure) -> machines.warmedUp());
     }
   }
 
@@ -296,20 +295,25 @@ final class ClusteredNode {
       say("this machine holds the seat at epoch " + seat.seat().epoch());
       MemberHeights heights = machines.nextHeights();
       NodeIncarnation incarnation = new NodeIncarnation(validator(taken, heights));
-      BiConsumer<Duration, String> leave =
-          (patience, why) ->
-              heights
-                  .nextLull()
-                  .completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
-                  .thenRunAsync(() -> incarnation.over(why));
-      onStop(() -> leave.accept(STOP_GAP_TIMEOUT, "told to stop"));
+      AtomicReference<String> successor = new AtomicReference<>(SeatHandoff.ANY);
+      onStop(() -> {}); // awaitHandoff ends the node, at a moment that costs no vote
       seat.lost().thenAccept(why -> incarnation.over("the seat is lost"));
-      Optional<Node.Stop> end = incarnation.run(recovered, () -> watch(seat, leave));
+      Optional<Node.Stop> end =
+          incarnation.run(
+              recovered,
+              () -> {
+                successor.set(awaitHandoff(seat, heights));
+                incarnation.over(stopping ? "told to stop" : "an operator has moved the seat");
+              });
       end.ifPresent(why -> requireHeld(seat, why));
-      seat.giveUp();
+      machines.nextHeights(); // the stopped node's heights would make this machine look ready
+      seat.giveUpTo(successor.get());
       say("this machine has given up the seat");
       change.set(
           Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up")));
+      if (end.isEmpty() && !stopping) {
+        Uninterruptibles.sleepUninterruptibly(NEW_HOLDER_FIRST);
+      }
       return end;
     } catch (DiskFailure failure) {
       if (!seat.lost().toCompletableFuture().isDone()) {
@@ -369,17 +373,30 @@ final class ClusteredNode {
         journaling -> Upgrades.succession(journaling, context::runs));
   }
 
-  private void watch(HeldSeat seat, BiConsumer<Duration, String> leave)
-      throws InterruptedException {
+  /**
+   * Watches the seat while this machine signs. Returns the next holder when it is time to hand the
+   * seat over, because of a move or a shutdown signal.
+   */
+  private String awaitHandoff(HeldSeat seat, MemberHeights heights) throws InterruptedException {
+    SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
+    PublicKey validator = keys.validator().orElseThrow().publicKey();
     while (true) {
       machines.requireFit();
       if (machines.secondPrimary().isPresent()) {
         seat.giveUp();
       }
-      if (seat.check()) {
-        leave.accept(MOVE_GAP_TIMEOUT, "an operator has moved the seat");
+      boolean stop = stopping;
+      boolean leaving = seat.check() || stop;
+      Optional<String> successor =
+          handoff.successor(stop, leaving ? seat.standbys() : List.of(), heights.isLull(validator));
+      if (successor.isPresent()) {
+        return successor.get();
       }
-      Thread.sleep(POLL_INTERVAL);
+      if (leaving) {
+        heights.awaitBlock(POLL_INTERVAL);
+      } else {
+        Thread.sleep(POLL_INTERVAL);
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import akka.Done;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.Persistence;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.SharedJournal;
 
@@ -21,7 +23,8 @@ import org.alphadelta.cluster.SharedJournal;
 final class JournalWarmUp {
   private JournalWarmUp() {}
 
-  static void run(Database database) {
+  /** Starts the read. The result completes when the read has succeeded or failed. */
+  static CompletionStage<Done> start(Database database) {
     Map<String, Object> values =
         new LinkedHashMap<>(SharedJournal.settings(database, Optional.empty()));
     values.put("akka.persistence.journal.auto-start-journals", List.of("jdbc-journal"));
@@ -37,5 +40,6 @@ final class JournalWarmUp {
         .currentEventsByPersistenceId("none", 1, 1)
         .runWith(Sink.ignore(), system)
         .whenComplete((done, failure) -> system.terminate());
+    return system.getWhenTerminated();
   }
 }

@@ -2,6 +2,7 @@ package org.alphadelta.cluster;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -100,19 +101,41 @@ public final class HeldSeat implements AutoCloseable {
         });
   }
 
-  /**
-   * Releases the seat (the right to sign for the validator). If the operator has chosen the next
-   * machine, the seat is reserved for that machine. Otherwise any machine may take it.
-   */
+  /** Returns the validator's other running machines. */
+  public List<SeatHandoff.Standby> standbys() {
+    return run(
+        session -> {
+          List<SeatHandoff.Standby> standbys = new ArrayList<>();
+          try (var query = session.createStatement();
+              var row =
+                  query.executeQuery(
+                      "SELECT name, (follows = epoch) IS TRUE, trouble = '' FROM machine, seat"
+                          + " WHERE name <> holder AND process <> ''"
+                          + " AND seen_at > clock_timestamp() - interval '3 s' ORDER BY name")) {
+            while (row.next()) {
+              standbys.add(
+                  new SeatHandoff.Standby(row.getString(1), row.getBoolean(2), row.getBoolean(3)));
+            }
+          }
+          return standbys;
+        });
+  }
+
+  /** Releases the seat (the right to sign for the validator). Any machine may then take it. */
   public void giveUp() {
+    giveUpTo(SeatHandoff.ANY);
+  }
+
+  /** Releases the seat, and reserves it for {@code machine} for a few seconds. */
+  public void giveUpTo(String machine) {
     run(
         session -> {
           try (var update =
               session.prepareStatement(
-                  "UPDATE seat SET epoch = epoch + 1, holder = '', offered = coalesce((SELECT"
-                      + " min(name) FROM machine WHERE follows = epoch), ''), taken_at ="
+                  "UPDATE seat SET epoch = epoch + 1, holder = '', offered = ?, taken_at ="
                       + " clock_timestamp() WHERE epoch = ?")) {
-            update.setLong(1, seat.epoch());
+            update.setString(1, machine);
+            update.setLong(2, seat.epoch());
             return update.executeUpdate();
           }
         });

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -14,6 +15,7 @@ import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.machine.MachineView;
 import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.config.ClusterKeys;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -100,6 +102,16 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile Optional<Listed> self = Optional.empty();
   private volatile List<Listed> listed = List.of();
   private volatile Others others = new Others(List.of(), 0);
+  private volatile boolean warm;
+  private volatile boolean leaving;
+
+  /**
+   * The signing machine's heights at the last two housekeepings. A standby is compared with the
+   * older ones, because on a busy chain it is always a few blocks behind the newest.
+   */
+  private Map<Hash, Long> holderHeights = Map.of();
+
+  private Map<Hash, Long> olderHolderHeights = Map.of();
 
   /**
    * Starts the thread that polls the validator's database. {@code log} receives a line when signing
@@ -140,6 +152,28 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   public MemberHeights nextHeights() {
     heights = new MemberHeights(clock);
     return heights;
+  }
+
+  /** Records that this process has warmed up the code that it needs for signing. */
+  public void warmedUp() {
+    warm = true;
+  }
+
+  /** Records that this process is stopping, so that the seat is not handed to it. */
+  public void stopping() {
+    leaving = true;
+  }
+
+  /** Returns why planned maintenance should not hand the seat to this standby machine. */
+  private Optional<String> whyNotReady(Seat seat) {
+    if (seat.holder().equals(name)) {
+      return Optional.empty();
+    }
+    Optional<String> why =
+        leaving || !warm
+            ? Optional.of(leaving ? "it is stopping" : "it is warming up")
+            : heights.whyNotReady(identity.validator(), olderHolderHeights);
+    return why.map(reason -> "not ready to take over: " + reason);
   }
 
   /**
@@ -261,7 +295,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       signed = seen.look().now().signed();
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
-      boolean own = beat(session, second.orElse(""));
+      boolean own = beat(session, second.or(() -> whyNotReady(seen.look().seat())).orElse(""));
       show(seen.look(), answerMillis, second);
       MachineSession.Outlook outlook = outlook();
       if (own && !published.equals(Optional.of(outlook))) {
@@ -355,6 +389,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private void doHousekeeping(MachineSession session) throws SQLException {
     session.requireUniqueNodeKey(home, identity.node());
     listed = session.listed();
+    olderHolderHeights = holderHeights;
+    holderHeights = session.holderHeights();
     if (status.held()) {
       session.forgetStoredBlocks();
     }

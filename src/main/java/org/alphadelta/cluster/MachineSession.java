@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.alphadelta.actor.machine.MachinePort;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -168,6 +170,21 @@ public record MachineSession(Connection open, String name, String process) imple
     }
   }
 
+  /** Returns the heights in the signing machine's last heartbeat, by genesis hash. */
+  Map<Hash, Long> holderHeights() throws SQLException {
+    try (Statement query = open.createStatement();
+        ResultSet row =
+            query.executeQuery(
+                "SELECT key, value::bigint FROM seat JOIN machine ON name = holder,"
+                    + " jsonb_each_text(heights)")) {
+      Map<Hash, Long> heights = new TreeMap<>();
+      while (row.next()) {
+        heights.put(Hash.ofHex(row.getString(1)), row.getLong(2));
+      }
+      return heights;
+    }
+  }
+
   void forgetStoredBlocks() throws SQLException {
     execute("SELECT forget_stored_blocks()");
   }
@@ -195,6 +212,15 @@ public record MachineSession(Connection open, String name, String process) imple
       ask.setLong(1, epoch);
       ask.setString(2, name);
       ask.executeUpdate();
+    }
+  }
+
+  /** Withdraws the request of {@link #askForSeat}. */
+  public void withdrawRequest() throws SQLException {
+    try (PreparedStatement update =
+        open.prepareStatement("UPDATE machine SET follows = NULL WHERE name = ?")) {
+      update.setString(1, name);
+      update.executeUpdate();
     }
   }
 

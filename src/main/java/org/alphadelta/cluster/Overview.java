@@ -62,7 +62,7 @@ public record Overview(
    *
    * @param secondsAgo the age of its last heartbeat, or negative if there was none
    * @param joined whether it has joined the Akka Cluster of the validator's machines
-   * @param trouble why it must not sign, or empty if it may
+   * @param trouble why it must not sign or is not ready to take over, or empty
    * @param lag the largest number of blocks by which it is behind the signing machine on any chain
    * @param keepsUp whether it is at most 100 blocks behind; chains that it does not have, such as
    *     those from before an upgrade, are ignored
@@ -76,7 +76,8 @@ public record Overview(
       long lag,
       boolean keepsUp) {}
 
-  static Overview of(Connection open) throws SQLException {
+  /** Reads the status in an open session. */
+  public static Overview of(Connection open) throws SQLException {
     List<Machine> machines = new ArrayList<>();
     Map<String, String> settings = new TreeMap<>();
     List<String> warnings = new ArrayList<>();

@@ -50,7 +50,8 @@ final class SeatMaintenance {
    * @param heights the number of heights, of Alpha and Delta together, that passed during the run
    * @param missedHeights by validator, the heights at which it sent no vote; {@code v1} is
    *     clustered
-   * @param targetMet whether {@code v1} missed no more heights than the worst other validator
+   * @param targetMet whether nobody signed twice, and {@code v1} missed no more heights than the
+   *     worst other validator
    */
   record Report(
       int moves,
@@ -235,13 +236,14 @@ final class SeatMaintenance {
     Map<String, Integer> missed = new LinkedHashMap<>();
     network.members().forEach(one -> missed.put(one.name(), missed(one, from, to).size()));
     int own = missed(clustered, from, to).size();
+    int doubles = signatures.count().doubles().size();
     return new Report(
         moves,
         restarts,
         Math.toIntExact(sum(to) - sum(from)),
         missed,
-        signatures.count().doubles().size(),
-        others.stream().anyMatch(other -> missed(other, from, to).size() >= own));
+        doubles,
+        doubles == 0 && others.stream().anyMatch(other -> missed(other, from, to).size() >= own));
   }
 
   private static long sum(Map<ChainKind, Long> heights) {

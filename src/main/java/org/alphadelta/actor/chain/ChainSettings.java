@@ -35,6 +35,11 @@ public record ChainSettings(
    */
   static final Duration MIN_DELTA_EMPTY_BLOCK_INTERVAL = Duration.ofSeconds(1);
 
+  /** Returns whether this node signs for a validator that runs on several machines. */
+  boolean clustered() {
+    return !shared.equals(SharedBlocks.NONE);
+  }
+
   /** Returns how long a proposer waits for a transaction before it builds an empty block. */
   static Duration emptyBlockInterval(ChainKind kind, ChainParameters parameters) {
     Duration interval = Duration.ofMillis(parameters.blockIntervalMillis());

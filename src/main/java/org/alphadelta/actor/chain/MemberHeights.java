@@ -2,12 +2,14 @@ package org.alphadelta.actor.chain;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
@@ -21,7 +23,8 @@ import org.alphadelta.core.chain.Committee;
  *
  * <p>A validator that runs on several machines records its signatures in a database. If that
  * database loses recent writes, the validator uses these heights to work out the highest height at
- * which it may already have signed.
+ * which it may already have signed. The heights also show when its machines can pass on the right
+ * to sign without missing a vote.
  */
 public final class MemberHeights {
   /**
@@ -30,6 +33,18 @@ public final class MemberHeights {
    */
   private static final Duration SILENCE = Duration.ofSeconds(3);
 
+  /** A chain without a block for this long, and for two of its intervals, counts as stalled. */
+  private static final Duration STALL = Duration.ofSeconds(3);
+
+  /** How long after a block a pause still counts as just begun. */
+  private static final Duration JUST_NOW = Duration.ofMillis(100);
+
+  /**
+   * The part of the block interval that may have passed on a chain when a pause begins. It is a
+   * little over half, so that one of two evenly alternating chains always qualifies.
+   */
+  private static final double MOST_OF_INTERVAL = 0.55;
+
   private record Announced(long height, long atMillis) {}
 
   private static final class ChainHeights {
@@ -37,14 +52,27 @@ public final class MemberHeights {
     private long stored;
     private long lastSigned = Long.MAX_VALUE;
     private final Map<PublicKey, Announced> announced = new HashMap<>();
+    private long storedMillis;
+    private long gapMillis;
+
+    /** The shorter of the last two gaps between blocks, which ignores a single failed round. */
+    private long intervalMillis;
+
+    private boolean isStalled(long nowMillis) {
+      return nowMillis - storedMillis > Math.max(STALL.toMillis(), 2 * intervalMillis);
+    }
+
+    /** Returns whether the next round would fail without this proposer, instead of waiting. */
+    private boolean awaitsProposalOf(PublicKey validator) {
+      return committee.contains(validator)
+          && Quorum.agreement(committee.size() - 1, committee.size())
+          && Proposers.ROTATING.proposer(stored + 1, 0, committee).equals(validator);
+    }
   }
 
   private final MonotonicClock clock;
   private final Map<ChainId, ChainHeights> chains = new LinkedHashMap<>();
   private long alphaIntervalMillis;
-  private long blockMillis;
-  private long gapMillis;
-  private CompletableFuture<Boolean> lull = new CompletableFuture<>();
 
   public MemberHeights(MonotonicClock clock) {
     this.clock = clock;
@@ -55,17 +83,17 @@ public final class MemberHeights {
    * following height.
    */
   public synchronized void stored(ChainId id, Committee next, long height) {
+    boolean opening = !chains.containsKey(id);
     ChainHeights chain = chains.computeIfAbsent(id, unknown -> new ChainHeights());
     chain.committee = next;
     chain.stored = height;
     bound(chain);
-    long gap = clock.millis() - blockMillis;
-    if (gap <= gapMillis) {
-      lull.complete(true);
-      lull = new CompletableFuture<>();
-    }
-    blockMillis += gap;
-    gapMillis = gap;
+    long now = clock.millis();
+    long gap = opening ? 0 : now - chain.storedMillis;
+    chain.intervalMillis = Math.min(gap, chain.gapMillis);
+    chain.gapMillis = gap;
+    chain.storedMillis = now;
+    notifyAll();
   }
 
   /** Records the block interval of a chain that this node has opened. */
@@ -153,11 +181,15 @@ public final class MemberHeights {
    * committee includes {@code validator}. Returns empty if no such chain is open.
    */
   public synchronized Optional<Integer> hears(PublicKey validator) {
-    long since = clock.millis() - SILENCE.toMillis();
     List<ChainHeights> own =
         chains.values().stream().filter(chain -> chain.committee.contains(validator)).toList();
-    long heard =
-        own.stream()
+    return own.isEmpty() ? Optional.empty() : Optional.of(heardOn(own, validator));
+  }
+
+  private int heardOn(List<ChainHeights> some, PublicKey validator) {
+    long since = clock.millis() - SILENCE.toMillis();
+    return (int)
+        some.stream()
             .flatMap(chain -> chain.announced.entrySet().stream())
             .filter(
                 announced ->
@@ -166,18 +198,85 @@ public final class MemberHeights {
             .map(Map.Entry::getKey)
             .distinct()
             .count();
-    return own.isEmpty() ? Optional.empty() : Optional.of((int) heard);
   }
 
   /**
-   * Returns a future that completes when a relatively long pause in this validator's voting is
-   * likely to begin. A machine of a clustered validator waits for this before it hands signing to
-   * another machine, so that few votes are missed.
+   * Returns why this node could not vote at once if it began to sign for {@code validator}, or
+   * empty if it could. It needs the newest blocks, and connections to enough validators for a
+   * quorum.
    *
-   * <p>Alpha and Delta blocks alternate, so the gaps between blocks tend to be short and long in
-   * turn. The future completes at the end of a short gap.
+   * @param signing the heights that the signing machine had a moment ago, by genesis hash
    */
-  public synchronized CompletableFuture<Boolean> nextLull() {
-    return lull.copy();
+  public synchronized Optional<String> whyNotReady(PublicKey validator, Map<Hash, Long> signing) {
+    if (chains.isEmpty()) {
+      return Optional.of("it has not opened its chains");
+    }
+    for (Map.Entry<ChainId, ChainHeights> newest : newest().entrySet()) {
+      ChainHeights chain = newest.getValue();
+      long behind = signing.getOrDefault(newest.getKey().genesis(), 0L) - chain.stored;
+      // The newest block may still be on its way, and the database holds it for the next signer.
+      if (behind > 1) {
+        return Optional.of("it is behind on " + newest.getKey().kind());
+      }
+      int heard = heardOn(List.of(chain), validator);
+      if (chain.committee.contains(validator)
+          && !Quorum.agreement(heard + 1, chain.committee.size())) {
+        return Optional.of(
+            "it hears " + heard + " of the " + (chain.committee.size() - 1) + " other validators");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the open chains that no other open chain has replaced in an upgrade. */
+  private Map<ChainId, ChainHeights> newest() {
+    Comparator<ChainId> age =
+        Comparator.comparing(ChainId::network, Comparator.reverseOrder())
+            .thenComparingInt(ChainId::generation);
+    Map<ChainId, ChainHeights> newest = new LinkedHashMap<>(chains);
+    newest.keySet().removeIf(id -> chains.keySet().stream().anyMatch(o -> age.compare(o, id) > 0));
+    return newest;
+  }
+
+  /**
+   * Returns whether a long pause in the voting of {@code validator} has just begun, or all chains
+   * are stalled. A machine of a clustered validator waits for this before it hands signing to
+   * another machine.
+   *
+   * <p>Alpha and Delta blocks alternate, so each block interval has two pauses. This method chooses
+   * the longer one. It skips a pause after which the validator must propose, because a new signer
+   * starts its height late.
+   */
+  public synchronized boolean isLull(PublicKey validator) {
+    long now = clock.millis();
+    List<ChainHeights> running =
+        newest().values().stream().filter(chain -> !chain.isStalled(now)).toList();
+    return running.stream()
+        .max(Comparator.comparingLong(chain -> chain.storedMillis))
+        .map(
+            last ->
+                now - last.storedMillis <= JUST_NOW.toMillis()
+                    && running.stream().allMatch(chain -> leavesTime(chain, last, validator)))
+        .orElse(true);
+  }
+
+  private static boolean leavesTime(ChainHeights chain, ChainHeights last, PublicKey validator) {
+    return last.storedMillis - chain.storedMillis <= MOST_OF_INTERVAL * last.intervalMillis
+        && !chain.awaitsProposalOf(validator);
+  }
+
+  /** Waits until a block is stored on any chain, for at most {@code timeout}. */
+  public synchronized void awaitBlock(Duration timeout) throws InterruptedException {
+    long before = storedInAll();
+    long end = clock.millis() + timeout.toMillis();
+    for (long left = timeout.toMillis();
+        left > 0 && storedInAll() == before;
+        left = end - clock.millis()) {
+      wait(left);
+    }
+  }
+
+  private long storedInAll() {
+    return chains.values().stream().mapToLong(chain -> chain.stored).sum();
   }
 }

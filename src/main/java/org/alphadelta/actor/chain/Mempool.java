@@ -127,6 +127,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** Sets how long the proposer waits after a block before it builds an empty block. */
   record SetEmptyBlockInterval(Duration duration) implements Command {}
 
+  /** Alpha has a new block. Only Delta's mempool receives this message. */
+  record AlphaAdvanced() implements Command {}
+
   private record GatherDue() implements Command {}
 
   private record SweepDue() implements Command {}
@@ -160,6 +163,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * mempool shortens the usual wait before it proposes an empty block, by at most this duration.
    */
   private static final Duration MAX_SKIPPED = Duration.ofMinutes(1);
+
+  /** Alpha and Delta are in step if their blocks are less than a tenth of an interval apart. */
+  private static final int IN_STEP_DIVISOR = 10;
 
   private final ChainEnvironment environment;
   private final Optional<Signer> self;
@@ -245,6 +251,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         emptyBlockInterval = duration;
         gathering.ifPresent(this::gather);
       }
+      case AlphaAdvanced alpha -> keepInStep();
       case GatherDue due -> deliver();
       case Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) ->
           replyTo.tell(pool.flatMap(held -> held.fate(id)));
@@ -368,6 +375,21 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       deliver();
     } else {
       timers.startSingleTimer(new GatherDue(), Duration.ofMillis(pause));
+    }
+  }
+
+  /**
+   * Lets a clustered validator propose its Delta block right after an Alpha block, instead of at
+   * the end of the interval. Idle chains with equal intervals then stay in step. That leaves one
+   * pause of nearly a whole interval, in which another machine can take over without missing a
+   * vote.
+   */
+  private void keepInStep() {
+    long interval = emptyBlockInterval.toMillis();
+    if (environment.settings().clustered()
+        && next.filter(block -> block.parameters().blockIntervalMillis() == interval).isPresent()
+        && clock.millis() - advancedAtMillis >= interval / IN_STEP_DIVISOR) {
+      deliver();
     }
   }
 

@@ -264,6 +264,7 @@ record OpenChain(
   /** Notifies Delta's actors of a new final Alpha block, which Delta blocks may now reference. */
   void alphaAdvanced() {
     ledger().tell(new ChainLedger.AlphaAdvanced());
+    mempool().tell(new Mempool.AlphaAdvanced());
     peerSide.fetcher().tell(new BlockFetcher.AlphaAdvanced());
   }
 

@@ -4,16 +4,19 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.MachineSession;
 import org.alphadelta.cluster.Overview;
 import org.alphadelta.cluster.Seat;
+import org.alphadelta.cluster.SeatHandoff;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -24,20 +27,33 @@ import picocli.CommandLine.Parameters;
     name = "move",
     description =
         "Move the seat (the right to sign for the validator) to another machine of the "
-            + "cluster. The machine that now signs hands the seat over between two blocks and "
-            + "becomes a standby.",
+            + "cluster. The machine that now signs hands the seat over between two heights and "
+            + "becomes a standby. Exits with code 3 if the other machine is not ready to vote.",
     footer = "  adn cluster seat move m2 --home node1")
 final class MoveCommand extends DatabaseCommand {
   /**
    * How long the signing machine gets to release the seat (the right to sign) voluntarily. After
    * that, the command takes the seat away from it.
    */
-  private static final Duration HANDOFF_TIMEOUT = Duration.ofSeconds(6);
+  private static final Duration HANDOFF_TIMEOUT = SeatHandoff.TIMEOUT.plusSeconds(5);
+
+  /**
+   * How long a machine gets to become ready. A machine that has just given up the seat needs a
+   * moment to connect again.
+   */
+  private static final Duration READY_TIMEOUT = Duration.ofSeconds(8);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   @Parameters(
       paramLabel = "MACHINE",
       description = "Name of the machine that should sign (its adn.cluster.machine).")
   private String machine = "";
+
+  @Option(
+      names = "--force",
+      description = "Move the seat even if the machine is not ready. The validator may miss votes.")
+  private boolean force;
 
   MoveCommand(CliContext context) {
     super(context);
@@ -45,39 +61,74 @@ final class MoveCommand extends DatabaseCommand {
 
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
-    Overview now = database.overview();
-    now.seat().requireMovable();
-    if (now.machines().stream().noneMatch(m -> m.name().equals(machine) && m.runs())) {
-      throw OperatorError.no(
-          "Machine "
-              + machine
-              + " is not running. Start it, or choose a running machine from 'adn cluster "
-              + "status'.");
-    }
-    if (!now.seat().holder().equals(machine)) {
-      move(database, now.seat().epoch());
+    try (Connection open = database.watch()) {
+      MachineSession session = new MachineSession(open, machine, "");
+      session.listen();
+      Overview now = awaitReady(session);
+      requireReady(now);
+      if (!now.seat().holder().equals(machine)) {
+        move(database, session, now.seat().epoch());
+      }
     }
     print(machine + " holds the seat", Map.of("machine", machine));
     return ExitCode.DONE;
   }
 
-  private void move(Database database, long epoch) throws SQLException {
-    try (Connection open = database.watch()) {
-      MachineSession session = new MachineSession(open, machine, "");
-      session.listen();
-      session.askForSeat(epoch);
-      if (await(session, seat -> seat.epoch() != epoch).epoch() == epoch) {
-        database.offer(epoch, machine);
-      }
-      String holder = await(session, seat -> !seat.holder().isEmpty()).holder();
-      if (!holder.equals(machine)) {
-        throw OperatorError.no(
-            "Machine "
-                + machine
-                + " did not take the seat (current holder: "
-                + (holder.isEmpty() ? "none" : holder)
-                + "). See its log for the reason.");
-      }
+  private Overview awaitReady(MachineSession session) throws SQLException {
+    Overview now = Overview.of(session.open());
+    now.seat().requireMovable();
+    long polls = READY_TIMEOUT.dividedBy(POLL_INTERVAL);
+    for (long poll = 0; poll < polls && trouble(now).isPresent(); poll++) {
+      session.awaitChange(POLL_INTERVAL);
+      now = Overview.of(session.open());
+    }
+    return now;
+  }
+
+  /** Returns why the machine should not get the seat yet. Fails if it is not running. */
+  private Optional<String> trouble(Overview now) {
+    Overview.Machine target =
+        now.machines().stream()
+            .filter(m -> m.name().equals(machine) && m.runs())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    OperatorError.no(
+                        "Machine "
+                            + machine
+                            + " is not running. Start it, or choose a running machine from 'adn cluster status'."));
+    return Optional.of(target.trouble())
+        .filter(why -> !why.isEmpty() && !force && !now.holds(target));
+  }
+
+  private void requireReady(Overview now) {
+    now.seat().requireMovable();
+    Optional<String> trouble = trouble(now);
+    if (trouble.isPresent()) {
+      throw OperatorError.no(
+          "The seat was not moved to "
+              + machine
+              + " ("
+              + trouble.get()
+              + "). Try again later, or pass --force and risk missed votes.");
+    }
+  }
+
+  private void move(Database database, MachineSession session, long epoch) throws SQLException {
+    session.askForSeat(epoch);
+    if (await(session, seat -> seat.epoch() != epoch).epoch() == epoch) {
+      session.withdrawRequest();
+      requireReady(Overview.of(session.open()));
+      database.offer(epoch, machine);
+    }
+    String holder = await(session, seat -> !seat.holder().isEmpty()).holder();
+    if (!holder.equals(machine)) {
+      throw OperatorError.no(
+          "Machine "
+              + machine
+              + " did not take the seat (current holder: "
+              + (holder.isEmpty() ? "none" : holder)
+              + "). See its log for the reason.");
     }
   }
 

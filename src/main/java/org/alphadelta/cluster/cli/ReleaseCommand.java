@@ -5,6 +5,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Seat;
+import org.alphadelta.cluster.SeatHandoff;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import picocli.CommandLine.Command;
@@ -20,8 +21,6 @@ import picocli.CommandLine.Command;
             + "validator. The first machine of the cluster to claim the seat signs next.",
     footer = "  adn cluster seat release --home node1")
 final class ReleaseCommand extends DatabaseCommand {
-  private static final String ANY = "";
-
   ReleaseCommand(CliContext context) {
     super(context);
   }
@@ -30,7 +29,7 @@ final class ReleaseCommand extends DatabaseCommand {
   int run(Database database, NodeConfig config) throws SQLException {
     Seat seat = database.overview().seat();
     seat.requireMovable();
-    database.offer(seat.epoch(), ANY);
+    database.offer(seat.epoch(), SeatHandoff.ANY);
     record Report(@Json.Numeric long epoch) {}
     print("released the seat held in epoch " + seat.epoch(), new Report(seat.epoch()));
     return ExitCode.DONE;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -17,10 +17,14 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberHeightsTest {
   private static final ChainId CHAIN =
       new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Hash.of(new byte[Hash.LENGTH]));
+  private static final ChainId DELTA =
+      new ChainId(NetworkId.DEVNET, 0, ChainKind.DELTA, Hash.ofHex("01".repeat(32)));
   private static final List<PublicKey> KEYS =
       IntStream.rangeClosed(1, 4).mapToObj(i -> PublicKey.ofHex(("0" + i).repeat(32))).toList();
   private static final Committee COMMITTEE =
@@ -107,18 +111,74 @@ class MemberHeightsTest {
     assertThat(heights.hears(KEYS.getFirst())).hasValue(1);
   }
 
-  @Test
-  void aLullBeginsAfterTheShorterGap() {
-    blockAfter(300);
-    CompletableFuture<Boolean> lull = heights.nextLull();
-    blockAfter(1700);
-    assertThat(lull).isNotDone();
-    blockAfter(300);
-    assertThat(lull).isDone();
+  /** Both chains have 2 s blocks. The first validator proposes the heights 4, 8 and so on. */
+  @ParameterizedTest
+  @CsvSource({"300, false, true", "1700, true, false", "1000, true, true"})
+  void aLullIsTheLongerPauseUnlessTheValidatorProposesNext(
+      long deltaLagMillis, boolean afterAlpha, boolean afterDelta) {
+    for (long height = 1; height <= 4; height++) {
+      lullAfter(2000 - deltaLagMillis, CHAIN, height);
+      lullAfter(deltaLagMillis, DELTA, height);
+    }
+    assertThat(lullAfter(2000 - deltaLagMillis, CHAIN, 5)).isEqualTo(afterAlpha);
+    assertThat(lullAfter(deltaLagMillis, DELTA, 5)).isEqualTo(afterDelta);
+    pass(200);
+    assertThat(heights.isLull(KEYS.getFirst())).as("too late").isFalse();
+    lullAfter(1800 - deltaLagMillis, CHAIN, 6);
+    lullAfter(deltaLagMillis, DELTA, 6);
+    assertThat(lullAfter(2000 - deltaLagMillis, CHAIN, 7)).isFalse();
+    assertThat(lullAfter(deltaLagMillis, DELTA, 7)).isFalse();
+    assertThat(lullAfter(2000 - deltaLagMillis, CHAIN, 8)).as("Delta's proposer").isFalse();
+    assertThat(lullAfter(deltaLagMillis, DELTA, 8)).isEqualTo(afterDelta);
   }
 
-  private void blockAfter(long millis) {
+  @Test
+  void nobodyWaitsForAStalledChain() {
+    lullAfter(0, DELTA, 3);
+    lullAfter(0, CHAIN, 3);
+    assertThat(lullAfter(2000, CHAIN, 4)).isFalse();
+    assertThat(lullAfter(2000, CHAIN, 5)).isTrue();
+    pass(1000);
+    assertThat(heights.isLull(KEYS.getFirst())).isFalse();
+    pass(4000);
+    assertThat(heights.isLull(KEYS.getFirst())).isTrue();
+  }
+
+  @Test
+  void aStandbyIsReadyWithTheNewestBlocksAndAQuorumOfPeers() {
+    assertThat(isReadyWhenSignerAt(0)).as("no chain is open").isFalse();
+    heights.stored(CHAIN, COMMITTEE, 9);
+    told(0, 9);
+    told(1, 9);
+    assertThat(isReadyWhenSignerAt(9)).isFalse();
+    told(2, Long.MAX_VALUE);
+    assertThat(isReadyWhenSignerAt(10)).as("a peer's claim does not count").isTrue();
+    assertThat(isReadyWhenSignerAt(11)).isFalse();
+    pass(4000);
+    assertThat(isReadyWhenSignerAt(9)).isFalse();
+  }
+
+  @Test
+  void chainsThatAnUpgradeHasReplacedDoNotCount() {
+    ChainId next = new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, DELTA.genesis());
+    heights.stored(next, COMMITTEE, 1);
+    heights.stored(CHAIN, COMMITTEE, 3);
+    List.of(1, 2).forEach(member -> heights.heard(next, KEYS.get(member), 1));
+    assertThat(isReadyWhenSignerAt(50)).isTrue();
+    assertThat(heights.isLull(KEYS.getFirst())).isTrue();
+  }
+
+  private boolean isReadyWhenSignerAt(long height) {
+    return heights.whyNotReady(KEYS.getFirst(), Map.of(CHAIN.genesis(), height)).isEmpty();
+  }
+
+  private boolean lullAfter(long millis, ChainId chain, long height) {
+    pass(millis);
+    heights.stored(chain, COMMITTEE, height);
+    return heights.isLull(KEYS.getFirst());
+  }
+
+  private void pass(long millis) {
     nanos += Duration.ofMillis(millis).toNanos();
-    heights.stored(CHAIN, COMMITTEE, 1);
   }
 }

@@ -32,7 +32,9 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.BlockContext;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.TransactionPool;
@@ -43,6 +45,7 @@ import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests validator 1's Alpha mempool and its relay on a real chain, with a manual clock. */
@@ -177,6 +180,60 @@ class MempoolTest extends ActorSystemTest {
     gather(0);
     add(pay(2, 0));
     assertThat(agreement.receiveMessage().candidates()).containsExactly(pay(2, 0));
+  }
+
+  /** Keeps Delta in step with Alpha, which makes room for a move of the seat. */
+  @ParameterizedTest
+  @CsvSource({"true, 50, true", "true, 5, false", "false, 50, false"})
+  void aClusteredProposerFollowsAnAlphaBlockUnlessTheChainsAreInStep(
+      boolean clustered, int percentOfInterval, boolean proposes) {
+    Duration interval =
+        Duration.ofMillis(chains.alpha.next(Optional.empty()).parameters().blockIntervalMillis());
+    ChainSettings alone = environment.settings();
+    ChainSettings settings =
+        new ChainSettings(
+            alone.timeouts(),
+            MAX,
+            alone.mempoolLifetime(),
+            alone.retention(),
+            alone.nodeKey(),
+            alone.clock(),
+            alone.monotonic(),
+            alone.heights(),
+            clustered ? new UnusedBlocks() : SharedBlocks.NONE);
+    mempool =
+        life.kit.spawn(
+            Mempool.create(new ChainEnvironment(environment.node(), settings), interval));
+    advance();
+    block();
+    gather(0);
+    awaitHandled();
+    nanos.set(interval.toNanos() * percentOfInterval / 100);
+
+    mempool.tell(new Mempool.AlphaAdvanced());
+
+    if (proposes) {
+      assertThat(agreement.receiveMessage().candidates()).isEmpty();
+    } else {
+      awaitHandled();
+      agreement.expectNoMessage(ActorSystemRun.SILENCE);
+    }
+  }
+
+  private void awaitHandled() {
+    TestProbe<Mempool.Screened> screened = life.probe();
+    mempool.tell(new Mempool.Screen(List.of(), screened.getRef()));
+    screened.receiveMessage();
+  }
+
+  private record UnusedBlocks() implements SharedBlocks {
+    @Override
+    public void share(ChainId chain, CertifiedBlock block) {}
+
+    @Override
+    public Optional<CertifiedBlock> block(ChainId chain, long height) {
+      return Optional.empty();
+    }
   }
 
   /** After a failover the validator's proposal is already late. */

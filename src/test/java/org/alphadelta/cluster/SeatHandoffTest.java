@@ -1,0 +1,58 @@
+package org.alphadelta.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.alphadelta.cluster.SeatHandoff.Standby;
+import org.junit.jupiter.api.Test;
+
+class SeatHandoffTest {
+  private static final boolean STOP = true;
+  private static final boolean MOVE = false;
+  private static final Standby READY = new Standby("ready", false, true);
+  private static final Standby COLD = new Standby("cold", false, false);
+  private static final Standby ASKED = new Standby("asked", true, true);
+  private static final Standby ASKED_COLD = new Standby("asked", true, false);
+
+  private long nanos;
+  private final SeatHandoff handoff = new SeatHandoff(() -> nanos);
+
+  @Test
+  void aMoveWaitsForALullAndForTheRequestedMachine() {
+    assertThat(handoff.successor(MOVE, List.of(READY, ASKED), false)).isEmpty();
+    nanos += SeatHandoff.TIMEOUT.toNanos() / 2;
+    assertThat(handoff.successor(MOVE, List.of(READY, ASKED), false)).isEmpty();
+    assertThat(handoff.successor(MOVE, List.of(READY, ASKED_COLD), true)).isEmpty();
+    assertThat(handoff.successor(MOVE, List.of(READY, ASKED), true)).hasValue("asked");
+  }
+
+  @Test
+  void aStopWaitsForALullAndChoosesAReadyMachine() {
+    assertThat(handoff.successor(STOP, List.of(COLD), true)).isEmpty();
+    assertThat(handoff.successor(STOP, List.of(COLD, READY), false)).isEmpty();
+    assertThat(handoff.successor(STOP, List.of(COLD, READY, ASKED_COLD), true)).hasValue("ready");
+    assertThat(handoff.successor(STOP, List.of(READY, ASKED), true)).hasValue("asked");
+  }
+
+  @Test
+  void theLastRunningMachineStopsAtOnce() {
+    assertThat(handoff.successor(STOP, List.of(), false)).hasValue(SeatHandoff.ANY);
+  }
+
+  @Test
+  void noWaitOutlastsTheTimeout() {
+    assertThat(handoff.successor(STOP, List.of(COLD), false)).isEmpty();
+    nanos += SeatHandoff.TIMEOUT.toNanos();
+    assertThat(handoff.successor(STOP, List.of(COLD), false)).hasValue(SeatHandoff.ANY);
+    assertThat(handoff.successor(STOP, List.of(COLD, READY), false)).hasValue("ready");
+    assertThat(handoff.successor(MOVE, List.of(ASKED_COLD), false)).hasValue("asked");
+  }
+
+  @Test
+  void aMoveToAMachineThatHasDiedLapses() {
+    assertThat(handoff.successor(MOVE, List.of(READY, ASKED), false)).isEmpty();
+    nanos += SeatHandoff.TIMEOUT.toNanos();
+    assertThat(handoff.successor(MOVE, List.of(READY), true)).isEmpty();
+    assertThat(handoff.successor(MOVE, List.of(ASKED), false)).as("a new wait").isEmpty();
+  }
+}
