@@ -64,13 +64,25 @@ same_bytes() {
   rm -rf "$clone"
 }
 
-# Installs a current LevelDB, with which OtherLevelDbIT opens a node's databases. The package has prebuilt binaries.
-install_classic_level() {
-  local folder=$PWD/target/classic-level
+# Installs a current LevelDB, with which OtherLevelDbIT opens a node's databases, and the client of event streams that
+# ReverseProxyIT uses. classic-level has prebuilt binaries.
+install_npm_packages() {
+  local folder=$PWD/target/npm
   mkdir -p "$folder"
   npm_config_update_notifier=false npm install --prefix "$folder" --ignore-scripts --no-audit --no-fund --loglevel=error \
-    classic-level@3.0.0
+    classic-level@3.0.0 eventsource@4.1.0 eventsource-parser@3.1.1
   export ADN_CLASSIC_LEVEL=$folder/node_modules/classic-level
+  export ADN_EVENTSOURCE=$folder/node_modules/eventsource
+}
+
+# install_server PROGRAM PACKAGE: installs a server that tests start themselves. Under systemd its service is masked
+# first, so that the package cannot start it.
+install_server() {
+  [ ! -x "/usr/sbin/$1" ] || return 0
+  if [ -d /run/systemd/system ]; then
+    $([ "$(id -u)" -eq 0 ] || echo sudo) systemctl mask "$1.service" || return 1
+  fi
+  RUNLEVEL=1 apt_install "$2"
 }
 
 # Installs what is missing and sets JAVA_HOME. Tests that lack an optional tool are listed as skipped.
@@ -101,5 +113,8 @@ install_tools() {
   } || echo "No PostgreSQL: clustered validators will not be tested."
   [ -x /usr/sbin/pgbouncer ] || { [ ! -d /run/systemd/system ] && apt_install pgbouncer; } ||
     echo "No PgBouncer: the test that adn refuses it will be skipped."
+  install_server nginx nginx-light || echo "No nginx: ReverseProxyIT will be skipped."
+  install_server haproxy haproxy || echo "No HAProxy: ReverseProxyIT will be skipped."
+  command -v openssl >/dev/null || apt_install openssl || echo "No OpenSSL: RestTlsIT will be skipped."
   mvn -v
 }

@@ -486,6 +486,25 @@ enum RemovedDefence {
       "actor.chain.TransactionDeliveryTest#anExpiredTransactionTakesTheLaterOnesAlongAndFreesItsSender",
       edit("actor.chain.PendingTransactions", "tracker.hasJustExpired(signed, now)", "false")),
 
+  FORWARDED_BY_A_TRUSTED_HOP(
+      "api.http.TrustedProxiesTest",
+      edit("api.http.TrustedProxies", "contains(sender) ?", "true ?")),
+  FORWARDING_HEADERS_AGREE(
+      "api.http.TrustedProxiesTest",
+      edit("api.http.TrustedProxies", "second.map(one::equals).orElse(true)", "true")),
+  LOOPBACK_PROXY_IS_LIMITED(
+      "api.http.TrustedProxiesTest#loopbackIsUnlimitedOnlyIfItIsNoProxy",
+      edit("api.http.TrustedProxies", "&& !contains(peer)", "")),
+  REQUESTS_PER_CLIENT(
+      "api.http.ClientPolicyTest#aClientAtItsLimitGets429WhileOthersBehindTheSameProxyAreServed",
+      edit("api.http.RequestSlots", "!client.isLocal()", "false")),
+  EVICTION_SENDS_503(
+      "api.http.ClientPolicyTest#anEvictedConnectionGets503InsteadOfAReset",
+      edit("api.http.SlotConnector", "ClientConnection::evict", "ClientConnection::abort")),
+  ORIGINS_MATCH_LITERALLY(
+      "api.http.ClientPolicyTest#allowsOnlyTheConfiguredOrigins",
+      edit("api.http.HttpServer", "Pattern.quote(origin)", "origin")),
+
   FEE_IN_THE_MEMPOOL(
       "ledger.FeesTest",
       edit("ledger.pool.TransactionPool", "transfer.memo().length(), newAccount", "0, false")),

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.node.NodePort;
-import org.alphadelta.api.http.ConnectionEviction;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Operation;
@@ -17,21 +16,18 @@ import org.alphadelta.api.routes.NetworkRoutes;
 import org.alphadelta.api.routes.NodeClient;
 import org.alphadelta.api.routes.NodeRoutes;
 import org.alphadelta.api.routes.OpenApi;
+import org.alphadelta.crypto.PemTls;
 import org.alphadelta.journal.EventCodecs;
 
 /** The public HTTP port. It serves queries and accepts signed transactions, but never signs. */
 public final class RestServer {
-  /**
-   * The connection limits of the public port, in total and per address. They leave ample capacity
-   * for dashboards and other API clients.
-   */
-  private static final ConnectionEviction SLOTS = new ConnectionEviction(256, 64);
-
   private final HttpGateway gateway;
+  private final RestSettings settings;
 
-  public RestServer(NodePort node, EventCodecs codecs) {
-    this.gateway =
-        new HttpGateway(new RouteTable(endpoints(node, codecs)), authorization -> Optional.empty());
+  public RestServer(NodePort node, EventCodecs codecs, RestSettings settings) {
+    RouteTable routes = new RouteTable(endpoints(node, codecs));
+    this.gateway = new HttpGateway(routes, authorization -> Optional.empty(), settings.clients());
+    this.settings = settings;
   }
 
   /**
@@ -45,7 +41,8 @@ public final class RestServer {
 
   /** Binds the port without serving yet. Clients wait until {@link HttpServer#serve} is called. */
   public HttpServer listen(String host, int port) {
-    return HttpServer.listen(host, port, gateway, SLOTS);
+    return HttpServer.listen(
+        host, port, gateway, settings.connections(), settings.tls().map(PemTls::context));
   }
 
   public static List<Operation> endpoints(NodePort node, EventCodecs codecs) {

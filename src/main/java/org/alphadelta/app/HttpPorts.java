@@ -9,10 +9,12 @@ import org.alphadelta.actor.node.Node;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.AdminServer;
 import org.alphadelta.api.RestServer;
+import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.crypto.PemTls;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.ListenAddress;
 
@@ -25,15 +27,25 @@ record HttpPorts(CliContext context, NodeConfig config, HomeLayout home, NodeShu
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Opens both ports and returns the address of the public port. */
-  ListenAddress open(ActorSystem<Node.Command> system, LiveNode node, ValidatorPort validator)
+  ListenAddress open(
+      ActorSystem<Node.Command> system,
+      LiveNode node,
+      ValidatorPort validator,
+      RestSettings settings)
       throws IOException {
     HttpServer rest =
-        new RestServer(node, context.codecs()).listen(config.rest().host(), config.rest().port());
+        new RestServer(node, context.codecs(), settings)
+            .listen(config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
     String token = token();
     HttpServer admin = new AdminServer(node, validator, token).bind(config.adminPort());
     shutdown.closeFirst(system, admin);
-    AdminFile.write(home.admin(), admin.port(), token, config.rest().local(rest.port()));
+    AdminFile.write(
+        home.admin(),
+        admin.port(),
+        token,
+        config.rest().local(rest.port()),
+        settings.tls().map(PemTls::fingerprint));
     rest.serve(); // last, so that the command line works as soon as the public port responds
     return new ListenAddress(config.rest().host(), rest.port());
   }

@@ -30,19 +30,23 @@ import org.alphadelta.actor.node.NodeSetup;
 import org.alphadelta.actor.node.NodeStart;
 import org.alphadelta.actor.peer.PeerPort;
 import org.alphadelta.actor.peer.PeerSettings;
+import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.RestKeys;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.crypto.PemTls;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
@@ -173,6 +177,12 @@ final class NodeProcess {
     if (full.isPresent()) {
       return new Node.Stop(ExitCode.NO_ROOM, full.get());
     }
+    RestSettings rest;
+    try {
+      rest = restSettings();
+    } catch (OperatorError e) {
+      return new Node.Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
+    }
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     NativeLibrary.unpackInto(home.temporary(), config.journalNative());
     LevelEngine.current().prepare(home.journal());
@@ -185,7 +195,7 @@ final class NodeProcess {
     FreeSpaceMonitor.start(
         system, freeSpace, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
     try {
-      open(system, peers);
+      open(system, peers, rest);
     } catch (BindFailure e) {
       return unopened(system, new Node.Stop(e.exitCode(), String.valueOf(e.getMessage())));
     } catch (CompletionException e) {
@@ -197,6 +207,22 @@ final class NodeProcess {
       end(system);
       return why;
     }
+  }
+
+  /** Reads the public port's settings. An expired certificate must not keep a validator down. */
+  private RestSettings restSettings() {
+    RestSettings rest = RestSettings.of(config);
+    rest.tls()
+        .map(PemTls::expiry)
+        .filter(clock.instant()::isAfter)
+        .ifPresent(
+            expiry ->
+                say(
+                    RestKeys.TLS_CERTIFICATE_FILE.key()
+                        + ": the certificate expired at "
+                        + expiry
+                        + ", so clients will refuse it. Renew it and restart the node."));
+    return rest;
   }
 
   private int peerPort() throws IOException {
@@ -250,7 +276,8 @@ final class NodeProcess {
     return new Node.Stop(ExitCode.FAILURE, "the node did not start: " + cause);
   }
 
-  private void open(ActorSystem<Node.Command> system, PeerSettings peers) throws IOException {
+  private void open(ActorSystem<Node.Command> system, PeerSettings peers, RestSettings restSettings)
+      throws IOException {
     Node.Services services =
         answered(
             system,
@@ -265,7 +292,7 @@ final class NodeProcess {
     LiveNode node = new LiveNode(system, () -> network, services, states);
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown)
-            .open(system, node, storage.others().commands().apply(node));
+            .open(system, node, storage.others().commands().apply(node), restSettings);
     context
         .shell()
         .say(
@@ -277,7 +304,8 @@ final class NodeProcess {
                 + network
                 + ", p2p "
                 + peers.listen()
-                + ", rest http://"
+                + ", rest "
+                + config.rest().scheme()
                 + rest);
   }
 

@@ -79,11 +79,15 @@ public record NodeConfig(
   }
 
   /** The address of the public HTTP port. Port 0 picks any free port. */
-  public record Rest(String host, int port) {
+  public record Rest(String host, int port, boolean hasTls) {
+    /** Returns "http://" or "https://". */
+    public String scheme() {
+      return hasTls ? "https://" : "http://";
+    }
+
     /** Returns the URL for clients on this machine, given the port that was actually bound. */
     public URI local(int bound) {
-      return URI.create(
-          "http://" + new ListenAddress(isWildcard(host) ? "127.0.0.1" : host, bound));
+      return URI.create(scheme() + new ListenAddress(isWildcard(host) ? "127.0.0.1" : host, bound));
     }
   }
 
@@ -110,7 +114,10 @@ public record NodeConfig(
             s.get(ConfigKeys.P2P_PEERS),
             s.get(ConfigKeys.P2P_MAX_PEERS),
             s.get(ConfigKeys.P2P_MEMORY)),
-        new Rest(s.get(ConfigKeys.REST_HOST), s.get(ConfigKeys.REST_PORT)),
+        new Rest(
+            s.get(ConfigKeys.REST_HOST),
+            s.get(ConfigKeys.REST_PORT),
+            !(s.get(RestKeys.TLS_CERTIFICATE_FILE) + s.get(RestKeys.TLS_KEY_FILE)).isEmpty()),
         s.get(ConfigKeys.ADMIN_PORT),
         s.get(ClusterKeys.PORT),
         s.get(ConfigKeys.GENESIS_FOLLOW),

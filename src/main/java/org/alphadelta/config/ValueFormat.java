@@ -82,8 +82,21 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
         raw -> text(raw).filter(t -> !t.isBlank()).filter(ValueFormat::isFileName));
   }
 
+  /** Accepts the name of a file, or the empty string for no file. */
+  public static ValueFormat<String> optionalFileName() {
+    return new ValueFormat<>(
+        "the name of a file, or \"\" for none",
+        raw -> text(raw).filter(t -> t.isEmpty() || isFileName(t)));
+  }
+
+  /** Accepts a list, or elements that are separated by commas. */
+  public static <T> ValueFormat<List<T>> list(
+      String elements, Function<String, Optional<T>> parser) {
+    return new ValueFormat<>("a list of " + elements, raw -> elements(raw, parser));
+  }
+
   public static ValueFormat<List<PeerAddress>> peers() {
-    return new ValueFormat<>("a list of " + PeerAddress.EXPECTED, ValueFormat::peers);
+    return list(PeerAddress.EXPECTED, PeerAddress::parse);
   }
 
   /**
@@ -101,7 +114,7 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
     return new ValueFormat<>(
         "a list of " + ListenAddress.EXPECTED,
         raw ->
-            peers(raw)
+            elements(raw, PeerAddress::parse)
                 .filter(all -> all.stream().allMatch(peer -> peer.nodeKey().isEmpty()))
                 .map(all -> all.stream().map(PeerAddress::address).distinct().toList()));
   }
@@ -120,7 +133,7 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
     return new ValueFormat<>(String.join(" or ", order), raw -> text(raw).map(choices::get));
   }
 
-  private static Optional<List<PeerAddress>> peers(Object raw) {
+  private static <T> Optional<List<T>> elements(Object raw, Function<String, Optional<T>> parser) {
     List<String> texts = new ArrayList<>();
     if (raw instanceof List<?> list) {
       list.forEach(element -> texts.add(String.valueOf(element)));
@@ -130,8 +143,8 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
           .filter(t -> !t.isEmpty())
           .forEach(texts::add);
     }
-    List<PeerAddress> peers = texts.stream().flatMap(t -> PeerAddress.parse(t).stream()).toList();
-    return peers.size() == texts.size() ? Optional.of(peers) : Optional.empty();
+    List<T> parsed = texts.stream().flatMap(t -> parser.apply(t).stream()).toList();
+    return parsed.size() == texts.size() ? Optional.of(parsed) : Optional.empty();
   }
 
   private static Optional<String> text(Object raw) {

@@ -36,7 +36,8 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   LoopbackServers() {
-    openServer = new RestServer(node, NodeEvents.codecs()).bind("127.0.0.1", 0);
+    openServer =
+        new RestServer(node, NodeEvents.codecs(), RestSettings.STANDARD).bind("127.0.0.1", 0);
     adminServer = new AdminServer(node, node, TOKEN).bind(0);
     open = URI.create("http://" + openServer);
     admin = URI.create("http://" + adminServer);

@@ -238,7 +238,7 @@ public final class RestDocExamples {
   private static String body(HttpResponse<Stream<String>> answer) {
     boolean isEndless = answer.headers().allValues("content-type").contains("text/event-stream");
     try (Stream<String> lines = answer.body()) {
-      return lines.limit(isEndless ? 3 : Long.MAX_VALUE).collect(Collectors.joining("\n"));
+      return lines.limit(isEndless ? 5 : Long.MAX_VALUE).collect(Collectors.joining("\n"));
     }
   }
 

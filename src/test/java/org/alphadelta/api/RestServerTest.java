@@ -387,13 +387,15 @@ class RestServerTest {
 
   @Test
   void closesAPortThatNeverServed() {
-    HttpServer waiting = new RestServer(servers.node, NodeEvents.codecs()).listen("127.0.0.1", 0);
+    HttpServer waiting =
+        new RestServer(servers.node, NodeEvents.codecs(), RestSettings.STANDARD)
+            .listen("127.0.0.1", 0);
     assertThatCode(waiting::close).doesNotThrowAnyException();
   }
 
   @Test
   void namesAPortThatIsInUse() {
-    RestServer second = new RestServer(servers.node, NodeEvents.codecs());
+    RestServer second = new RestServer(servers.node, NodeEvents.codecs(), RestSettings.STANDARD);
     int taken = servers.open.getPort();
     assertThatThrownBy(() -> second.bind("127.0.0.1", taken))
         .isInstanceOf(BindFailure.class)

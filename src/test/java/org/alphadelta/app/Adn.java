@@ -68,6 +68,13 @@ final class Adn {
     return run(List.of("script", "-qec", typed, "/dev/null"), arguments);
   }
 
+  /** Runs a command as a process with an additional environment variable, given as NAME=VALUE. */
+  static Outcome processWith(String variable, String... arguments) {
+    List<String> command = new ArrayList<>(List.of("env", variable));
+    command.addAll(Launch.ofBuiltJar().adn(List.of(arguments), false));
+    return run(command, arguments);
+  }
+
   private static Outcome run(List<String> command, String... arguments) {
     try {
       Path out = Files.createTempFile("adn", ".out");
@@ -108,7 +115,7 @@ final class Adn {
   /** A node process that runs until it is closed. Its output is appended to a log file. */
   static final class RunningNode implements AutoCloseable {
     private static final Pattern READY =
-        Pattern.compile("^adn .*, p2p \\S+:(\\d+), rest (http://\\S+)$", Pattern.MULTILINE);
+        Pattern.compile("^adn .*, p2p \\S+:(\\d+), rest (https?://\\S+)$", Pattern.MULTILINE);
 
     private final Process process;
     private final Path log;

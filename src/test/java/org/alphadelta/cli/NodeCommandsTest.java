@@ -84,7 +84,12 @@ class NodeCommandsTest {
         "adn.rest.port = " + node.port() + "\n",
         StandardOpenOption.APPEND);
     Files.createDirectories(home.resolve("run"));
-    AdminFile.write(home.resolve("run/admin.json"), node.port(), TOKEN, URI.create(node.url()));
+    AdminFile.write(
+        home.resolve("run/admin.json"),
+        node.port(),
+        TOKEN,
+        URI.create(node.url()),
+        Optional.empty());
   }
 
   @AfterEach

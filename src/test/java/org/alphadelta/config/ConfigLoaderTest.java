@@ -38,7 +38,7 @@ class ConfigLoaderTest {
     assertThat(config.network()).isEqualTo(NetworkId.TESTNET);
     assertThat(config.role()).isEqualTo(NodeConfig.NodeRole.VALIDATOR);
     assertThat(config.passphraseFile()).isEqualTo(home.passphrase());
-    assertThat(config.rest()).isEqualTo(new NodeConfig.Rest("127.0.0.1", 4180));
+    assertThat(config.rest()).isEqualTo(new NodeConfig.Rest("127.0.0.1", 4180, false));
     assertThat(config.p2p().peers()).isEmpty();
     assertThat(config.p2p().dialableHost()).isEmpty();
     assertThat(config.follow()).isEqualTo(NodeConfig.Follow.SUCCESSION);

@@ -84,6 +84,12 @@ public record Answer(
     // Caches must revalidate, because after an upgrade the same path can name another chain's
     // block.
     all.put("Cache-Control", headers.containsKey(ETAG) ? "no-cache" : "no-store");
+    if (status.isTemporary()) {
+      all.putIfAbsent("Retry-After", "1");
+    }
+    if (sequel.isPresent()) {
+      all.put("X-Accel-Buffering", "no"); // nginx would hold events back until its buffer is full
+    }
     return all;
   }
 }

@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.actor.peer.AddressRange;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.api.http.ConnectionEviction.Slot;
 import org.alphadelta.core.MonotonicClock;
@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * HANDLING -> CLOSING   the last response of the connection was sent
  * </pre>
  *
- * <p>A timeout in IDLE, LATE or CLOSING closes the socket. {@link Exchange} enforces the deadlines
- * during HANDLING.
+ * <p>A timeout in IDLE, LATE or CLOSING closes the socket. With TLS, so does a timeout in HEAD,
+ * which includes the handshake. {@link Exchange} enforces the deadlines during HANDLING.
  */
 final class ClientConnection extends SocketChannelEndPoint {
   /**
@@ -48,6 +48,12 @@ final class ClientConnection extends SocketChannelEndPoint {
    * once could make the client miss that response.
    */
   private static final Duration LINGER = Duration.ofSeconds(1);
+
+  /** A TLS handshake counts as this many bytes, because it takes milliseconds to compute. */
+  private static final int HANDSHAKE_BYTES = 16 * BYTES_PER_CHARGE;
+
+  /** The most that is read and dropped before an evicted connection is closed. */
+  private static final int DRAINED_BYTES = 16 * 1024;
 
   private static final MonotonicClock CLOCK = MonotonicClock.system();
 
@@ -64,23 +70,35 @@ final class ClientConnection extends SocketChannelEndPoint {
     void run() throws IOException;
   }
 
-  private final InetAddress client;
+  private final InetAddress peer;
+  private final boolean isFromProxy;
+  private final SlotConnector connector;
   private final HttpGateway gateway;
   private final Deadlines deadlines;
   private final CyclicTimeout timeout;
   private final Object lock = new Object();
   private volatile Phase phase = Phase.IDLE;
   private volatile Slot slot;
+
+  /** The client of the request in progress. Between requests it is the peer itself. */
+  private volatile Client client;
+
+  private volatile boolean isDismissed;
+  private boolean isResponding;
   private @Nullable Thread worker;
   private int unchargedBytes;
 
   ClientConnection(
       SocketChannel channel, ManagedSelector selector, SelectionKey key, SlotConnector connector) {
     super(channel, selector, key, connector.getScheduler());
-    this.client = channel.socket().getInetAddress();
+    this.peer = channel.socket().getInetAddress();
+    this.connector = connector;
     this.gateway = connector.gateway;
+    this.isFromProxy = gateway.policy().proxies().contains(peer);
+    this.client = gateway.policy().proxies().client(peer);
+    this.unchargedBytes = connector.hasTls ? HANDSHAKE_BYTES : 0;
     this.deadlines = connector.deadlines;
-    this.slot = new Slot(AddressRange.of(client), false, Activity.AWAITING_CLIENT, CLOCK.nanos());
+    this.slot = new Slot(client.range(), false, Activity.AWAITING_CLIENT, CLOCK.nanos());
     this.timeout =
         new CyclicTimeout(connector.getScheduler()) {
           @Override
@@ -90,8 +108,48 @@ final class ClientConnection extends SocketChannelEndPoint {
         };
   }
 
-  InetAddress client() {
+  Client client() {
     return client;
+  }
+
+  /** Returns the client of a request with these forwarding headers. */
+  Client client(Optional<String> forwardedFor, Optional<String> forwarded) {
+    if (!isFromProxy && (forwardedFor.isPresent() || forwarded.isPresent())) {
+      gateway.reportUntrustedProxy(peer);
+    }
+    return gateway.policy().proxies().client(peer, forwardedFor, forwarded);
+  }
+
+  boolean isFromProxy() {
+    return isFromProxy;
+  }
+
+  boolean isPortClosing() {
+    return connector.isShutdown();
+  }
+
+  boolean isDismissed() {
+    return isDismissed;
+  }
+
+  /**
+   * Asks the request in progress to make room for another. A queued request gets status 503, and an
+   * event stream ends. Any other request finishes within its deadlines.
+   */
+  void dismiss() {
+    synchronized (lock) {
+      isDismissed = true;
+      if (slot.activity() == Activity.QUEUED && worker != null) {
+        worker.interrupt();
+      }
+    }
+  }
+
+  /** Records that a response is being written, so that no other may be. */
+  void beginResponse() {
+    synchronized (lock) {
+      isResponding = true;
+    }
   }
 
   Deadlines deadlines() {
@@ -111,7 +169,14 @@ final class ClientConnection extends SocketChannelEndPoint {
   }
 
   void now(Activity activity) {
-    slot = slot.now(activity, CLOCK.nanos());
+    synchronized (lock) {
+      slot = slot.now(activity, CLOCK.nanos());
+      if (isDismissed && activity == Activity.QUEUED) {
+        Thread.currentThread().interrupt();
+      } else if (isDismissed && isOpen()) {
+        Thread.interrupted(); // the request has left the queue
+      }
+    }
   }
 
   boolean missedHeadDeadline() {
@@ -125,15 +190,31 @@ final class ClientConnection extends SocketChannelEndPoint {
   }
 
   /** Handles a request whose head has been read, then starts the wait for the next request. */
-  void handle(Work request) throws IOException {
+  void handle(Client sender, Work request) throws IOException {
     enter(Phase.HANDLING);
+    chargeTo(sender);
+    payForReading();
     interruptibly(
         () -> {
           gateway.awaitReading(client);
           request.run();
         });
     now(Activity.AWAITING_CLIENT);
+    if (isFromProxy) {
+      chargeTo(Client.remote(peer));
+    }
     enter(isOutputShutdown() ? Phase.CLOSING : Phase.IDLE);
+  }
+
+  private void chargeTo(Client next) {
+    client = next;
+    slot = slot.of(next);
+  }
+
+  private void payForReading() throws IOException {
+    for (; unchargedBytes >= BYTES_PER_CHARGE; unchargedBytes -= BYTES_PER_CHARGE) {
+      interruptibly(() -> gateway.awaitReading(client));
+    }
   }
 
   /**
@@ -142,8 +223,9 @@ final class ClientConnection extends SocketChannelEndPoint {
    */
   @Override
   public int fill(ByteBuffer buffer) throws IOException {
-    for (; unchargedBytes >= BYTES_PER_CHARGE; unchargedBytes -= BYTES_PER_CHARGE) {
-      interruptibly(() -> gateway.awaitReading(client));
+    // The client behind a proxy pays for a request's head once that head has named the client.
+    if (!isFromProxy || phase == Phase.HANDLING) {
+      payForReading();
     }
     if (missedHeadDeadline()) {
       // Jetty cannot be asked to respond to an incomplete head. NUL is illegal anywhere in a head,
@@ -161,6 +243,35 @@ final class ClientConnection extends SocketChannelEndPoint {
     return read;
   }
 
+  /**
+   * Closes the connection at once, and first sends status 503 where that is possible without
+   * waiting: no response has begun, and the connection is not encrypted.
+   */
+  void evict() {
+    if (sendBusy()) {
+      close();
+    } else {
+      abort();
+    }
+  }
+
+  private boolean sendBusy() {
+    synchronized (lock) {
+      if (isResponding || connector.hasTls) {
+        return false;
+      }
+      try {
+        getChannel().write(ByteBuffer.wrap(HttpGateway.BUSY_RESPONSE.toArray()));
+        getChannel().shutdownOutput();
+        // Closing a socket with unread bytes would reset it.
+        getChannel().read(ByteBuffer.allocate(DRAINED_BYTES));
+        return true;
+      } catch (IOException e) {
+        return false;
+      }
+    }
+  }
+
   /** Resets the connection and drops any data that has not been sent. */
   void abort() {
     try {
@@ -173,18 +284,21 @@ final class ClientConnection extends SocketChannelEndPoint {
 
   @Override
   public void onClose(@Nullable Throwable cause) {
-    super.onClose(cause);
     synchronized (lock) {
       timeout.destroy();
       if (worker != null && !worker.equals(Thread.currentThread())) {
         worker.interrupt();
       }
     }
+    // This comes last, because a waiting worker may hold the lock of Jetty's TLS layer.
+    super.onClose(cause);
   }
 
   private void enter(Phase next) {
     synchronized (lock) {
       phase = next;
+      isResponding &= next != Phase.IDLE;
+      isDismissed = false;
       switch (next) {
         case IDLE -> expireAfter(deadlines.idle());
         case HEAD -> expireAfter(deadlines.head());
@@ -202,7 +316,7 @@ final class ClientConnection extends SocketChannelEndPoint {
 
   private void expire() {
     synchronized (lock) {
-      if (phase == Phase.HEAD) {
+      if (phase == Phase.HEAD && !connector.hasTls) {
         enter(Phase.LATE);
         Thread.startVirtualThread(getFillInterest()::fillable);
       } else if (phase != Phase.HANDLING) {

@@ -1,12 +1,9 @@
 package org.alphadelta.api.http;
 
 import java.io.InterruptedIOException;
-import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.alphadelta.actor.peer.AddressRange;
 import org.alphadelta.actor.peer.CostAccount;
 import org.alphadelta.actor.peer.GroupedQueue;
 import org.alphadelta.core.MonotonicClock;
@@ -15,8 +12,8 @@ import org.alphadelta.core.TimeDebt;
 /**
  * Limits the fraction of time that the node spends serving remote HTTP clients. The node serves one
  * request at a time, and then pauses in proportion to the time that the request took. Waiting
- * clients are served round-robin, first by subnet and then by address. Clients on 127.0.0.1 or ::1
- * never wait. This class is thread-safe.
+ * clients are served round-robin, first by subnet and then by address. Local clients never wait.
+ * This class is thread-safe.
  */
 final class ClientTimeShare {
   /**
@@ -38,8 +35,6 @@ final class ClientTimeShare {
    */
   static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private static final Set<String> OWN_HOST = Set.of("127.0.0.1", "0:0:0:0:0:0:0:1");
-
   /**
    * Permission to serve one request. Closing the permit counts the elapsed time against the rate
    * limit, which may delay the next request.
@@ -49,7 +44,7 @@ final class ClientTimeShare {
     void close();
   }
 
-  private final int part;
+  private final double part;
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final GroupedQueue<Condition> waiting = new GroupedQueue<>();
@@ -60,7 +55,7 @@ final class ClientTimeShare {
    * Creates a rate limiter under which the node spends at most {@code 1 / part} of its time on
    * remote HTTP clients.
    */
-  ClientTimeShare(int part, MonotonicClock clock) {
+  ClientTimeShare(double part, MonotonicClock clock) {
     this.part = part;
     this.clock = clock;
     this.nextNanos = clock.nanos();
@@ -72,11 +67,11 @@ final class ClientTimeShare {
    *
    * @throws InterruptedIOException if the client's connection is closed meanwhile
    */
-  Permit take(InetAddress client) throws InterruptedIOException {
-    if (OWN_HOST.contains(client.getHostAddress())) {
+  Permit take(Client client) throws InterruptedIOException {
+    if (client.isLocal()) {
       return () -> {};
     }
-    CostAccount account = CostAccount.of(AddressRange.of(client));
+    CostAccount account = CostAccount.of(client.range());
     Condition ticket = lock.newCondition();
     lock.lock();
     try {
@@ -104,7 +99,7 @@ final class ClientTimeShare {
     lock.lock();
     try {
       long now = clock.nanos();
-      long price = part * Math.max(LEAST_NANOS, now - begunNanos);
+      long price = (long) (part * Math.max(LEAST_NANOS, now - begunNanos));
       nextNanos = now + debt.charge(Math.min(price, LONGEST_NANOS - debt.owedNanos(now)), now);
     } finally {
       wakeFirstAndUnlock();

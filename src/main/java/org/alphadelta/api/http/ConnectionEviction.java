@@ -25,6 +25,8 @@ public record ConnectionEviction(int total, int perAddress) {
   enum Activity {
     /** The server is waiting for the client to send or to read. */
     AWAITING_CLIENT,
+    /** An event stream is waiting for new events. */
+    STREAMING,
     /** A complete request is waiting in a queue. */
     QUEUED,
     /** The node is computing the response. */
@@ -40,7 +42,12 @@ public record ConnectionEviction(int total, int perAddress) {
    */
   record Slot(AddressRange from, boolean isTrusted, Activity activity, long sinceNanos) {
     Slot now(Activity next, long nanos) {
-      return new Slot(from, isTrusted, next, nanos);
+      boolean keepsWaiting = next == Activity.STREAMING && activity == next;
+      return keepsWaiting ? this : new Slot(from, isTrusted, next, nanos);
+    }
+
+    Slot of(Client client) {
+      return new Slot(client.range(), isTrusted, activity, sinceNanos);
     }
 
     Slot trusted() {
@@ -59,6 +66,11 @@ public record ConnectionEviction(int total, int perAddress) {
   ConnectionEviction among(long descriptors) {
     int most = (int) Math.max(PART, Math.min(total, descriptors / PART));
     return new ConnectionEviction(most, Math.min(perAddress, most));
+  }
+
+  /** Returns the limits for a trusted proxy, which may use all connections. */
+  ConnectionEviction forProxy() {
+    return new ConnectionEviction(total, total);
   }
 
   /**
@@ -85,7 +97,10 @@ public record ConnectionEviction(int total, int perAddress) {
    */
   static <C> Optional<C> waitingSince(Map<C, Slot> taken, long nanos) {
     return taken.entrySet().stream()
-        .filter(entry -> entry.getValue().activity() == Activity.AWAITING_CLIENT)
+        .filter(
+            entry ->
+                entry.getValue().activity() == Activity.AWAITING_CLIENT
+                    || entry.getValue().activity() == Activity.STREAMING)
         .filter(entry -> entry.getValue().sinceNanos() - nanos < 0)
         .min(Map.Entry.comparingByValue(ORDER))
         .map(Map.Entry::getKey);

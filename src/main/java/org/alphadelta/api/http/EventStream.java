@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.core.Bytes;
-import org.eclipse.jetty.util.BufferUtil;
 
 /**
  * Sends server-sent events to one client until it disconnects. To get each new batch of events, the
@@ -15,6 +15,8 @@ import org.eclipse.jetty.util.BufferUtil;
  * nothing but its connection.
  */
 public record EventStream(HttpGateway gateway, Exchange exchange) {
+  public static final String MEDIA_TYPE = "text/event-stream";
+
   /**
    * After this long without events, a comment line is sent so that proxies keep the connection
    * open.
@@ -28,6 +30,20 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
   private static final Bytes KEEP_ALIVE = Bytes.utf8(": keep-alive\n\n");
 
   /**
+   * A proxy responds with an error while the node restarts, and an {@code EventSource} gives up at
+   * the first error status. A node that stops therefore asks relayed clients to wait longer.
+   */
+  private static final Bytes RECONNECT_AFTER_A_RESTART = Bytes.utf8("retry: 10000\n\n");
+
+  /**
+   * Returns an empty stream, after which an {@code EventSource} reconnects. It has no blank line,
+   * because that could clear the client's last event id.
+   */
+  static Answer reconnectLater() {
+    return Answer.of(Status.OK, MEDIA_TYPE, Bytes.utf8("retry: 1000\n"));
+  }
+
+  /**
    * The position at which a stream of server-sent events continues.
    *
    * @param lastEventId the id of the last event sent
@@ -36,15 +52,14 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
   public record Sequel(String lastEventId, BooleanSupplier hasNews) {}
 
   /**
-   * Keeps sending server-sent events until the client disconnects, and then throws an IOException.
-   * The caller has already sent the first batch of events, and {@code first} is the position at
-   * which that batch ended.
+   * Keeps sending server-sent events until the client is dismissed or the port closes. Throws an
+   * IOException if the client disconnects. The caller has already sent the first batch of events,
+   * and {@code first} is the position at which that batch ended.
    */
   void follow(Sequel first) throws IOException {
     exchange.write(RECONNECT_AFTER_A_SECOND, false);
     Sequel at = first;
-    while (true) {
-      awaitNews(at);
+    while (awaitNews(at)) {
       Sequel next = gateway.sendEvents(exchange, at);
       if (next.lastEventId().equals(at.lastEventId())) {
         // The node is busy or the journal did not respond. The next attempt resumes at the same
@@ -54,11 +69,18 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
       }
       at = next;
     }
+    boolean awaitsRestart = exchange.connection().isPortClosing() && exchange.seemsRelayed();
+    exchange.write(awaitsRestart ? RECONNECT_AFTER_A_RESTART : Bytes.EMPTY, true);
   }
 
-  private void awaitNews(Sequel at) throws IOException {
+  private boolean mustEnd() {
+    return exchange.connection().isDismissed() || exchange.connection().isPortClosing();
+  }
+
+  /** Returns true once there may be new events, or false if the stream must end. */
+  private boolean awaitNews(Sequel at) throws IOException {
     Duration silence = Duration.ZERO;
-    while (!at.hasNews().getAsBoolean()) {
+    while (!mustEnd() && !at.hasNews().getAsBoolean()) {
       pause();
       silence = silence.plus(POLL_INTERVAL);
       if (silence.compareTo(LONGEST_SILENCE) >= 0) {
@@ -66,6 +88,7 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
         silence = Duration.ZERO;
       }
     }
+    return !mustEnd();
   }
 
   /**
@@ -73,12 +96,13 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
    * sent any data, which a client of an event stream must not do.
    */
   private void pause() throws IOException {
+    exchange.connection().now(Activity.STREAMING);
     try {
       Thread.sleep(POLL_INTERVAL);
     } catch (InterruptedException e) {
       throw new InterruptedIOException("the connection was closed");
     }
-    if (exchange.connection().fill(BufferUtil.allocate(1)) != 0) {
+    if (exchange.hasInput()) {
       throw new EOFException("the client has left the event stream");
     }
   }

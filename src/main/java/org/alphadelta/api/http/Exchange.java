@@ -26,6 +26,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
@@ -46,6 +47,8 @@ final class Exchange {
    */
   private static final int SLICE_BYTES = 64 * 1024;
 
+  private static final String FORWARDED_FOR = "X-Forwarded-For";
+  private static final String FORWARDED = "Forwarded";
   private static final MonotonicClock CLOCK = MonotonicClock.system();
 
   private enum BodyState {
@@ -57,14 +60,37 @@ final class Exchange {
 
   private final Request request;
   private final Response response;
+  private final EndPoint plaintext;
   private final ClientConnection connection;
   private BodyState body = BodyState.UNREAD;
 
   Exchange(Request request, Response response) {
     this.request = request;
     this.response = response;
+    this.plaintext = request.getConnectionMetaData().getConnection().getEndPoint();
     this.connection =
-        (ClientConnection) request.getConnectionMetaData().getConnection().getEndPoint();
+        (ClientConnection) (plaintext instanceof EndPoint.Wrapper tls ? tls.unwrap() : plaintext);
+  }
+
+  Client client() {
+    return connection.client(header(FORWARDED_FOR), header(FORWARDED));
+  }
+
+  /** Returns whether a proxy seems to have relayed the request. nginx uses HTTP/1.0 by default. */
+  boolean seemsRelayed() {
+    return connection.isFromProxy()
+        || header(FORWARDED_FOR).or(() -> header(FORWARDED)).isPresent()
+        || request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_0;
+  }
+
+  /** Returns whether this is a CORS preflight that Jetty's handler has allowed. */
+  boolean isAllowedPreflight() {
+    return response.getHeaders().contains(HttpHeader.ACCESS_CONTROL_ALLOW_METHODS);
+  }
+
+  /** Returns whether the client has disconnected or has sent more data. It does not block. */
+  boolean hasInput() throws IOException {
+    return plaintext.fill(BufferUtil.allocate(1)) != 0;
   }
 
   ClientConnection connection() {
@@ -222,6 +248,7 @@ final class Exchange {
    * events with {@link #write}.
    */
   void send(Answer answer) throws IOException {
+    connection.now(Activity.AWAITING_CLIENT);
     discardBody();
     boolean isStream = answer.sequel().isPresent();
     response.setStatus(answer.status().code());
@@ -229,7 +256,8 @@ final class Exchange {
     if (isStream || body != BodyState.READ) {
       headers.put(HttpFields.CONNECTION_CLOSE);
     }
-    boolean hasBody = answer.status() != Status.NOT_MODIFIED;
+    boolean hasBody =
+        answer.status() != Status.NOT_MODIFIED && answer.status() != Status.NO_CONTENT;
     if (hasBody) {
       headers.put(HttpHeader.CONTENT_TYPE, answer.contentType());
     }
@@ -245,6 +273,7 @@ final class Exchange {
   /** Writes content, and resets the connection if the client does not read it in time. */
   void write(Bytes content, boolean isLast) throws IOException {
     connection.now(Activity.AWAITING_CLIENT);
+    connection.beginResponse();
     long deadline = CLOCK.nanos() + connection.deadlines().toWrite(content.length()).toNanos();
     byte[] bytes = content.toArray();
     int from = 0;

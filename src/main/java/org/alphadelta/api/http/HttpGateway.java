@@ -9,8 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
+import org.alphadelta.config.RestKeys;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Passes HTTP requests to a route table. Only a few requests are processed at a time and the rest
@@ -25,26 +30,30 @@ public final class HttpGateway {
           "Referrer-Policy", "no-referrer",
           "Cross-Origin-Resource-Policy", "same-origin");
 
+  /** A whole 503 response, for a connection that is closed to make room. */
+  static final Bytes BUSY_RESPONSE = withoutJetty(busy());
+
+  private static final Logger LOG = LoggerFactory.getLogger(HttpGateway.class);
   private static final int MOST_SERVED = 4;
   private static final int QUEUE_SECONDS = 10;
 
   /**
-   * The maximum number of requests with a body that one IP address may have pending. Further
-   * requests get status 429.
+   * The maximum number of requests with a body that one client may have pending. Further requests
+   * get status 429.
    */
   static final int MOST_SUBMITTED = 50;
 
-  /**
-   * The node spends at most {@code 1 / READING_PART} of its time on reading the requests of remote
-   * clients, counted over all those clients together.
-   */
-  static final int READING_PART = 8;
+  /** Reading requests gets this many times less time than working on them. */
+  private static final int READING_PART = 2;
 
-  private static final int VITAL_PART = 16;
-  private static final int WORKING_PART = 4;
+  /** Health checks get this many times less time than other requests. */
+  private static final int VITAL_PART = 4;
 
   private final RouteTable routes;
   private final Gate gate;
+  private final ClientPolicy policy;
+  private final RequestSlots requests;
+  private final AtomicBoolean hasReportedProxy = new AtomicBoolean();
   private final Semaphore served = new Semaphore(MOST_SERVED, true);
 
   /**
@@ -53,15 +62,13 @@ public final class HttpGateway {
    */
   private final Semaphore submitting = new Semaphore(MOST_SERVED, true);
 
-  private final Map<InetAddress, Integer> submitted = new ConcurrentHashMap<>();
+  private final Map<Client, Integer> submitted = new ConcurrentHashMap<>();
   private final LargeAnswers large = new LargeAnswers(MonotonicClock.system());
 
   // Separate shares keep expensive queries from delaying request parsing and health checks.
-  private final ClientTimeShare reading =
-      new ClientTimeShare(READING_PART, MonotonicClock.system());
-  private final ClientTimeShare vital = new ClientTimeShare(VITAL_PART, MonotonicClock.system());
-  private final ClientTimeShare working =
-      new ClientTimeShare(WORKING_PART, MonotonicClock.system());
+  private final ClientTimeShare reading;
+  private final ClientTimeShare vital;
+  private final ClientTimeShare working;
 
   /**
    * Checks a request's Authorization header. Returns the error response, or empty to admit the
@@ -73,15 +80,41 @@ public final class HttpGateway {
   }
 
   public HttpGateway(RouteTable routes, Gate gate) {
+    this(routes, gate, ClientPolicy.STANDARD);
+  }
+
+  public HttpGateway(RouteTable routes, Gate gate, ClientPolicy policy) {
     this.routes = routes;
     this.gate = gate;
+    this.policy = policy;
+    this.requests = new RequestSlots(policy);
+    double part = 100.0 / policy.timePercent();
+    this.working = new ClientTimeShare(part, MonotonicClock.system());
+    this.reading = new ClientTimeShare(part * READING_PART, MonotonicClock.system());
+    this.vital = new ClientTimeShare(part * VITAL_PART, MonotonicClock.system());
+  }
+
+  ClientPolicy policy() {
+    return policy;
+  }
+
+  /** Logs the first sender of forwarding headers that may be the operator's own proxy. */
+  void reportUntrustedProxy(InetAddress peer) {
+    if ((peer.isLoopbackAddress() || peer.isSiteLocalAddress())
+        && !hasReportedProxy.getAndSet(true)) {
+      LOG.warn(
+          "{} relays HTTP requests but is not a trusted proxy, so all its clients share the limits of one."
+              + " If it is your proxy, add it to {}.",
+          peer.getHostAddress(),
+          RestKeys.TRUSTED_PROXIES.key());
+    }
   }
 
   /**
    * Blocks until the rate limit allows one more request, or one more kilobyte, to be read from this
    * client.
    */
-  void awaitReading(InetAddress client) throws InterruptedIOException {
+  void awaitReading(Client client) throws InterruptedIOException {
     reading.take(client).close();
   }
 
@@ -91,16 +124,25 @@ public final class HttpGateway {
    * @throws IOException if the client has disconnected or was too slow
    */
   void respond(Exchange exchange) throws IOException {
-    Optional<EventStream.Sequel> sequel = sendFirst(exchange);
-    if (sequel.isPresent() && !exchange.isHead()) {
-      new EventStream(this, exchange).follow(sequel.get());
+    try {
+      Optional<EventStream.Sequel> sequel = sendFirst(exchange);
+      if (sequel.isPresent() && !exchange.isHead()) {
+        new EventStream(this, exchange).follow(sequel.get());
+      }
+    } finally {
+      requests.leave(exchange.connection());
     }
   }
 
   private Optional<EventStream.Sequel> sendFirst(Exchange exchange) throws IOException {
     try {
       Answer answer = answer(exchange, exchange.header("Last-Event-ID"));
-      exchange.send(answer);
+      // An EventSource that reconnects would take an error status as final.
+      boolean isReconnecting =
+          exchange.header("Last-Event-ID").isPresent()
+              && exchange.header("Accept").filter(EventStream.MEDIA_TYPE::equals).isPresent();
+      exchange.send(
+          isReconnecting && answer.status().isTemporary() ? EventStream.reconnectLater() : answer);
       return answer.sequel();
     } finally {
       large.sent(exchange);
@@ -130,6 +172,9 @@ public final class HttpGateway {
       return refused.get();
     }
     exchange.connection().trust();
+    if (exchange.isAllowedPreflight()) {
+      return Answer.of(Status.NO_CONTENT, "", Bytes.EMPTY);
+    }
     try {
       Call call = exchange.call(lastEventId);
       String method = exchange.isHead() ? "GET" : call.method();
@@ -143,13 +188,19 @@ public final class HttpGateway {
       };
     } catch (ProblemException e) {
       return e.problem().answer();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException | InterruptedIOException e) {
+      if (exchange.connection().isDismissed() && exchange.connection().isOpen()) {
+        return busy();
+      }
       throw new InterruptedIOException("the connection was closed");
     }
   }
 
   private Answer handle(Operation operation, Call call, Exchange exchange)
       throws IOException, InterruptedException {
+    if (!operation.isVital() && !requests.enter(exchange.connection())) {
+      return overloaded(policy.requestsPerClient());
+    }
     Operation.Body body = operation.body();
     if (body.maxBytes() == 0) {
       return withinShare(operation, call, exchange);
@@ -164,23 +215,23 @@ public final class HttpGateway {
           .exception();
     }
     Call whole = call.withBody(exchange.body(body.maxBytes()));
-    InetAddress client = exchange.connection().client();
+    Client client = exchange.connection().client();
     int waiting = submitted.merge(client, 1, Integer::sum);
     try {
-      return waiting > MOST_SUBMITTED ? overloaded() : withinShare(operation, whole, exchange);
+      return waiting > MOST_SUBMITTED
+          ? overloaded(MOST_SUBMITTED)
+          : withinShare(operation, whole, exchange);
     } finally {
       submitted.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
     }
   }
 
-  private static Answer overloaded() {
+  private static Answer overloaded(int pending) {
     return Problem.of(
             Status.TOO_MANY_REQUESTS,
             "overloaded",
-            MOST_SUBMITTED
-                + " requests from this address are already pending. Try again in a second.")
-        .answer()
-        .with("Retry-After", "1");
+            pending + " requests from this address are already pending. Try again in a second.")
+        .answer();
   }
 
   private Answer withinShare(Operation operation, Call whole, Exchange exchange)
@@ -238,7 +289,15 @@ public final class HttpGateway {
             Status.UNAVAILABLE,
             "busy",
             "The node is busy with other requests. Try again in a second.")
-        .answer()
-        .with("Retry-After", "1");
+        .answer();
+  }
+
+  private static Bytes withoutJetty(Answer answer) {
+    StringBuilder text =
+        new StringBuilder("HTTP/1.1 " + answer.status().code() + " " + answer.status().title());
+    text.append("\r\nConnection: close\r\nContent-Type: ").append(answer.contentType());
+    text.append("\r\nContent-Length: ").append(answer.body().length());
+    answer.allHeaders().forEach((name, value) -> text.append("\r\n" + name + ": " + value));
+    return Bytes.utf8(text + "\r\n\r\n" + answer.body().utf8());
   }
 }

@@ -3,15 +3,23 @@ package org.alphadelta.api.http;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.wire.ListenAddress;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.handler.CrossOriginHandler;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.component.LifeCycle;
@@ -26,28 +34,50 @@ public final class HttpServer implements AutoCloseable {
   /** How long requests in progress may take to finish once the port closes. */
   static final Duration DRAIN = Duration.ofSeconds(3);
 
-  private final Server jetty = newJetty();
+  private static final Duration PREFLIGHT_MAX_AGE = Duration.ofMinutes(10);
+
+  private final Server jetty;
   private final SlotConnector connector;
   private final ListenAddress address;
 
-  private HttpServer(
-      String host, int port, HttpGateway gateway, ConnectionEviction slots, Deadlines deadlines)
-      throws IOException {
-    connector = new SlotConnector(jetty, gateway, slots, deadlines);
+  private HttpServer(String host, int port, SlotConnector connector) throws IOException {
+    this.connector = connector;
+    this.jetty = connector.getServer();
+    HttpGateway gateway = connector.gateway;
     connector.setHost(host);
     connector.setPort(port);
     connector.open();
     address = ListenAddress.of(new InetSocketAddress(host, connector.getLocalPort()));
     jetty.addConnector(connector);
     jetty.setErrorHandler(HttpServer::handleError);
-    jetty.setHandler(
+    Handler routes =
         new Handler.Abstract() {
           @Override
           public boolean handle(Request request, Response response, Callback callback) {
             Exchange exchange = new Exchange(request, response);
             return run(exchange, () -> gateway.respond(exchange), callback);
           }
-        });
+        };
+    List<String> origins = gateway.policy().origins();
+    jetty.setHandler(origins.isEmpty() ? routes : crossOrigin(origins, routes));
+  }
+
+  /** Adds the CORS headers for these origins. Cookies and other credentials are not allowed. */
+  private static Handler crossOrigin(List<String> origins, Handler routes) {
+    CrossOriginHandler cors = new CrossOriginHandler();
+    cors.setAllowedOriginPatterns(
+        origins.stream()
+            .map(origin -> origin.equals("*") ? origin : Pattern.quote(origin))
+            .collect(Collectors.toSet()));
+    cors.setAllowedHeaders(
+        Set.of("Content-Type", "Last-Event-ID", "If-None-Match", "Cache-Control"));
+    cors.setExposedHeaders(Set.of("ETag", "Retry-After"));
+    cors.setPreflightMaxAge(PREFLIGHT_MAX_AGE);
+    // Jetty's own responses would bypass the deadlines and the rate limit.
+    cors.setDeliverPreflightRequests(true);
+    cors.setDeliverNonAllowedOriginWebSocketUpgradeRequests(true);
+    cors.setHandler(routes);
+    return cors;
   }
 
   /**
@@ -77,11 +107,28 @@ public final class HttpServer implements AutoCloseable {
     return listen(host, port, gateway, slots, Deadlines.STANDARD);
   }
 
+  /** Binds a port that serves only HTTPS if {@code tls} is present. */
+  public static HttpServer listen(
+      String host,
+      int port,
+      HttpGateway gateway,
+      ConnectionEviction slots,
+      Optional<SSLContext> tls) {
+    return listen(
+        host, port, jetty -> new SlotConnector(jetty, gateway, slots, Deadlines.STANDARD, tls));
+  }
+
+  static HttpServer listen(
+      String host, int port, HttpGateway gateway, ConnectionEviction slots, Deadlines deadlines) {
+    return listen(
+        host, port, jetty -> new SlotConnector(jetty, gateway, slots, deadlines, Optional.empty()));
+  }
+
   // Waits for preload(): two threads that initialize the same classes could deadlock.
   static synchronized HttpServer listen(
-      String host, int port, HttpGateway gateway, ConnectionEviction slots, Deadlines deadlines) {
+      String host, int port, Function<Server, SlotConnector> connector) {
     try {
-      return new HttpServer(host, port, gateway, slots, deadlines);
+      return new HttpServer(host, port, connector.apply(newJetty()));
     } catch (IOException e) {
       throw new BindFailure(host, port, e);
     }
@@ -105,6 +152,11 @@ public final class HttpServer implements AutoCloseable {
     return connector.slots().size();
   }
 
+  /** Returns the number of open connections with this activity. */
+  long count(Activity activity) {
+    return connector.slots().values().stream().filter(slot -> slot.activity() == activity).count();
+  }
+
   /** Replaces Jetty's HTML error pages with problem details. */
   private static boolean handleError(Request request, Response response, Callback callback) {
     Exchange exchange = new Exchange(request, response);
@@ -115,7 +167,7 @@ public final class HttpServer implements AutoCloseable {
 
   private static boolean run(Exchange exchange, ClientConnection.Work work, Callback callback) {
     try {
-      exchange.connection().handle(work);
+      exchange.connection().handle(exchange.client(), work);
       callback.succeeded();
     } catch (IOException e) {
       exchange.connection().abort();

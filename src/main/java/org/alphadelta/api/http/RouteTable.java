@@ -140,7 +140,6 @@ public final class RouteTable {
                 "node-silent",
                 "The node did not respond in time. Try again in a few seconds.")
             .answer()
-            .with("Retry-After", "1")
         : Problem.of(
                 Status.UNEXPECTED,
                 "unexpected",

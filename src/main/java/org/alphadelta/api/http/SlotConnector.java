@@ -8,17 +8,22 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.api.http.ConnectionEviction.Slot;
 import org.alphadelta.core.MonotonicClock;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.IO;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +35,8 @@ import org.slf4j.LoggerFactory;
  */
 final class SlotConnector extends ServerConnector {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotConnector.class);
-  private static final int BACKLOG = 128;
+  private static final int BACKLOG = 512;
+  private static final int MAX_TLS_SESSIONS = 1024;
 
   /** The delay before the next accept after the system refused a file descriptor. */
   private static final Duration BACKOFF = Duration.ofMillis(100);
@@ -44,6 +50,7 @@ final class SlotConnector extends ServerConnector {
   final HttpGateway gateway;
   private final ConnectionEviction eviction;
   final Deadlines deadlines;
+  final boolean hasTls;
   private final MonotonicClock clock = MonotonicClock.system();
   private final RateLimitedLog acceptFailures = new RateLimitedLog(clock);
   private final Semaphore admitted = new Semaphore(0);
@@ -54,13 +61,34 @@ final class SlotConnector extends ServerConnector {
    */
   private @Nullable SocketChannel spare;
 
-  SlotConnector(Server jetty, HttpGateway gateway, ConnectionEviction slots, Deadlines deadlines) {
-    super(jetty, 1, 1, new StrictHttp());
+  SlotConnector(
+      Server jetty,
+      HttpGateway gateway,
+      ConnectionEviction slots,
+      Deadlines deadlines,
+      Optional<SSLContext> tls) {
+    super(jetty, 1, 1, protocols(tls));
+    this.hasTls = tls.isPresent();
     this.gateway = gateway;
     this.eviction = slots.among(maxDescriptors());
     this.deadlines = deadlines;
     setAcceptQueueSize(BACKLOG);
     setShutdownIdleTimeout(HttpServer.DRAIN.toMillis());
+  }
+
+  private static ConnectionFactory[] protocols(Optional<SSLContext> tls) {
+    StrictHttp http = new StrictHttp();
+    if (tls.isEmpty()) {
+      return new ConnectionFactory[] {http};
+    }
+    SslContextFactory.Server contexts = new SslContextFactory.Server();
+    contexts.setSslContext(tls.get());
+    contexts.setRenegotiationAllowed(false);
+    contexts.setSslSessionCacheSize(MAX_TLS_SESSIONS);
+    SslConnectionFactory ssl = new SslConnectionFactory(contexts, http.getProtocol());
+    // Jetty would refuse a Host that the certificate does not list, as health checks send it.
+    ssl.setEnsureSecureRequestCustomizer(false);
+    return new ConnectionFactory[] {ssl, http};
   }
 
   private static long maxDescriptors() {
@@ -135,7 +163,8 @@ final class SlotConnector extends ServerConnector {
   @Override
   protected synchronized void onEndPointOpened(EndPoint endPoint) {
     ClientConnection opened = (ClientConnection) endPoint;
-    eviction.victim(slots(), opened.slot().from()).ifPresent(ClientConnection::abort);
+    ConnectionEviction limits = opened.isFromProxy() ? eviction.forProxy() : eviction;
+    limits.victim(slots(), opened.slot().from()).ifPresent(ClientConnection::evict);
     super.onEndPointOpened(opened);
     admitted.release();
     if (isShutdown()) {

@@ -4,6 +4,7 @@ package org.alphadelta.api.http;
 public enum Status {
   OK(200, "OK"),
   ACCEPTED(202, "Accepted"),
+  NO_CONTENT(204, "No Content"),
   NOT_MODIFIED(304, "Not Modified"),
   BAD_REQUEST(400, "Bad Request"),
   UNAUTHORIZED(401, "Unauthorized"),
@@ -25,6 +26,11 @@ public enum Status {
   Status(int code, String title) {
     this.code = code;
     this.title = title;
+  }
+
+  /** Returns whether the same request may succeed a moment later. */
+  boolean isTemporary() {
+    return this == TOO_MANY_REQUESTS || this == UNAVAILABLE;
   }
 
   int code() {

@@ -1,7 +1,7 @@
 /**
  * Serves a table of routes over HTTP/1.1 and limits the resources that clients can use. Jetty
- * parses requests and handles sockets. This package adds request deadlines, connection limits per
- * IP address, and a limit on the time that the node spends on remote clients.
+ * parses requests and handles sockets. This package adds request deadlines, limits per client (also
+ * behind trusted proxies), and a limit on the time that the node spends on remote clients.
  *
  * <p>To add a route, read {@link org.alphadelta.api.http.Operation}. To follow a request, read
  * {@link org.alphadelta.api.http.HttpServer}, then {@link org.alphadelta.api.http.HttpGateway}.

@@ -37,7 +37,6 @@ import org.alphadelta.journal.LinkChain;
 
 /** Routes for the journal: its streams, their events and state hashes, and a live event feed. */
 public final class JournalRoutes {
-  private static final String EVENT_STREAM = "text/event-stream";
   private static final int MAX_STREAMS = 32;
 
   /** The maximum number of events in one batch of the live feed. */
@@ -74,7 +73,7 @@ public final class JournalRoutes {
             .named("getJournalState", StreamStatesJson.class),
         Operation.get("/v1/events", "Follow new journal events as server-sent events", this::follow)
             .named("followEvents")
-            .producing(EVENT_STREAM)
+            .producing(EventStream.MEDIA_TYPE)
             .with("topics", "Required. The only topic is 'journal'."));
   }
 
@@ -133,8 +132,8 @@ public final class JournalRoutes {
 
   /**
    * Returns one batch of the live feed of journal events: the events after the request's {@code
-   * Last-Event-ID}. Without that header, the batch has no events and only tells the client the id
-   * of the journal's current end.
+   * Last-Event-ID}. Without that header, the batch is one {@code position} event with the id of the
+   * journal's current end.
    */
   private CompletionStage<Answer> follow(Call call) {
     String topics = call.text("topics").orElse("");
@@ -145,7 +144,9 @@ public final class JournalRoutes {
     if (call.lastEventId().filter(id -> !id.isEmpty()).isEmpty()) {
       node.journalStates()
           .forEach(state -> seen.put(state.chain().stream(), state.chain().sequence()));
-      return CompletableFuture.completedFuture(answer(seen, List.of()));
+      // Some clients ignore an id that comes without data, and would reconnect without it.
+      String position = "event: position\nid: " + id(seen) + "\ndata: {}\n\n";
+      return CompletableFuture.completedFuture(batch(position, seen));
     }
     seen.putAll(positions(call.lastEventId().get()));
     return node.journalStreams()
@@ -219,7 +220,11 @@ public final class JournalRoutes {
       text.append("event: journal\nid: ").append(id(seen)).append("\ndata: ");
       text.append(Json.write(event(record, true)).utf8()).append("\n\n");
     }
-    return Answer.of(Status.OK, EVENT_STREAM, Bytes.utf8(text.toString()))
+    return batch(text.toString(), seen);
+  }
+
+  private Answer batch(String text, SortedMap<String, Long> seen) {
+    return Answer.of(Status.OK, EventStream.MEDIA_TYPE, Bytes.utf8(text))
         .followedBy(new EventStream.Sequel(id(seen), () -> hasNews(seen)));
   }
 

@@ -14,6 +14,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 
 /**
@@ -24,17 +25,25 @@ import org.alphadelta.core.OperatorError;
  * @param token the bearer token for the admin port
  * @param pid the node's process id
  * @param rest the URL of the public port
+ * @param certificate the SHA-256 hash of the public port's certificate, if the port uses TLS
  */
-public record AdminFile(int port, String token, @Json.Numeric long pid, Optional<String> rest) {
+public record AdminFile(
+    int port,
+    String token,
+    @Json.Numeric long pid,
+    Optional<String> rest,
+    Optional<Hash> certificate) {
   private static final long MAX_BYTES = 4096;
 
   /**
    * Writes the file for this process. The file is replaced atomically, so readers never see a
    * partial file.
    */
-  public static void write(Path file, int port, String token, URI rest) throws IOException {
+  public static void write(Path file, int port, String token, URI rest, Optional<Hash> certificate)
+      throws IOException {
     AdminFile content =
-        new AdminFile(port, token, ProcessHandle.current().pid(), Optional.of(rest.toString()));
+        new AdminFile(
+            port, token, ProcessHandle.current().pid(), Optional.of(rest.toString()), certificate);
     Path next = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(next);
     HomeFiles.write(next, Json.write(content).utf8() + "\n", true);
@@ -61,6 +70,16 @@ public record AdminFile(int port, String token, @Json.Numeric long pid, Optional
   public static NodeHttpClient node(Home home) throws IOException {
     AdminFile admin = ofRunning(home).orElseThrow(() -> notRunning(home));
     return NodeHttpClient.admin(admin.port(), admin.token());
+  }
+
+  /** Returns a client for the public port, which accepts only the node's own certificate. */
+  Optional<NodeHttpClient> publicPort() {
+    return rest.map(URI::create)
+        .map(
+            url ->
+                certificate
+                    .map(hash -> NodeHttpClient.pinned(url, hash))
+                    .orElseGet(() -> NodeHttpClient.at(url)));
   }
 
   static OperatorError notRunning(Home home) {

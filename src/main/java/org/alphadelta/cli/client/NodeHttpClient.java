@@ -1,8 +1,10 @@
 package org.alphadelta.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -10,8 +12,13 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.ProblemJson;
@@ -19,6 +26,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.PemTls;
 import org.alphadelta.journal.JournalDamage;
 
 /**
@@ -34,20 +42,25 @@ public final class NodeHttpClient {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
+  /** The variable that names a PEM file with more certificate authorities, as for OpenSSL. */
+  private static final String AUTHORITIES = "SSL_CERT_FILE";
+
   private record Response(int status, Bytes body) {}
 
   private final URI base;
   private final Optional<String> token;
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(CONNECT_TIMEOUT)
-          .followRedirects(HttpClient.Redirect.NEVER)
-          .build();
+  private final HttpClient client;
 
-  private NodeHttpClient(URI base, Optional<String> token) {
+  private NodeHttpClient(URI base, Optional<String> token, Optional<SSLContext> tls) {
     this.base = base;
     this.token = token;
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT)
+            .followRedirects(HttpClient.Redirect.NEVER);
+    tls.ifPresent(builder::sslContext);
+    this.client = builder.build();
   }
 
   /**
@@ -61,12 +74,22 @@ public final class NodeHttpClient {
       throw OperatorError.usage(
           "--node: '" + url + "' is not an HTTP URL. Use a URL such as http://127.0.0.1:4180.");
     }
-    return new NodeHttpClient(url, Optional.empty());
+    Optional<SSLContext> tls =
+        Optional.ofNullable(System.getenv(AUTHORITIES))
+            .filter(file -> !file.isEmpty() && "https".equals(url.getScheme()))
+            .map(file -> PemTls.trusting(new PemTls.Source(AUTHORITIES, Path.of(file))));
+    return new NodeHttpClient(url, Optional.empty(), tls);
+  }
+
+  /** Returns a client for a public port whose certificate has this SHA-256 hash. */
+  static NodeHttpClient pinned(URI url, Hash certificate) {
+    return new NodeHttpClient(url, Optional.empty(), Optional.of(PemTls.pinned(certificate)));
   }
 
   /** Returns a client for a node's admin port on loopback. */
   public static NodeHttpClient admin(int port, String token) {
-    return new NodeHttpClient(URI.create("http://127.0.0.1:" + port), Optional.of(token));
+    return new NodeHttpClient(
+        URI.create("http://127.0.0.1:" + port), Optional.of(token), Optional.empty());
   }
 
   /**
@@ -115,7 +138,8 @@ public final class NodeHttpClient {
   private HttpRequest.Builder request(String path) {
     URI target;
     try {
-      target = base.resolve(path);
+      // A proxy may serve the node below a path of its own.
+      target = base.resolve(base.getRawPath().replaceFirst("/+$", "") + path);
     } catch (IllegalArgumentException e) {
       // Part of the path came from an earlier response of this node.
       throw unreachable("the node sent a name that is not valid in a URL: '" + path + "'.");
@@ -144,7 +168,7 @@ public final class NodeHttpClient {
         return new Response(response.statusCode(), Bytes.of(content));
       }
     } catch (IOException e) {
-      throw unreachable(reason(e) + ". Check the address, and that the node is running.");
+      throw unreachable(advice(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unreachable("the request was interrupted.");
@@ -208,10 +232,25 @@ public final class NodeHttpClient {
     return new OperatorError(ExitCode.UNREACHABLE, "node unreachable at " + base + ": " + reason);
   }
 
+  private static String advice(IOException failure) {
+    List<Throwable> causes = Throwables.getCausalChain(failure);
+    if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
+      return "its certificate is not accepted ("
+          + causes.getLast().getMessage()
+          + "). Use a host name that the certificate lists. For a private authority, set "
+          + AUTHORITIES
+          + " to its PEM file.";
+    }
+    return reason(failure)
+        + (failure instanceof ConnectException || failure instanceof HttpTimeoutException
+            ? ". Check the address, and that the node is running."
+            : ". Check the address, and whether it needs http:// or https://.");
+  }
+
   private static String reason(IOException failure) {
     return switch (failure) {
-      case java.net.http.HttpTimeoutException timeout -> "the request timed out";
-      case java.net.ConnectException refused -> "the connection failed";
+      case HttpTimeoutException timeout -> "the request timed out";
+      case ConnectException refused -> "the connection failed";
       default ->
           failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     };

@@ -56,9 +56,10 @@ public final class NodeOption {
     NodeConfig config = HomeFiles.config(existing, context);
     int port = config.rest().port();
     if (port == 0 || Files.isReadable(existing.adminFile())) {
-      Optional<String> running = AdminFile.ofRunning(existing).flatMap(AdminFile::rest);
+      Optional<NodeHttpClient> running =
+          AdminFile.ofRunning(existing).flatMap(AdminFile::publicPort);
       if (running.isPresent()) {
-        return NodeHttpClient.at(URI.create(running.get()));
+        return running.get();
       }
     }
     if (port < 1) {

@@ -20,7 +20,7 @@ class ClientTimeShareTest {
   private final List<String> served = new CopyOnWriteArrayList<>();
 
   private ClientTimeShare.Permit take(String address) throws IOException {
-    return turns.take(InetAddress.getByName(address));
+    return turns.take(TrustedProxies.NONE.client(InetAddress.getByName(address)));
   }
 
   private Thread waiting(String address) {

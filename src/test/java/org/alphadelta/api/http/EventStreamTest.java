@@ -69,7 +69,11 @@ class EventStreamTest {
 
   @Test
   void startsAtTheEndUnlessAskedForAllEvents() throws IOException {
-    assertThat(reader("").next("id: ")).isEqualTo("governor=2");
+    EventClient fresh = reader("");
+    assertThat(fresh.next("X-Accel-Buffering: ")).isEqualTo("no");
+    assertThat(fresh.next("event: ")).isEqualTo("position");
+    assertThat(fresh.next("id: ")).isEqualTo("governor=2");
+    assertThat(fresh.next("data: ")).isEqualTo("{}");
     assertThat(reader("0").next("id: ")).isEqualTo("genesis=1");
   }
 

@@ -326,7 +326,9 @@ class HttpServerTest {
       long turns = requests + bytes / ClientConnection.BYTES_PER_CHARGE;
       assertThat(System.nanoTime() - begin)
           .isGreaterThan(
-              turns * ClientTimeShare.LEAST_NANOS * HttpGateway.READING_PART
+              turns
+                      * ClientTimeShare.LEAST_NANOS
+                      * 8 // by default, reading gets an eighth of the time
                   - 2 * ClientTimeShare.BURST_NANOS);
     }
   }

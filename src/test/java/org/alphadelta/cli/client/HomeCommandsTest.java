@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.config.BuildInfo;
@@ -257,7 +258,7 @@ class HomeCommandsTest {
   void onlyTheOwnerCanReadTheAdminToken(@TempDir Path run) throws Exception {
     Path file = run.resolve("admin.json");
 
-    AdminFile.write(file, 1, "token", URI.create("http://127.0.0.1:1"));
+    AdminFile.write(file, 1, "token", URI.create("http://127.0.0.1:1"), Optional.empty());
 
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");

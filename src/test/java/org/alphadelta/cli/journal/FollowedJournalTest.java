@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Cli;
@@ -42,7 +43,7 @@ class FollowedJournalTest {
           new RecordsJson("ratifier", record.sequence() + 1, List.of(record.canonical()));
       node.on(RECORDS + "?from=" + record.sequence() + "&limit=500", page);
     }
-    AdminFile.write(home.admin(), node.port(), "token", URI.create(node.url()));
+    AdminFile.write(home.admin(), node.port(), "token", URI.create(node.url()), Optional.empty());
     return node;
   }
 

@@ -1,0 +1,60 @@
+package org.alphadelta.api;
+
+import java.util.Optional;
+import org.alphadelta.api.http.ClientPolicy;
+import org.alphadelta.api.http.ConnectionEviction;
+import org.alphadelta.api.http.TrustedProxies;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.RestKeys;
+import org.alphadelta.config.Setting;
+import org.alphadelta.config.Settings;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.PemTls;
+
+/** The limits, proxies, origins and certificate of the public HTTP port. */
+public record RestSettings(ClientPolicy clients, Optional<PemTls> tls) {
+  /** The settings of a configuration that sets none of {@link RestKeys}. */
+  public static final RestSettings STANDARD =
+      new RestSettings(ClientPolicy.STANDARD, Optional.empty());
+
+  /**
+   * Reads the settings and the TLS files that they name.
+   *
+   * @throws OperatorError if a TLS file is missing or unusable
+   */
+  public static RestSettings of(NodeConfig config) {
+    Settings settings = config.settings();
+    ClientPolicy clients =
+        new ClientPolicy(
+            new TrustedProxies(
+                settings.get(RestKeys.TRUSTED_PROXIES), settings.get(RestKeys.CLIENT_HEADER)),
+            settings.get(RestKeys.MAX_CONNECTIONS) / 2,
+            settings.get(RestKeys.MAX_REQUESTS_PER_CLIENT),
+            settings.get(RestKeys.TIME_PERCENT),
+            settings.get(RestKeys.CORS_ORIGINS));
+    if (!config.rest().hasTls()) {
+      return new RestSettings(clients, Optional.empty());
+    }
+    PemTls tls =
+        PemTls.server(
+            source(config, RestKeys.TLS_CERTIFICATE_FILE), source(config, RestKeys.TLS_KEY_FILE));
+    return new RestSettings(clients, Optional.of(tls));
+  }
+
+  private static PemTls.Source source(NodeConfig config, Setting<String> setting) {
+    String name = config.settings().get(setting);
+    if (name.isEmpty()) {
+      throw OperatorError.usage(
+          setting.key() + " is not set. TLS needs both a certificate file and a key file.");
+    }
+    return new PemTls.Source(setting.key(), config.home().root().resolve(name));
+  }
+
+  /**
+   * Returns the connection limits. There are twice as many connections as requests in progress, so
+   * that a surplus request can be read and refused.
+   */
+  ConnectionEviction connections() {
+    return new ConnectionEviction(2 * clients.requests(), clients.requests());
+  }
+}
