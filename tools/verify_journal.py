@@ -1337,8 +1337,8 @@ def read_home(home: Path, report: Report, checkpoints: Iterable[Checkpoint] = ()
     """Verifies journal/ and signing/journal.anchor of a home."""
     check = JournalCheck(report, checkpoints, read_anchor(home / "signing" / "journal.anchor", report))
     directory = home / "journal"
-    if not directory.exists() and (home / "journal.replaced").exists():
-        directory = home / "journal.replaced"
+    if (directory / "replacement").exists():
+        directory = directory / "replacement"
     files = directory.glob("*")
     if not any(path.name == "CURRENT" or path.suffix in (".log", ".sst", ".ldb") for path in files):
         report.file("unknown", directory, 0, "the directory contains no journal")

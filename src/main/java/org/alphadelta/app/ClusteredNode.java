@@ -140,7 +140,7 @@ final class ClusteredNode {
             this::say);
     this.candidate =
         new SeatCandidate(
-            NodeStorage.local(disk, home, config),
+            NodeStorage.local(disk, home),
             database,
             machines,
             keys.validator().orElseThrow().publicKey(),
@@ -261,7 +261,7 @@ final class ClusteredNode {
             new NodeProcess(
                 new NodeProcess.Definition(context, following, pins),
                 new NodeProcess.Keys(keys.node(), Optional.empty(), keys.self()),
-                NodeStorage.local(disk, own, following)
+                NodeStorage.local(disk, own)
                     .among(
                         new NodeStorage.OtherMachines(
                             report(change.getAndSet(Optional.empty())),

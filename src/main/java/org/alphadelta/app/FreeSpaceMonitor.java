@@ -1,6 +1,7 @@
 package org.alphadelta.app;
 
 import akka.actor.typed.ActorSystem;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,8 +21,15 @@ final class FreeSpaceMonitor {
 
   private FreeSpaceMonitor() {}
 
-  /** Starts polling. {@code stop} receives the reason when too little space is left. */
+  /** Starts polling each volume. {@code stop} receives the reason when too little space is left. */
   static void start(ActorSystem<?> system, FreeSpaceCheck freeSpace, Consumer<String> stop) {
+    for (Path folder : freeSpace.folders()) {
+      watch(system, folder, new FreeSpaceCheck(folder, freeSpace.warnBelowMib()), stop);
+    }
+  }
+
+  private static void watch(
+      ActorSystem<?> system, Path folder, FreeSpaceCheck freeSpace, Consumer<String> stop) {
     AtomicBoolean low = new AtomicBoolean();
     system
         .scheduler()
@@ -31,7 +39,10 @@ final class FreeSpaceMonitor {
             () -> {
               Optional<String> warning = freeSpace.warning();
               if (low.getAndSet(warning.isPresent()) != warning.isPresent()) {
-                system.log().warn(warning.orElse("The disk has enough free space again."));
+                system
+                    .log()
+                    .warn(
+                        warning.orElse("The disk of " + folder + " has enough free space again."));
               }
               freeSpace.shortage().ifPresent(stop);
             },

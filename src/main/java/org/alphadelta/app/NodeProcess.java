@@ -58,6 +58,7 @@ import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEngine;
+import org.alphadelta.store.leveldb.NativeLibrary;
 import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.wire.ListenAddress;
 
@@ -140,7 +141,7 @@ final class NodeProcess {
     this.settings = new StartSettings(context, config, nodeKey);
     this.validator = keys.validator().map(key -> key);
     this.self = keys.self();
-    this.freeSpace = new FreeSpaceCheck(home.home(), config.settings().get(ConfigKeys.DISK_WARN));
+    this.freeSpace = FreeSpaceCheck.of(home, config.settings().get(ConfigKeys.DISK_WARN));
     this.anchor =
         new AnchorWriter(
             // The journal anchor file (the newest record hashes) is created this late so that a
@@ -184,8 +185,7 @@ final class NodeProcess {
       return new Node.Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
-    NativeLibrary.unpackInto(home.temporary(), config.journalNative());
-    LevelEngine.current().prepare(home.journal());
+    chooseEngine().prepare(home.journal());
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), clock);
     ActorSystem<Node.Command> system =
@@ -225,6 +225,23 @@ final class NodeProcess {
     return rest;
   }
 
+  private LevelEngine chooseEngine() {
+    NativeLibrary.prefer(home.temporary());
+    System.setProperty("java.io.tmpdir", home.temporary().toString());
+    if (!config.journalNative()) {
+      System.setProperty(LevelEngine.PROPERTY, "off");
+    } else if (LevelEngine.current() == LevelEngine.JAVA) {
+      say(
+          "using the Java implementation of LevelDB, because the native library cannot be loaded. "
+              + "If "
+              + home.temporary()
+              + " is mounted noexec, link it to a directory that is not. Set "
+              + ConfigKeys.JOURNAL_NATIVE.key()
+              + " = false to hide this note.");
+    }
+    return LevelEngine.current();
+  }
+
   private int peerPort() throws IOException {
     if (config.p2p().port() != 0) {
       return config.p2p().port();
@@ -249,7 +266,7 @@ final class NodeProcess {
             && why.exitCode() != ExitCode.UNREACHABLE
             && why.reason().contains(NO_SPACE)
         ? new Node.Stop(
-            ExitCode.NO_ROOM, "the disk of " + home.home() + " is full: " + why.reason())
+            ExitCode.NO_ROOM, "the disk of " + freeSpace.fullest() + " is full: " + why.reason())
         : why;
   }
 
@@ -341,7 +358,7 @@ final class NodeProcess {
         new ProposalBudget(
             config.settings().get(ConfigKeys.PROPOSAL_MIB),
             Runtime.getRuntime().maxMemory(),
-            freeSpace::warning);
+            new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())::warning);
     NodeEnvironment environment =
         new NodeEnvironment(disk, home, verifier, validator, pins).with(budget);
     Journaling journaling = new Journaling(context.codecs(), clock, anchor, states);

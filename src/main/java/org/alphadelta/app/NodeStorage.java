@@ -6,7 +6,6 @@ import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.node.SeatReport;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.actor.peer.KnownEndpoints;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.disk.Disk;
@@ -39,15 +38,11 @@ record NodeStorage(Disk disk, HomeLayout home, Map<String, Object> akka, OtherMa
       UnaryOperator<ValidatorPort> commands) {}
 
   /** Returns storage that is entirely on this machine, with the journal in LevelDB. */
-  static NodeStorage local(Disk disk, HomeLayout home, NodeConfig config) {
+  static NodeStorage local(Disk disk, HomeLayout home) {
     return new NodeStorage(
         disk,
         home,
-        Map.of(
-            "akka.persistence.journal.leveldb.dir",
-            home.journal().toString(),
-            "akka.persistence.journal.leveldb.native",
-            config.journalNative()),
+        Map.of("akka.persistence.journal.leveldb.dir", home.journal().toString()),
         new OtherMachines(
             SeatReport.ONLY_MACHINE,
             new MemberHeights(MonotonicClock.system()),

@@ -129,7 +129,7 @@ final class StartCommand extends AdnCommand {
       return new NodeProcess(
               new NodeProcess.Definition(context, config, pins),
               new NodeProcess.Keys(nodeKey, validator),
-              NodeStorage.local(disk, layout, config),
+              NodeStorage.local(disk, layout),
               verifier,
               journaling -> Upgrades.succession(journaling, context::runs))
           .run(recovered);
@@ -235,7 +235,7 @@ final class StartCommand extends AdnCommand {
       return new NodeProcess(
               new NodeProcess.Definition(context, config, pins),
               new NodeProcess.Keys(KeyPair.generate(context.shell().random()), Optional.empty()),
-              NodeStorage.local(disk, layout, config),
+              NodeStorage.local(disk, layout),
               verifier,
               journaling -> (node, environment) -> earlier.map(first -> swappedTo(served, node)))
           .run(recovered);

@@ -27,6 +27,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.serial.AdnSerialization;
+import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.wire.ListenAddress;
 
 /** Translates a node's configuration into settings for peers, consensus and the actor system. */
@@ -83,6 +84,8 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
 
   ActorSystemSetup akka(NodeStorage storage) {
     Map<String, Object> values = new LinkedHashMap<>(storage.akka());
+    values.put(
+        "akka.persistence.journal.leveldb.native", LevelEngine.current() == LevelEngine.NATIVE);
     values.put("akka.persistence.snapshot-store.local.dir", storage.home().snapshots().toString());
     values.put(
         GovernorJournal.SNAPSHOT_EVENTS, config.settings().get(ConfigKeys.JOURNAL_SNAPSHOT_EVENTS));

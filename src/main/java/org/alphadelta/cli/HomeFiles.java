@@ -14,7 +14,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigLoader;
@@ -32,9 +31,11 @@ import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Volumes;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and creates the files in a node's home directory. It never overwrites an existing file. */
@@ -56,19 +57,21 @@ public final class HomeFiles {
     return home;
   }
 
-  /** Fails with exit code 2 unless {@code root} is an empty directory or does not exist. */
-  public static void requireFree(Path root) throws IOException {
+  /**
+   * Fails with exit code 2 unless {@code root} does not exist or is a directory without files. It
+   * may hold empty directories, such as mount points, and links to empty directories.
+   */
+  public static void requireFree(Path root) {
+    Volumes.requireLinksResolve(new HomeLayout(root));
     if (!Files.exists(root)) {
       return;
     }
     if (!Files.isDirectory(root)) {
       throw OperatorError.usage(root + " is a file. Choose a new or empty directory.");
     }
-    try (Stream<Path> entries = Files.list(root)) {
-      if (entries.findAny().isPresent()) {
-        String found = new Home(root).exists() ? " is already a node's home." : " is not empty.";
-        throw OperatorError.usage(root + found + " Choose a new or empty directory.");
-      }
+    if (new FileTree(new FileDisk(), root).holdsFile()) {
+      String found = new Home(root).exists() ? " is already a node's home." : " is not empty.";
+      throw OperatorError.usage(root + found + " Choose a new or empty directory.");
     }
   }
 

@@ -8,20 +8,43 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 
 /** Edits keys in a home's configuration file and leaves all other lines unchanged. */
 public final class EditedConfig {
   private EditedConfig() {}
 
-  /** Applies a change to the configuration file, durably. */
+  /**
+   * Applies a change to the configuration file, durably. A file that needs no change may be
+   * read-only.
+   *
+   * @throws OperatorError with exit code 2 if the file cannot be written; it lists the edits
+   */
   public static void write(Home home, UnaryOperator<String> change) throws IOException {
     String text = Files.readString(home.configFile());
-    new AtomicFile(new FileDisk(), home.configFile()).replace(Bytes.utf8(change.apply(text)));
+    String changed = change.apply(text);
+    Set<String> before = Set.copyOf(text.lines().toList());
+    if (changed.lines().toList().equals(text.lines().toList())) {
+      return;
+    }
+    try {
+      new AtomicFile(new FileDisk(), home.configFile()).replace(Bytes.utf8(changed));
+    } catch (DiskFailure failure) {
+      throw OperatorError.usage(
+          "Cannot write "
+              + home.configFile()
+              + " ("
+              + failure.reason()
+              + "). Change these lines yourself, and run the command again: "
+              + String.join("; ", changed.lines().filter(line -> !before.contains(line)).toList()));
+    }
   }
 
   /**

@@ -199,8 +199,8 @@ public final class ConfigKeys {
           "adn.journal.native",
           "true",
           ValueFormat.bool(),
-          "Whether the journal uses LevelDB's native library. Set it to false to use "
-              + "the Java implementation on platforms without that library, such as arm64.");
+          "Whether the node uses LevelDB's native library. It uses the Java implementation "
+              + "if this is false, or if the library cannot be loaded, as on arm64.");
 
   public static final Setting<Integer> JOURNAL_SNAPSHOT_EVENTS =
       Setting.of(

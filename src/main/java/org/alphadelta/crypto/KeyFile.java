@@ -66,8 +66,7 @@ public final class KeyFile {
     try {
       try {
         writeSynced(temporary, text);
-        // Unlike a rename, a link fails if another process has created the file meanwhile.
-        Files.createLink(file, temporary);
+        publish(temporary, file);
       } finally {
         Files.deleteIfExists(temporary);
       }
@@ -106,6 +105,16 @@ public final class KeyFile {
       return named(text(file)).map(PublicKey::ofHex);
     } catch (KeyFileException | IllegalArgumentException unreadable) {
       return Optional.empty(); // read() reports the error
+    }
+  }
+
+  /** Unlike a rename, a hard link fails if another process has created the file meanwhile. */
+  private static void publish(Path temporary, Path file) throws IOException {
+    try {
+      Files.createLink(file, temporary);
+    } catch (FileSystemException | UnsupportedOperationException refused) {
+      // Some volumes, such as SMB shares, have no hard links. This also refuses an existing file.
+      Files.move(temporary, file);
     }
   }
 

@@ -20,7 +20,8 @@ final class SecretFile {
 
   /**
    * Checks that the group and other users have no permissions. File systems without POSIX
-   * permissions always pass.
+   * permissions always pass. The group may read a file of root that this process cannot write,
+   * because that is how Kubernetes gives a secret to a pod that does not run as root.
    *
    * @throws KeyFileException if the permissions are too open
    */
@@ -29,7 +30,11 @@ final class SecretFile {
       return;
     }
     Set<PosixFilePermission> rights = Files.getPosixFilePermissions(file);
-    if (!OWNER.containsAll(rights)) {
+    Set<PosixFilePermission> allowed = EnumSet.copyOf(OWNER);
+    if (!Files.isWritable(file) && Files.getAttribute(file, "unix:uid").equals(0)) {
+      allowed.add(PosixFilePermission.GROUP_READ);
+    }
+    if (!allowed.containsAll(rights)) {
       throw new KeyFileException(
           KeyFileProblem.unusable(
               file,

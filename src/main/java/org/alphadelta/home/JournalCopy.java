@@ -22,7 +22,6 @@ public final class JournalCopy {
   public static void replace(Disk disk, HomeLayout home, RecordSource source) throws IOException {
     JournalPruning.finish(disk, home);
     disk.mkdirs(home.prunedJournal());
-    disk.mkdirs(home.journal());
     try (JournalWriter journal = new JournalWriter(home.prunedJournal())) {
       int number = AkkaKey.FIRST_STREAM;
       for (String stream : source.streams()) {
@@ -32,9 +31,7 @@ public final class JournalCopy {
       journal.finish();
     }
     JournalPruning.makeDurable(disk, home.prunedJournal());
-    disk.rename(home.journal(), home.replacedJournal());
-    disk.syncDirectory(home.home());
-    JournalPruning.finish(disk, home);
+    JournalPruning.install(disk, home);
   }
 
   private static void write(JournalWriter journal, int number, String stream, RecordSource source) {

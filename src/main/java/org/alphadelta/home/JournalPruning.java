@@ -21,6 +21,7 @@ import org.alphadelta.journal.StreamPruned;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEntries;
@@ -32,8 +33,8 @@ import org.alphadelta.store.signing.AnchorFile;
  * Deletes obsolete records from the journal stream {@code governor}, which grows with the proposals
  * and votes of other validators. The other streams are not changed.
  *
- * <p>Pruning writes a new journal next to the old one, verifies it on disk, renames it into place
- * and then deletes the old journal. The caller must hold the home's lock.
+ * <p>Pruning writes a new journal into a subdirectory, verifies it on disk, and then replaces the
+ * old journal's files with it. The caller must hold the home's lock.
  */
 public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   /** The result of {@link #plan}. */
@@ -120,9 +121,7 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
     makeDurable(disk, home.prunedJournal());
     remember(old.newest());
     checked(home.prunedJournal());
-    disk.rename(home.journal(), home.replacedJournal());
-    disk.syncDirectory(home.home());
-    finish(disk, home);
+    install(disk, home);
   }
 
   /**
@@ -185,29 +184,34 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   }
 
   /**
-   * Completes or rolls back a replacement of the journal, such as by pruning, that a crash
-   * interrupted. If the old journal was already moved aside, the new journal is complete and is
-   * moved into place. Otherwise the new journal is deleted. Every change to a journal starts here.
+   * Makes the complete, durable database in {@link HomeLayout#prunedJournal} the home's journal.
+   */
+  static void install(Disk disk, HomeLayout home) {
+    disk.rename(home.prunedJournal(), home.replacementJournal());
+    disk.syncDirectory(home.journal());
+    finish(disk, home);
+  }
+
+  /**
+   * Completes or rolls back a replacement or a move of the journal that a crash interrupted. A
+   * complete replacement is copied into place, and an unfinished one is deleted. The journal's
+   * directory is never renamed, because it may be a mount point or a link. Every change to a
+   * journal starts here.
    *
    * @throws org.alphadelta.core.OperatorError if another program has the journal open
    */
   public static void finish(Disk disk, HomeLayout home) {
     OtherPrograms.requireClosed(home.journal());
-    if (disk.exists(home.replacedJournal())) {
-      if (!disk.exists(home.journal())) {
-        disk.rename(home.prunedJournal(), home.journal());
-        disk.syncDirectory(home.home());
-      }
-      delete(disk, home.replacedJournal());
+    FileTree journal = new FileTree(disk, home.journal());
+    journal.finishMove();
+    Path replacement = home.replacementJournal();
+    if (disk.exists(replacement)) {
+      journal.deleteAllBut(String.valueOf(replacement.getFileName()));
+      new FileTree(disk, replacement).copyTo(home.journal());
+      disk.rename(replacement, home.prunedJournal());
+      disk.syncDirectory(home.journal());
     }
-    delete(disk, home.prunedJournal());
-  }
-
-  private static void delete(Disk disk, Path directory) {
-    if (disk.exists(directory)) {
-      disk.list(directory).forEach(name -> disk.delete(directory.resolve(name)));
-      disk.delete(directory);
-    }
+    new FileTree(disk, home.prunedJournal()).delete();
   }
 
   /**

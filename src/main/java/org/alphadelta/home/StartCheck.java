@@ -11,6 +11,7 @@ import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
@@ -47,6 +48,9 @@ public final class StartCheck {
 
   private static List<String> run(
       Disk disk, HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
+    for (String pair : disk.list(home.chains())) {
+      new FileTree(disk, home.chains().resolve(pair)).finishMove();
+    }
     List<Path> databases = new ArrayList<>(blockStores(disk, home));
     databases.add(home.journal());
     databases.forEach(OtherPrograms::requireClosed);

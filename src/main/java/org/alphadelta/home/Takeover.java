@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
@@ -26,8 +28,12 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.genesis.GenesisFiles;
@@ -42,11 +48,11 @@ import org.alphadelta.store.signing.CertificateStore;
  * mainnet and exited. The mainnet genesis is trusted only if upgrade certificates lead to it from
  * the governors that the operator trusts (listed in {@code pins.json}).
  *
- * <p>The data of earlier networks moves to {@link HomeLayout#archive}. The archive is assembled in
- * a temporary directory and then renamed, so it is either absent or complete. First the
- * configuration, certificates, parameter files and states are copied. Then the journal is moved,
- * and finally the old chains. {@code signing/} stays in place. Every step can be repeated after a
- * crash.
+ * <p>The data of earlier networks moves to {@link HomeLayout#archive}. The archive may be on
+ * another volume, so it is assembled in place. First the pin file, certificates, parameter files
+ * and states are copied. Then the journal is moved, and then the old chains. The archive's {@code
+ * chains/current} is written last, and marks it as complete. {@code signing/} stays in place. Every
+ * step can be repeated after a crash.
  *
  * <p>The caller must hold the home's lock and must have checked its files.
  */
@@ -72,6 +78,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
    *
    * @throws StoreDamage if the home's certificates do not lead to {@code pair}, or if the validator
    *     has attested a different mainnet genesis
+   * @throws OperatorError if the archive's directory is in use or its volume has too little space
    */
   public Pins run(Pins pinned, GenesisPairId pair, Optional<? extends Signer> validator) {
     GenesisPair genesis = genesis(pair);
@@ -82,12 +89,12 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     }
     List<GenesisPair> earlier = earlier(genesis);
     if (!earlier.isEmpty()) {
+      requireRoom(earlier);
       validator.ifPresent(key -> attest(genesis, key));
       archiveEarlier(genesis, earlier);
     }
-    if (disk.exists(unfinished().home())) {
-      disk.rename(unfinished().home(), home.archive().home());
-      disk.syncDirectory(home.home());
+    if (isArchiving()) {
+      completeArchive(genesis);
     }
     return proven;
   }
@@ -99,7 +106,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
    */
   public Optional<GenesisPairId> archived() {
     return handedOver(disk, home)
-        .filter(pair -> !disk.exists(unfinished().home()))
+        .filter(pair -> !isArchiving())
         .flatMap(pair -> earlier(genesis(pair)).reversed().stream().findFirst())
         .map(GenesisPair::id)
         .or(() -> handedOver(disk, home))
@@ -174,8 +181,12 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
    * in the list.
    */
   private List<GenesisPair> earlier(GenesisPair now) {
+    return earlier(now, home);
+  }
+
+  private List<GenesisPair> earlier(GenesisPair now, HomeLayout in) {
     Optional<?> predecessor = now.alpha().header().predecessor();
-    return ChainDirectory.all(disk, home).stream()
+    return ChainDirectory.all(disk, in).stream()
         .filter(pair -> pair.id().network() != now.id().network())
         .sorted(comparing(pair -> predecessor.filter(pair.alpha().hash()::equals).isPresent()))
         .toList();
@@ -203,15 +214,63 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     }
   }
 
-  private HomeLayout unfinished() {
-    return new HomeLayout(home.home().resolve("archive.new"));
+  /**
+   * Returns why the journal and these chains could not be moved to the archive now, as a sentence
+   * that says what to do. Returns empty if they could.
+   */
+  public static Optional<OperatorError> archiveProblem(
+      Disk disk, HomeLayout home, List<GenesisPairId> pairs) {
+    HomeLayout archive = home.archive();
+    if (disk.exists(archive.current())) {
+      return Optional.of(
+          OperatorError.usage(
+              archive.home() + " already holds an archive. Move its content somewhere else."));
+    }
+    long chains =
+        pairs.stream()
+            .mapToLong(
+                pair -> new FileTree(disk, home.pair(pair)).bytesNeededAt(archive.pair(pair)))
+            .sum();
+    long journal = new FileTree(disk, home.journal()).bytesNeededAt(archive.journal());
+    long neededMib = ((chains + journal) >> 20) + FreeSpaceCheck.FLOOR_MIB;
+    long freeMib = Volumes.freeBytes(archive.chains()) >> 20;
+    return freeMib >= neededMib
+        ? Optional.empty()
+        : Optional.of(
+            new OperatorError(
+                ExitCode.NO_ROOM,
+                lenientFormat(
+                    "the disk of %s has %s MiB free, but archiving the old chains needs %s MiB."
+                        + " Free some space, or make that directory a link to a larger volume.",
+                    archive.home(), freeMib, neededMib)));
+  }
+
+  private void requireRoom(List<GenesisPair> earlier) {
+    Optional<OperatorError> problem =
+        archiveProblem(disk, home, earlier.stream().map(GenesisPair::id).toList());
+    if (problem.isPresent()) {
+      throw problem.get();
+    }
+  }
+
+  private boolean isArchiving() {
+    return disk.exists(home.archive().pins()) && !disk.exists(home.archive().current());
+  }
+
+  /** The configuration comes late, because it makes the archive a home that a node can start in. */
+  private void completeArchive(GenesisPair now) {
+    HomeLayout archive = home.archive();
+    List<GenesisPair> archived = earlier(now, archive);
+    if (!archived.isEmpty()) {
+      copy(home.config(), archive.config());
+      new ChainPointer(disk, archive).pointAt(archived.getLast().id());
+    }
   }
 
   private void archiveEarlier(GenesisPair now, List<GenesisPair> earlier) {
-    HomeLayout archive = unfinished();
+    HomeLayout archive = home.archive();
     GenesisPair last = earlier.get(earlier.size() - 1);
     disk.mkdirs(archive.chains());
-    copy(home.config(), archive.config());
     copy(home.pins(), archive.pins());
     CertificateStore proofs = new CertificateStore(disk, archive);
     new CertificateStore(disk, home).all().forEach(proofs::keep);
@@ -223,9 +282,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     cache(archive).write(new CachedGenesis(last, List.of()));
     cache(home).write(new CachedGenesis(now, List.of()));
     new ChainPointer(disk, home).pointAt(now.id());
-    new ChainPointer(disk, archive).pointAt(last.id());
     for (GenesisPair pair : earlier) {
-      move(Path.of(pair.id().directory()), home.chains(), archive.chains());
+      new FileTree(disk, home.pair(pair.id())).moveTo(archive.pair(pair.id()));
     }
   }
 
@@ -253,24 +311,20 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
    * journal ended. This method can be repeated after a crash.
    */
   private void journal(HomeLayout archive) {
-    if (!disk.exists(archive.journal())) {
+    if (!disk.list(home.journal()).isEmpty()) {
       List<LinkChain> links = JournalRepair.last(home.journal());
       try (AnchorFile anchor = AnchorFile.open(disk, home).orElseThrow()) {
         anchor.replace(JournalAnchor.after(links).canonical());
       }
-      move(home.home().relativize(home.journal()), home.home(), archive.home());
+      new FileTree(disk, home.journal()).moveTo(archive.journal());
     }
     new JournalRepair(disk, archive).accept();
   }
 
   private void copy(Path from, Path to) {
-    disk.read(from, CONFIGURATION_LIMIT)
+    // Configuration files may be mounted read-only.
+    new ReadOnlyDisk()
+        .read(from, CONFIGURATION_LIMIT)
         .ifPresent(content -> new AtomicFile(disk, to).replace(content));
-  }
-
-  private void move(Path name, Path from, Path to) {
-    disk.rename(from.resolve(name), to.resolve(name));
-    disk.syncDirectory(to);
-    disk.syncDirectory(from);
   }
 }

@@ -22,12 +22,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.TestVolumes;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
@@ -55,6 +59,7 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.signing.AnchorFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -214,6 +219,63 @@ class HandoverIT {
       assertThat(StoredAnchor.read(new HomeLayout(home)))
           .isEqualTo(StoredAnchor.read(new HomeLayout(whole)));
     }
+  }
+
+  @Test
+  void aHomeOnSeveralVolumesGoesOnAsMainnet() throws IOException {
+    Path home = copy("volumes");
+    HomeLayout layout = new HomeLayout(home);
+    try (TestVolumes volumes = new TestVolumes()) {
+      for (Path folder : List.of(layout.chains(), layout.journal(), layout.signing())) {
+        volumes.mount(folder, "size=2g");
+      }
+      volumes.bind(home.resolve("config"), "ro");
+      try (TestVolumes small = new TestVolumes()) {
+        small.mount(layout.archive().home(), "size=1m");
+        assertThatThrownBy(() -> takeOver(new FileDisk(), home))
+            .isInstanceOfSatisfying(
+                OperatorError.class,
+                error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NO_ROOM));
+      }
+      volumes.mount(layout.archive().home(), "size=2g");
+
+      SoleValidator asked = SoleValidator.of(home);
+      try (Adn.RunningNode node = run(mainnet, home, "volumes")) {
+        asked.until(node, "/mainnet/alpha/height/latest", a -> a.status() == 200);
+      }
+      try (Adn.RunningNode node = testnet(layout.archive().home(), "volumes-old", "--archive")) {
+        asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
+      }
+    }
+  }
+
+  /** Links make the takeover copy its files, as mount points do. */
+  @Test
+  @Tag("full")
+  void aTakeoverThatCopiesAndEndsAnywhereIsFinishedByTheNextStart() throws IOException {
+    Path whole = linked("linked");
+    EndingDisk counted = new EndingDisk(Integer.MAX_VALUE);
+    takeOver(counted.disk, whole);
+
+    for (int last = 0; last < counted.changes(); last++) {
+      Path home = linked("linked-" + last);
+      EndingDisk disk = new EndingDisk(last);
+      assertThatThrownBy(() -> takeOver(disk.disk, home)).isInstanceOf(DiskFailure.class);
+      takeOver(new FileDisk(), home);
+      assertThat(content(home)).as("ended after change " + last).isEqualTo(content(whole));
+      assertThat(anchor(home)).isEqualTo(anchor(whole));
+      assertThat(new HomeLayout(home).journal()).isSymbolicLink().isEmptyDirectory();
+    }
+  }
+
+  /** Returns a copy of the home whose journal and old Alpha blocks are links. */
+  private static Path linked(String name) throws IOException {
+    HomeLayout home = new HomeLayout(copy(name));
+    GenesisPairId old =
+        new Takeover(new FileDisk(), home, Ed25519.verifier()).archived().orElseThrow();
+    TestVolumes.link(home.journal(), directory.resolve(name + "-journal"));
+    TestVolumes.link(home.blocks(old, ChainKind.ALPHA), directory.resolve(name + "-blocks"));
+    return home.home();
   }
 
   @Test

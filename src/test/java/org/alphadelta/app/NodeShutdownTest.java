@@ -140,7 +140,7 @@ class NodeShutdownTest {
     return new NodeProcess(
         new NodeProcess.Definition(context, config, HomeFiles.pins(config)),
         new NodeProcess.Keys(HomeFiles.nodeKey(config), Optional.empty()),
-        NodeStorage.local(new FileDisk(), HomeFiles.layout(home), config),
+        NodeStorage.local(new FileDisk(), HomeFiles.layout(home)),
         Ed25519.verifier(),
         journaling -> upgrades);
   }

@@ -87,7 +87,8 @@ class SupervisorIT {
     await().atMost(Duration.ofSeconds(PATIENCE_SECONDS)).until(() -> starts().size() == 2);
     assertThat(lines("archives")).isEmpty();
 
-    Files.createDirectory(directory.resolve("home").resolve("archive"));
+    Files.createFile(
+        Files.createDirectories(directory.resolve("home/archive/chains")).resolve("current"));
     await().atMost(Duration.ofSeconds(PATIENCE_SECONDS)).until(() -> !lines("archives").isEmpty());
     process.destroy();
 

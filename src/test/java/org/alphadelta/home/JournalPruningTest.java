@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.TestVolumes;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
@@ -213,6 +214,23 @@ class JournalPruningTest {
     assertThat(finished).isGreaterThan(1);
   }
 
+  @Test
+  void prunesAndRetiresAJournalThatIsALink() throws IOException {
+    Path target = directory.resolve("volume/journal");
+    TestVolumes.link(home.journal(), target);
+    Files.createDirectory(target.resolve("lost+found"));
+
+    prune();
+    assertThat(home.journal()).isSymbolicLink();
+    assertThat(governor()).hasSize(18);
+    assertThat(verified().findings()).isEmpty();
+
+    Path kept = new JournalRepair(new FileDisk(), home).retire().kept().orElseThrow();
+    assertThat(home.journal()).isSymbolicLink();
+    assertThat(target.toFile().list()).containsExactly("lost+found");
+    assertThat(StoppedJournal.of(kept).source().entries("governor")).hasSize(18);
+  }
+
   /** LevelDB syncs only its newest log. */
   @Test
   void everyFileIsSyncedBeforeTheOldJournalIsDeleted() {
@@ -242,7 +260,8 @@ class JournalPruningTest {
     return InterceptedDisk.of(
         new FileDisk(),
         (operation, file) -> {
-          if (!Set.of("exists", "list").contains(operation) && ++changes[0] == failing) {
+          if (!Set.of("exists", "list", "open", "size", "read", "close").contains(operation)
+              && ++changes[0] == failing) {
             throw new PowerFailure();
           }
         });
@@ -251,7 +270,9 @@ class JournalPruningTest {
   @Test
   void readsAJournalThatACrashLeftUnderAnotherName() throws IOException {
     Optional<JournalRecord> first = governor().stream().findFirst();
-    Files.move(home.journal(), home.replacedJournal());
+    Files.move(home.journal(), directory.resolve("aside"));
+    Files.createDirectory(home.journal());
+    Files.move(directory.resolve("aside"), home.replacementJournal());
     StoppedJournal.Outcome outcome = StoppedJournal.read(home);
     assertThat(((StoppedJournal.Read) outcome).journal().source().entries("governor"))
         .hasSize(21)

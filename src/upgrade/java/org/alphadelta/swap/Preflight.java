@@ -17,14 +17,18 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.home.Takeover;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.wire.Limits;
 
 /**
  * Checks whether this machine could carry out an upgrade now. It leaves no files behind.
  *
- * @param freeSpaceMib the free disk space that the operator requires, in MiB
+ * @param freeSpaceMib the free disk space that the operator requires on each volume, in MiB
  * @param heapBytes the maximum heap size of the running node, or empty if it is stopped
  */
 public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalLong heapBytes) {
@@ -52,13 +56,25 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
     List<Check> checks = new ArrayList<>();
     HomeLayout home = environment.home();
     checks.add(written(home));
-    long free = home.home().toFile().getUsableSpace() / MIB;
-    checks.add(
-        new Check(
-            "disk",
-            free >= freeSpaceMib ? Answer.OK : Answer.FAILS,
-            "found " + free + " MiB free, expected at least " + freeSpaceMib));
+    for (Path volume : Volumes.of(home)) {
+      long free = Volumes.freeBytes(volume) / MIB;
+      checks.add(
+          new Check(
+              volume.equals(home.home()) ? "disk" : "disk of " + home.home().relativize(volume),
+              free >= freeSpaceMib ? Answer.OK : Answer.FAILS,
+              "found " + free + " MiB free, expected at least " + freeSpaceMib));
+    }
     return checks;
+  }
+
+  /** After an upgrade to mainnet the old chains move to the archive, which may need a copy. */
+  private Optional<Check> archiveProblem() {
+    List<GenesisPairId> pairs =
+        GenesisFiles.read(environment.disk(), environment.home()).pairs().stream()
+            .map(GenesisSummary::pair)
+            .toList();
+    return Takeover.archiveProblem(environment.disk(), environment.home(), pairs)
+        .map(problem -> new Check("archive", Answer.FAILS, String.join(" ", problem.lines())));
   }
 
   private Check written(HomeLayout home) {
@@ -92,6 +108,9 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
    */
   public List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms) throws IOException {
     List<Check> checks = new ArrayList<>();
+    if (Upgrade.isHandover(UpgradeCertificates.successor(terms))) {
+      archiveProblem().ifPresent(checks::add);
+    }
     checks.add(pinned("alpha parameters", terms.alphaParams()));
     checks.add(pinned("delta parameters", terms.deltaParams()));
     if (checks.stream().anyMatch(c -> c.answer() != Answer.OK)) {

@@ -25,6 +25,7 @@ import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
@@ -118,7 +119,7 @@ public final class SwapFiles {
       return Optional.empty();
     }
     long needed = stores + FreeSpaceCheck.FLOOR_MIB;
-    long free = environment.home().chains().toFile().getUsableSpace() >> 20;
+    long free = Volumes.freeBytes(environment.home().chains()) >> 20;
     return free < needed ? Optional.of(Obstacle.room(needed)) : Optional.empty();
   }
 

@@ -1,7 +1,9 @@
 package org.alphadelta.swap;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -47,8 +49,13 @@ record WriteProbe(Disk disk, HomeLayout home, String name) {
   }
 
   private List<Path> folders() {
-    return List.of(
-        home.home(), home.chains(), home.signing(), home.certificates(), home.parameters());
+    Stream<Path> always =
+        Stream.of(
+            home.home(), home.chains(), home.signing(), home.certificates(), home.parameters());
+    Stream<Path> apart =
+        Stream.of(home.state(), home.archive().home(), home.archive().chains())
+            .filter(folder -> Files.isSymbolicLink(folder) || Files.isDirectory(folder));
+    return Stream.concat(always, apart).toList();
   }
 
   private void write(Path probe, long bytes) {

@@ -40,6 +40,7 @@ import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Destination;
+import org.slf4j.Logger;
 
 /** A running chain: its block store and its actors. */
 record OpenChain(
@@ -159,6 +160,7 @@ record OpenChain(
     OpenChain run(Loaded loaded) {
       ChainHead head = loaded.head();
       Genesis genesis = pair.of(head.kind());
+      pruneBacklog(loaded.store(), head.chain());
       Consensus.Blocks blocks =
           blocks(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
       return new OpenChain(
@@ -171,6 +173,13 @@ record OpenChain(
               "adn-agreement-dispatcher"),
           blocks,
           peerSide(head, loaded.store(), blocks));
+    }
+
+    private void pruneBacklog(LevelBlockStore store, ChainId chain) {
+      Logger log = parent.getSystem().log();
+      store.pruneBacklog(
+          () -> log.info("{} has deleted its old blocks and freed their disk space", chain),
+          failure -> log.warn("{} stopped deleting old blocks: {}", chain, failure.getMessage()));
     }
 
     private Consensus.Blocks blocks(StoredChain chain) {

@@ -91,7 +91,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     this.every = environment.settings().retention().snapshots();
     this.prunes = environment.settings().retention().blocks() > 0;
     this.files = new SnapshotFiles(environment.node().disk(), environment.node().home());
-    this.room = new FreeSpaceCheck(environment.node().home().home(), SPARE_MIB);
+    this.room = new FreeSpaceCheck(environment.node().home().state(), SPARE_MIB);
   }
 
   @Override

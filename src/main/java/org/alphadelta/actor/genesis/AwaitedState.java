@@ -10,6 +10,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileTree;
 
 /**
  * Delays the start from an accepted genesis until the initial chain state has been downloaded. If
@@ -52,7 +53,8 @@ final class AwaitedState {
 
   private List<StateFetcher.Command> missing(GenesisPair pair) {
     boolean begun =
-        environment.disk().exists(environment.home().blocks(pair.id(), ChainKind.ALPHA));
+        new FileTree(environment.disk(), environment.home().blocks(pair.id(), ChainKind.ALPHA))
+            .isUsed();
     if (begun) {
       return List.of();
     }

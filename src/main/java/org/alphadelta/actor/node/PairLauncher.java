@@ -21,6 +21,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.disk.FileTree;
 
 /**
  * Opens the node's chain pairs (an Alpha and a Delta chain each) and decides which of them is the
@@ -100,7 +101,7 @@ final class PairLauncher {
     return start.upgraded()
         && !searched
         && setup.chains().retention().blocks() > 0
-        && !environment.disk().exists(environment.home().chain(id, ChainKind.ALPHA))
+        && !new FileTree(environment.disk(), environment.home().chain(id, ChainKind.ALPHA)).isUsed()
         && gate.verified().filter(verified -> !id.isLaterThan(verified.pair().id())).isEmpty();
   }
 
@@ -119,7 +120,8 @@ final class PairLauncher {
   }
 
   private boolean deltaWasStarted(GenesisPairId pair) {
-    return environment.disk().exists(environment.home().blocks(pair, ChainKind.DELTA));
+    return new FileTree(environment.disk(), environment.home().blocks(pair, ChainKind.DELTA))
+        .isUsed();
   }
 
   /**

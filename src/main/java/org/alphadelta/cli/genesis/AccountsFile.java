@@ -1,8 +1,12 @@
 package org.alphadelta.cli.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.CharMatcher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +16,6 @@ import java.util.Optional;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -30,7 +33,8 @@ import org.alphadelta.store.disk.FileDisk;
 
 /**
  * A text file of genesis accounts, with one {@code ADDRESS=CREDITS} per line. It can have any
- * length.
+ * length. It may have empty lines, comments from {@code #} to the end of a line, blanks around both
+ * parts, any kind of line ending and a UTF-8 byte order mark.
  *
  * @param more additional accounts from the command line
  */
@@ -40,26 +44,51 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
    */
   public static final String STATE = "state";
 
-  /** An amount has at most 18 digits, so that it always fits in a {@code long}. */
-  private static final String CREDITS = "[0-9]{1,18}";
+  /** An amount, and the sum of all amounts, must fit in a {@code long}. */
+  private static final BigInteger MAX_CREDITS = BigInteger.valueOf(Long.MAX_VALUE);
+
+  private static final CharMatcher BLANK = CharMatcher.whitespace().or(CharMatcher.is('\uFEFF'));
 
   /**
-   * Parses one {@code ADDRESS=CREDITS}. Fails with exit code 2 if it is malformed.
+   * Parses one {@code ADDRESS=CREDITS}. Fails with exit code 2 if it is malformed or the amount is
+   * too large.
    *
    * @param where the option, or the file and line, for the error message
    */
   static GenesisAccount parse(NetworkId network, String where, String text) {
     int at = text.indexOf('=');
-    if (at < 0 || !text.substring(at + 1).matches(CREDITS)) {
+    String amount = BLANK.trimFrom(text.substring(at + 1));
+    if (at < 0 || !amount.matches("[0-9]+")) {
       throw OperatorError.usage(where + ": '" + text + "' must have the form ADDRESS=CREDITS.");
+    }
+    BigInteger credits = new BigInteger(amount);
+    if (credits.compareTo(MAX_CREDITS) > 0) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s: the amount %s is too large. The limit is %s credits.",
+              where, amount, MAX_CREDITS));
     }
     try {
       return new GenesisAccount(
-          Address.parse(network, text.substring(0, at)).key(),
-          Digits.toLong(text.substring(at + 1)));
+          Address.parse(network, BLANK.trimFrom(text.substring(0, at))).key(), credits.longValue());
     } catch (IllegalArgumentException e) {
       throw new OperatorError(ExitCode.USAGE, where + ": " + e.getMessage());
     }
+  }
+
+  /**
+   * Returns {@code sum} plus the account's balance. Fails with exit code 2 if that is too large.
+   *
+   * @param where the option, or the file and line, for the error message
+   */
+  static long added(long sum, GenesisAccount account, String where) {
+    if (account.balance() > Long.MAX_VALUE - sum) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s: with this amount, the sum of all balances is too large. The limit is %s credits.",
+              where, MAX_CREDITS));
+    }
+    return sum + account.balance();
   }
 
   /**
@@ -98,10 +127,21 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
       long number = 0;
+      long sum = more.stream().mapToLong(GenesisAccount::balance).sum();
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         number++;
-        progress.count(number, "accounts read");
-        add(parse(network, where(number), line), number, sorter);
+        progress.count(number, "lines read");
+        int comment = line.indexOf('#');
+        String text = BLANK.trimFrom(comment < 0 ? line : line.substring(0, comment));
+        if (text.indexOf('\0') >= 0) {
+          throw OperatorError.usage(
+              where(number) + ": this is not UTF-8 text. Save the file as UTF-8, not UTF-16.");
+        }
+        if (!text.isEmpty()) {
+          GenesisAccount account = parse(network, where(number), text);
+          sum = added(sum, account, where(number));
+          add(account, number, sorter);
+        }
       }
     }
   }
@@ -115,15 +155,11 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
     return line == 0 ? "--account" : file + " line " + line;
   }
 
-  /**
-   * Converts the sorted accounts to state tree leaves. Rejects a duplicate address and a total
-   * balance that overflows.
-   */
+  /** Converts the sorted accounts to state tree leaves. Rejects a duplicate address. */
   private final class Leaves implements Iterator<Leaf> {
     private final Iterator<AccountSorter.Account> sorted;
     private final ProgressLine progress;
     private Optional<AccountSorter.Account> last = Optional.empty();
-    private long supply;
     private long count;
 
     Leaves(Iterator<AccountSorter.Account> sorted, ProgressLine progress) {
@@ -148,11 +184,6 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
                         + where(Math.min(before.line(), next.line()))
                         + ". List each address once.");
               });
-      if (next.balance() > Long.MAX_VALUE - supply) {
-        throw OperatorError.usage(
-            file + ": the balances add up to more than 2^63 - 1 credits. Reduce them.");
-      }
-      supply += next.balance();
       last = Optional.of(next);
       progress.count(++count, "accounts written");
       return Leaf.of(

@@ -3,7 +3,6 @@ package org.alphadelta.cli.genesis;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +33,8 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -91,7 +92,8 @@ final class GenesisCreate extends AdnCommand {
       names = "--accounts",
       paramLabel = "FILE",
       description =
-          "File of initial balances, with one ADDRESS=CREDITS per line. The accounts are "
+          "File of initial balances, with one ADDRESS=CREDITS per line. Empty lines and "
+              + "comments that start with # are ignored. The accounts are "
               + "written to DIR/state, and the genesis holds only their Merkle root and count.")
   private Optional<Path> accountsFile = Optional.empty();
 
@@ -160,7 +162,8 @@ final class GenesisCreate extends AdnCommand {
     Pins pins = new Pins(network.id(), generation, new TreeSet<>(committee.keys(Role.GOVERNOR)));
     HomeFiles.directory(out);
     if (chunks.isPresent()) {
-      Files.move(chunks.get(), out.resolve(AccountsFile.STATE));
+      new FileTree(new FileDisk(), chunks.get().toAbsolutePath())
+          .moveTo(out.toAbsolutePath().resolve(AccountsFile.STATE));
     }
     for (GenesisParameters parameters : List.of(alpha, delta)) {
       byte[] content = parameters.canonical().toArray();
@@ -251,8 +254,12 @@ final class GenesisCreate extends AdnCommand {
   }
 
   private List<GenesisAccount> accounts() {
-    return accounts.stream()
-        .map(account -> AccountsFile.parse(network.id(), "--account", account))
-        .toList();
+    List<GenesisAccount> parsed = new ArrayList<>();
+    long sum = 0;
+    for (String text : accounts) {
+      parsed.add(AccountsFile.parse(network.id(), "--account", text));
+      sum = AccountsFile.added(sum, parsed.getLast(), "--account " + text);
+    }
+    return parsed;
   }
 }

@@ -68,7 +68,10 @@ final class CheckpointFile {
   }
 
   private static List<SignedNote> notes(Path file) throws IOException {
-    return SignedNote.parse(InputFile.bytes(file, MAX_BYTES).utf8().lines().toList());
+    // Editors and mail programs add byte order marks and blanks. No line of a checkpoint has them.
+    String text = InputFile.bytes(file, MAX_BYTES).utf8().replace("\uFEFF", "");
+    return SignedNote.parse(
+        text.lines().map(String::strip).filter(line -> !line.startsWith("#")).toList());
   }
 
   static List<Finding> compare(Path file, PublicKey key, Journal journal) throws IOException {

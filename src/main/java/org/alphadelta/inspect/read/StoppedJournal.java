@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.ReadOnlyDisk;
@@ -66,15 +65,13 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
   }
 
   /**
-   * Returns the directory that holds the home's journal. Pruning renames the old journal before it
-   * moves the pruned one into place. After a crash between these two steps, this returns the
-   * renamed old journal.
+   * Returns the directory that holds the home's journal. After a crash while a pruned journal was
+   * being copied into place, this is the directory of the pruned journal.
    */
   public static Path directory(HomeLayout home) {
-    Disk disk = new ReadOnlyDisk();
-    return disk.exists(home.journal()) || !disk.exists(home.replacedJournal())
-        ? home.journal()
-        : home.replacedJournal();
+    return new ReadOnlyDisk().exists(home.replacementJournal())
+        ? home.replacementJournal()
+        : home.journal();
   }
 
   /**

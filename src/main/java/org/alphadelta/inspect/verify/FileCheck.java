@@ -15,6 +15,7 @@ import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
@@ -129,6 +130,8 @@ public final class FileCheck {
   }
 
   private boolean isNew() {
-    return disk.list(home.journal()).isEmpty() && disk.list(home.chains()).isEmpty();
+    return disk.list(home.journal()).isEmpty()
+        && disk.list(home.chains()).stream()
+            .noneMatch(name -> new FileTree(disk, home.chains().resolve(name)).isUsed());
   }
 }

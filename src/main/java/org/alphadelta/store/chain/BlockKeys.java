@@ -1,6 +1,8 @@
 package org.alphadelta.store.chain;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.TransactionLocation;
@@ -30,6 +32,12 @@ final class BlockKeys {
    * state tree nodes have been deleted.
    */
   static final byte[] DROPPED = {'m', 'd'};
+
+  /**
+   * The key of the number of bytes that {@link BacklogPruning} has deleted. It exists only until
+   * their disk space is free.
+   */
+  static final byte[] BACKLOG = {'m', 'b'};
 
   /** The first byte of a witness's key. It sorts far from the indexes and the head. */
   private static final byte WITNESS = '!';
@@ -77,6 +85,17 @@ final class BlockKeys {
   /** Returns the key of one slot in the ring of {@link PrunedTransactions}. */
   static byte[] prunedTransaction(long slot) {
     return numbered('p', slot);
+  }
+
+  /**
+   * Returns the first and the last key of the transactions whose id starts with a byte in a range.
+   */
+  static List<byte[]> transactions(int fromByte, int toByte) {
+    byte[] last = new byte[1 + Hash.LENGTH];
+    Arrays.fill(last, (byte) 0xff);
+    last[0] = 't';
+    last[1] = (byte) toByte;
+    return List.of(new byte[] {'t', (byte) fromByte}, last);
   }
 
   static byte[] committee(Hash hash) {

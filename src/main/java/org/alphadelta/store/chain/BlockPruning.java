@@ -19,7 +19,7 @@ import org.iq80.leveldb.WriteBatch;
  * Yes vote on a proposal, and every block after which the committee changes.
  */
 final class BlockPruning {
-  /** The maximum number of blocks deleted per batch, which keeps batches small. */
+  /** The maximum number of blocks deleted together with writing a new block. */
   private static final int AT_ONCE = 2;
 
   private final Function<byte[], Optional<byte[]>> database;
@@ -43,13 +43,25 @@ final class BlockPruning {
    * new block at height {@code newest}.
    */
   void put(WriteBatch batch, long newest) {
+    put(batch, newest, AT_ONCE, Long.MAX_VALUE);
+  }
+
+  /**
+   * Adds the deletion of the oldest blocks to {@code batch}, until one of the limits is reached.
+   * Returns the size of the blocks that it has read, in bytes.
+   */
+  long put(WriteBatch batch, long newest, int maxBlocks, long maxBytes) {
     long pruned = pruned();
-    long until = kept == 0 ? pruned : Math.min(newest - kept, pruned + AT_ONCE);
     List<Hash> transactions = new ArrayList<>();
-    for (long height = pruned + 1; height <= until; height++) {
+    long until = kept == 0 ? pruned : Math.min(newest - kept, pruned + maxBlocks);
+    long height = pruned;
+    long bytes = 0;
+    while (height < until && bytes < maxBytes) {
+      height++;
       byte[] key = BlockKeys.block(height);
-      database
-          .apply(key)
+      Optional<byte[]> stored = database.apply(key);
+      bytes += stored.map(block -> block.length).orElse(0);
+      stored
           .map(block -> CertifiedBlock.CODEC.decode(Bytes.of(block)).orThrow().block())
           .filter(block -> !isProof(block))
           .ifPresent(
@@ -59,9 +71,15 @@ final class BlockPruning {
               });
     }
     new PrunedTransactions(database, PrunedTransactions.REMEMBERED).put(batch, transactions);
-    if (until > pruned) {
-      batch.put(BlockKeys.PRUNED, BlockKeys.number(until));
+    if (height > pruned) {
+      batch.put(BlockKeys.PRUNED, BlockKeys.number(height));
     }
+    return bytes;
+  }
+
+  /** Returns whether the store holds blocks that are too old to keep. */
+  boolean isBehind(long newest) {
+    return kept != 0 && pruned() < newest - kept;
   }
 
   /** Returns the height above which the store has every block. */

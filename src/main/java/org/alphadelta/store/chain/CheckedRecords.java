@@ -25,7 +25,7 @@ import org.iq80.leveldb.WriteBatch;
  * </ul>
  *
  * <p>State tree nodes have no witness, because their parent names them and holds their hash. Any
- * thread may read, but only one may write. Source: docs/adr/0163-checked-records.md.
+ * thread may read or write. Source: docs/adr/0163-checked-records.md.
  */
 final class CheckedRecords implements AutoCloseable {
   private static final int CHECKSUM = Integer.BYTES;
@@ -103,6 +103,12 @@ final class CheckedRecords implements AutoCloseable {
   /** Like {@link LevelDatabase#commit}. The batch copies the keys and values that it is given. */
   <T> T commit(Function<WriteBatch, T> filling) {
     return database.commit(batch -> filling.apply(new Batch(batch)));
+  }
+
+  /** Like {@link LevelDatabase#compact}, for the records in a key range and their witnesses. */
+  void compact(byte[] first, byte[] last) {
+    database.compact(first, last);
+    database.compact(BlockKeys.witness(first), BlockKeys.witness(last));
   }
 
   @Override

@@ -252,6 +252,32 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return read(BlockKeys.committee(hash), Committee.CODEC);
   }
 
+  /**
+   * Starts to delete the blocks that are too old to keep, and to free their disk space, on a
+   * background thread. Appending a block deletes too few to catch up with a backlog. Does nothing
+   * if there is no backlog. Work that was interrupted continues at the next call.
+   *
+   * @param done runs when the space is free
+   * @param stopped receives the reason if the store fails or is closed first
+   */
+  public void pruneBacklog(Runnable done, Consumer<RuntimeException> stopped) {
+    BacklogPruning backlog = new BacklogPruning(database, pruning, this::height);
+    if (backlog.isDue()) {
+      Thread.ofPlatform()
+          .daemon()
+          .name("block-pruning")
+          .start(
+              () -> {
+                try {
+                  backlog.run();
+                  done.run();
+                } catch (RuntimeException e) {
+                  stopped.accept(e);
+                }
+              });
+    }
+  }
+
   /** Waits for running reads and closes the store. Later calls are refused. */
   @Override
   public void close() {

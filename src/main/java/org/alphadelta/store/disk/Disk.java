@@ -10,7 +10,7 @@ import org.alphadelta.core.Bytes;
  * throws {@link DiskFailure} on failure.
  *
  * <p>File content is durable after {@link DiskFile#sync} returns. File names are durable after
- * {@link #syncDirectory} returns. {@link #rename} is always atomic.
+ * {@link #syncDirectory} returns.
  */
 public interface Disk {
   /** Opens an existing file for reading and writing. */
@@ -21,15 +21,19 @@ public interface Disk {
 
   boolean exists(Path path);
 
-  /** Returns the sorted names in a directory, or an empty list if it does not exist. */
+  /**
+   * Returns the sorted names in a directory, or an empty list if it does not exist. It omits the
+   * entries that file systems add by themselves, such as {@code lost+found}.
+   */
   List<String> list(Path directory);
 
   /** Creates a directory and its parents and makes their names durable. */
   void mkdirs(Path directory);
 
   /**
-   * Atomically renames a file, replacing {@code to}. The rename is durable after {@link
-   * #syncDirectory}.
+   * Atomically renames a file within one volume, replacing {@code to}. The rename is durable after
+   * {@link #syncDirectory}. If {@code to} is a symbolic link, the file that it points to is
+   * replaced. If {@code to} is a mounted file, it is overwritten, which is not atomic.
    */
   void rename(Path from, Path to);
 

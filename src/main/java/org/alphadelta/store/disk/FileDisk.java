@@ -6,8 +6,10 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
@@ -18,10 +20,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import org.alphadelta.core.Bytes;
 
 /** The real disk, through the JDK's file channels. */
 public final class FileDisk implements Disk {
+  /** Entries that ext4, NFS servers, ZFS, btrfs tools and macOS add to a volume. */
+  private static final Set<String> FOREIGN =
+      Set.of("lost+found", ".snapshot", ".snapshots", ".zfs", ".DS_Store");
+
+  /** Linux gives up on a path after following this many links. */
+  private static final int MAX_LINKS = 40;
+
   @Override
   public DiskFile open(Path file) {
     return channel("open", file, READ, WRITE);
@@ -53,6 +63,7 @@ public final class FileDisk implements Disk {
     } catch (IOException e) {
       throw new DiskFailure("list", directory, e);
     }
+    names.removeAll(FOREIGN);
     Collections.sort(names);
     return List.copyOf(names);
   }
@@ -85,10 +96,51 @@ public final class FileDisk implements Disk {
   @Override
   public void rename(Path from, Path to) {
     try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      if (Files.isSymbolicLink(to)) {
+        replaceTarget(from, target(to));
+      } else {
+        moveOrOverwrite(from, to);
+      }
     } catch (IOException e) {
       throw new DiskFailure("rename to " + to + " from", from, e);
     }
+  }
+
+  /** The target of a link may be on another volume, so the content is first copied next to it. */
+  private void replaceTarget(Path from, Path target) throws IOException {
+    Path beside = target.resolveSibling(target.getFileName() + ".linked.new");
+    delete(beside);
+    new FileTree(this, from).copyTo(beside);
+    moveOrOverwrite(beside, target);
+    syncDirectory(AtomicFile.directory(target));
+    delete(from);
+  }
+
+  private void moveOrOverwrite(Path from, Path to) throws IOException {
+    try {
+      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    } catch (FileSystemException refused) {
+      if (!Files.isRegularFile(to) || !Volumes.isPinned(to)) {
+        throw refused;
+      }
+      try (FileChannel mounted = FileChannel.open(to, WRITE)) {
+        mounted.truncate(Files.copy(from, Channels.newOutputStream(mounted)));
+        mounted.force(false);
+      }
+      delete(from);
+    }
+  }
+
+  /** Follows a chain of links to its end, which need not exist. */
+  private static Path target(Path link) throws IOException {
+    Path at = link.toAbsolutePath();
+    for (int links = 0; Files.isSymbolicLink(at); links++) {
+      if (links == MAX_LINKS) {
+        throw new FileSystemException(link.toString(), null, "too many levels of symbolic links");
+      }
+      at = at.resolveSibling(Files.readSymbolicLink(at));
+    }
+    return at;
   }
 
   @Override

@@ -151,17 +151,18 @@ public record HomeLayout(Path home, Path records) {
 
   /**
    * Returns the directory in which a replacement journal is built when the journal is pruned or
-   * copied.
+   * copied. It is inside the journal's directory, which may be a volume of its own.
    */
   public Path prunedJournal() {
-    return records.resolve("journal.pruned");
+    return journal().resolve("unfinished");
   }
 
   /**
-   * Returns the directory to which the old journal is moved while a pruned journal takes its place.
+   * Returns the name that {@link #prunedJournal} gets when it is complete. While this directory
+   * exists, it holds the home's journal.
    */
-  public Path replacedJournal() {
-    return records.resolve("journal.replaced");
+  public Path replacementJournal() {
+    return journal().resolve("replacement");
   }
 
   /**
@@ -217,7 +218,7 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("run").resolve("admin.json");
   }
 
-  /** Returns the directory for temporary files, which is emptied on start. */
+  /** Returns the directory for temporary files. */
   public Path temporary() {
     return home.resolve("run").resolve("tmp");
   }

@@ -95,9 +95,11 @@ public final class HomeLock implements AutoCloseable {
   /**
    * Takes the lock for a command that changes the home.
    *
-   * @throws OperatorError with exit code 10 if the home is in use
+   * @throws OperatorError with exit code 10 if the home is in use, or 1 if one of its folders is a
+   *     link to nothing
    */
   public static HomeLock require(HomeLayout home) {
+    Volumes.requireLinksResolve(home);
     return switch (take(home)) {
       case Taken taken -> taken.lock();
       case InUse use -> throw OperatorError.of(ExitCode.SAFETY_STOP, use);

@@ -20,13 +20,11 @@ public final class Quarantine {
 
   /**
    * Moves a file or directory into quarantine, durably, and returns its new path. The name gets the
-   * next free number as a suffix.
+   * next free number as a suffix. A directory that is a mount point or a link stays behind, empty.
    */
   public Path take(Path file) {
     Path to = free(file);
-    disk.rename(file, to);
-    disk.syncDirectory(directory);
-    disk.syncDirectory(AtomicFile.directory(file));
+    new FileTree(disk, file).moveTo(to);
     return to;
   }
 

@@ -16,6 +16,7 @@ import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
@@ -49,6 +50,7 @@ public final class GenesisFiles {
     List<String> directories =
         disk.list(home.chains()).stream()
             .filter(name -> !disk.list(home.chains().resolve(name)).isEmpty())
+            .filter(name -> new FileTree(disk, home.chains().resolve(name)).isUsed())
             .toList();
     this.cached =
         directories.isEmpty() && !disk.exists(home.genesisCache())
@@ -74,7 +76,7 @@ public final class GenesisFiles {
   public Collection<GenesisSummary> pairs() {
     SortedMap<String, GenesisSummary> known = new TreeMap<>(pairs);
     cached
-        .filter(pair -> disk.exists(home.pair(pair.pair())))
+        .filter(pair -> new FileTree(disk, home.pair(pair.pair())).isUsed())
         .ifPresent(pair -> known.putIfAbsent(pair.pair().directory(), pair));
     return known.values();
   }

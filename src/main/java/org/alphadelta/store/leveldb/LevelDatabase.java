@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Function;
@@ -24,7 +25,8 @@ import org.iq80.leveldb.WriteOptions;
 
 /**
  * A LevelDB that syncs every batch and gives readers a consistent view. After a failed write it
- * refuses further writes. Any thread may read, but only one may write.
+ * refuses further writes. Any thread may read or write. Writers take turns in the order of their
+ * arrival.
  */
 public final class LevelDatabase implements AutoCloseable {
   private static final WriteOptions SYNCED = new WriteOptions().sync(true);
@@ -40,6 +42,7 @@ public final class LevelDatabase implements AutoCloseable {
 
   private final ReentrantReadWriteLock closing = new ReentrantReadWriteLock();
   private final StampedLock writing = new StampedLock();
+  private final Lock committing = new ReentrantLock(true);
   private boolean failed;
   private boolean closed;
 
@@ -125,18 +128,31 @@ public final class LevelDatabase implements AutoCloseable {
    * @param filling fills the batch; its result is returned
    */
   public <T> T commit(Function<WriteBatch, T> filling) {
-    return whileOpen(
+    return whileOpen(() -> holding(committing, () -> write(filling)));
+  }
+
+  private <T> T write(Function<WriteBatch, T> filling) {
+    checkState(!failed, "%s refuses writes because an earlier write failed", directory);
+    failed = true;
+    try (WriteBatch batch = db.createWriteBatch()) {
+      T written = filling.apply(batch);
+      holding(writing.asWriteLock(), () -> db.write(batch, SYNCED));
+      failed = false;
+      return written;
+    } catch (IOException e) {
+      throw new IllegalStateException("write to " + directory + " failed", e);
+    }
+  }
+
+  /**
+   * Frees the disk space of the deleted records from key {@code first} to key {@code last}. It
+   * blocks until LevelDB has rewritten that range. Other threads can read and write meanwhile.
+   */
+  public void compact(byte[] first, byte[] last) {
+    whileOpen(
         () -> {
-          checkState(!failed, "%s refuses writes because an earlier write failed", directory);
-          failed = true;
-          try (WriteBatch batch = db.createWriteBatch()) {
-            T written = filling.apply(batch);
-            holding(writing.asWriteLock(), () -> db.write(batch, SYNCED));
-            failed = false;
-            return written;
-          } catch (IOException e) {
-            throw new IllegalStateException("write to " + directory + " failed", e);
-          }
+          Compaction.run(db, directory, first, last);
+          return true;
         });
   }
 

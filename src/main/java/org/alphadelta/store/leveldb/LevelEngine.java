@@ -13,8 +13,8 @@ import org.iq80.leveldb.impl.Iq80DBFactory;
 
 /**
  * The LevelDB implementation of this process: native, or pure Java if the system property {@code
- * adn.leveldb.native} is {@code off}. A process never uses both, because they ignore each other's
- * locks.
+ * adn.leveldb.native} is {@code off} or the native library cannot be loaded. A process never uses
+ * both, because they ignore each other's locks.
  */
 public enum LevelEngine {
   NATIVE,
@@ -34,7 +34,9 @@ public enum LevelEngine {
 
   /** Returns the engine that this process uses. */
   public static LevelEngine current() {
-    return "off".equals(System.getProperty(PROPERTY, "on")) ? JAVA : NATIVE;
+    return "off".equals(System.getProperty(PROPERTY, "on")) || !NativeLibrary.load()
+        ? JAVA
+        : NATIVE;
   }
 
   /**

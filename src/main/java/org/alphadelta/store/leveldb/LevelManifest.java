@@ -25,10 +25,10 @@ final class LevelManifest {
   private long lastSequence;
 
   /**
-   * A table file that the database currently uses, with its size in bytes and its smallest and
-   * largest key.
+   * A table file that the database currently uses, with its level, its size in bytes and its
+   * smallest and largest key.
    */
-  record Table(long number, long size, Bytes smallest, Bytes largest) {
+  record Table(long level, long number, long size, Bytes smallest, Bytes largest) {
     /** Returns the table's file. The suffix depends on the LevelDB version. */
     Path in(Path directory) {
       String name = String.format(Locale.ROOT, "%06d", number);
@@ -89,9 +89,9 @@ final class LevelManifest {
         tables.remove(in.varint());
       }
       case 7 -> {
-        in.varint(); // level of a new table
+        long level = in.varint();
         long number = in.varint();
-        tables.put(number, new Table(number, in.varint(), key(in), key(in)));
+        tables.put(number, new Table(level, number, in.varint(), key(in), key(in)));
       }
       case 9 -> previousLog = in.varint();
       default -> throw new IllegalArgumentException("a manifest edit has the unknown tag " + tag);

@@ -152,6 +152,40 @@ class GenesisAccountsTest {
   }
 
   @Test
+  void commentsAndBlanksDoNotChangeTheGenesis() throws IOException {
+    List<String> plain = lines(3);
+    String text =
+        "\uFEFF# founders\r\n\r\n \t"
+            + plain.get(0).replace("=", " = ")
+            + " # Ann\r\n   \n"
+            + plain.get(1)
+            + "\u00A0\n  # others\n"
+            + plain.get(2);
+    create("plain", plain).exitsWith(0);
+    Path out = directory.resolve("edited");
+    Files.createDirectories(out.resolve("lost+found"));
+    create(out, Files.writeString(directory.resolve("edited.txt"), text)).exitsWith(0);
+
+    assertThat(out.resolve("genesis.pair"))
+        .hasSameBinaryContentAs(directory.resolve("plain/genesis.pair"));
+  }
+
+  @Test
+  void anAmountOrSumThatIsTooLargeIsReportedWithItsLineAndTheLimit() throws IOException {
+    String limit = String.valueOf(Long.MAX_VALUE);
+    String largest = governor + "=" + limit;
+    create("largest", List.of(largest)).exitsWith(0);
+
+    Cli.Outcome amount = create("bad", List.of("# one", governor + "=9223372036854775808"));
+    Cli.Outcome sum = create("bad", List.of(largest, "", lines(1).getFirst()));
+    Cli.Outcome withOption = create("bad", lines(1), "--account", largest);
+
+    assertThat(amount.exitsWith(2).err()).contains("line 2", limit);
+    assertThat(sum.exitsWith(2).err()).contains("line 3", limit);
+    assertThat(withOption.exitsWith(2).err()).contains("line 1", limit);
+  }
+
+  @Test
   void aBadLineIsNamedAndNothingIsLeftBehind() throws IOException {
     List<String> none = new ArrayList<>(lines(20));
     none.set(16, "somebody");

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
@@ -119,6 +120,19 @@ class RetentionTest {
       for (long height = store.height() - 19; height <= store.height(); height++) {
         assertThat(store.block(height)).isPresent();
       }
+    }
+  }
+
+  @Test
+  void prunesABacklogWithoutNewBlocks() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory)) {
+      chains.storeAlpha(store);
+    }
+    try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
+      CompletableFuture<Boolean> done = new CompletableFuture<>();
+      store.pruneBacklog(() -> done.complete(true), done::completeExceptionally);
+      done.join();
+      assertThat(kept(store)).hasSizeLessThan((int) store.height() / 2).contains((long) ACTIVATION);
     }
   }
 

@@ -1,0 +1,159 @@
+package org.alphadelta.store.disk;
+
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A file, or a directory with everything in it, that may span several volumes. Its directories may
+ * be mount points or symbolic links, which are emptied but never renamed or deleted.
+ *
+ * <p>All methods block and throw {@link DiskFailure}. Changes are durable on return.
+ */
+public record FileTree(Disk disk, Path root) {
+  /** An empty file that marks a directory whose content has a complete copy elsewhere. */
+  private static final String MOVED = "moved";
+
+  private static final int PIECE = 1 << 20;
+
+  /** Returns whether the tree holds a file, and not only directories. */
+  public boolean holdsFile() {
+    return Files.isDirectory(root)
+        ? children().stream().anyMatch(FileTree::holdsFile)
+        : disk.exists(root);
+  }
+
+  /**
+   * Returns whether the tree exists for any other reason than that the operator has mounted or
+   * linked an empty directory there.
+   */
+  public boolean isUsed() {
+    return disk.exists(root) && (holdsFile() || !Volumes.isPinned(root));
+  }
+
+  /**
+   * Moves the tree to {@code to}, and replaces any content there. It is renamed if that is
+   * possible, and otherwise copied and then deleted. After a crash, {@link #finishMove} leaves
+   * either all files or none in the tree. In the second case, all of them are in {@code to}.
+   */
+  public void moveTo(Path to) {
+    finishMove();
+    if (!disk.exists(to) && !Volumes.isPinned(root) && renamed(to)) {
+      return;
+    }
+    if (!holdsFile()) {
+      delete();
+      return;
+    }
+    if (Volumes.real(to).startsWith(Volumes.real(root))
+        || Volumes.real(root).startsWith(Volumes.real(to))) {
+      throw new DiskFailure(
+          "move to " + to + " from",
+          root,
+          "one is a link into the other; use separate directories");
+    }
+    new FileTree(disk, to).delete();
+    copyTo(to);
+    if (Files.isDirectory(root)) {
+      disk.create(root.resolve(MOVED)).close();
+      disk.syncDirectory(root);
+      finishMove();
+    } else {
+      delete();
+    }
+  }
+
+  private boolean renamed(Path to) {
+    try {
+      disk.rename(root, to);
+    } catch (DiskFailure failure) {
+      if (failure.getCause() instanceof AtomicMoveNotSupportedException) {
+        return false;
+      }
+      throw failure;
+    }
+    disk.syncDirectory(AtomicFile.directory(to));
+    disk.syncDirectory(AtomicFile.directory(root));
+    return true;
+  }
+
+  /** Deletes the rest of a directory if a crash interrupted {@link #moveTo} after the copy. */
+  public void finishMove() {
+    if (disk.exists(root.resolve(MOVED))) {
+      deleteAllBut(MOVED);
+      delete();
+    }
+  }
+
+  /** Returns how many more bytes {@link #moveTo} needs at {@code to}. A rename needs none. */
+  public long bytesNeededAt(Path to) {
+    return !disk.exists(to) && !Volumes.isPinned(root) && Volumes.shareMount(root, to)
+        ? 0
+        : Math.max(0, bytes() - new FileTree(disk, to).bytes());
+  }
+
+  private long bytes() {
+    return Files.isDirectory(root)
+        ? children().stream().mapToLong(FileTree::bytes).sum()
+        : root.toFile().length();
+  }
+
+  /** Copies the tree to {@code to}, where none of its files may exist yet. */
+  public void copyTo(Path to) {
+    copy(to);
+    disk.syncDirectory(AtomicFile.directory(to));
+  }
+
+  private void copy(Path to) {
+    if (Files.isDirectory(root)) {
+      disk.mkdirs(to);
+      disk.list(root).forEach(name -> child(name).copy(to.resolve(name)));
+      disk.syncDirectory(to);
+      return;
+    }
+    try (DiskFile source = disk.open(root);
+        DiskFile copy = disk.create(to)) {
+      for (long at = 0; at < source.size(); at += PIECE) {
+        copy.write(at, source.read(at, PIECE));
+      }
+      copy.sync();
+    }
+  }
+
+  /** Deletes the tree if it exists. Of a linked file, only the link is deleted. */
+  public void delete() {
+    if (disk.exists(root)) {
+      remove();
+      disk.syncDirectory(AtomicFile.directory(root));
+    }
+  }
+
+  /** Deletes the content of a directory, except the entry named {@code kept}. */
+  public void deleteAllBut(String kept) {
+    disk.list(root).stream()
+        .filter(name -> !name.equals(kept))
+        .forEach(name -> child(name).remove());
+    disk.syncDirectory(root);
+  }
+
+  private void remove() {
+    if (Files.isDirectory(root)) {
+      children().forEach(FileTree::remove);
+      disk.syncDirectory(root);
+      String[] left = root.toFile().list();
+      if (Volumes.isPinned(root) || (left != null && left.length > 0)) {
+        return;
+      }
+    }
+    disk.delete(root);
+  }
+
+  private List<FileTree> children() {
+    return disk.list(root).stream().map(this::child).toList();
+  }
+
+  private FileTree child(String name) {
+    return new FileTree(disk, root.resolve(name));
+  }
+}

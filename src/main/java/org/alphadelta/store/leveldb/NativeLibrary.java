@@ -1,0 +1,94 @@
+package org.alphadelta.store.leveldb;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.fusesource.leveldbjni.internal.NativeDB;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads LevelDB's native library, once per process. The library must be unpacked into a directory
+ * whose volume is not mounted {@code noexec}. The unpacked file is deleted as soon as it is loaded.
+ */
+public final class NativeLibrary {
+  private static final String PREFIX = "adn-leveldb";
+
+  /** The directories to try, in order. */
+  private static final List<Path> PLACES =
+      new ArrayList<>(List.of(Path.of(System.getProperty("java.io.tmpdir"))));
+
+  private static @Nullable Boolean loaded;
+
+  private NativeLibrary() {}
+
+  /**
+   * Makes {@code scratch} the first directory to try, before the JVM's temporary directory. Deletes
+   * any copy of the library that a killed process has left there.
+   */
+  public static synchronized void prefer(Path scratch) {
+    FileDisk disk = new FileDisk();
+    disk.mkdirs(scratch);
+    disk.list(scratch).stream()
+        .filter(name -> name.startsWith(PREFIX))
+        .forEach(name -> new FileTree(disk, scratch.resolve(name)).delete());
+    PLACES.remove(scratch);
+    PLACES.addFirst(scratch);
+  }
+
+  /**
+   * Loads the library at the first call. Returns false if no directory allows that, or if the jar
+   * has no library for this platform.
+   */
+  static synchronized boolean load() {
+    if (loaded == null) {
+      loaded =
+          PLACES.stream()
+              .flatMap(place -> executableFolderIn(place).stream())
+              .findFirst()
+              .map(NativeLibrary::loadFrom)
+              .orElse(false);
+    }
+    return loaded;
+  }
+
+  /** Creates a private directory, because other users could replace a file in a shared one. */
+  private static Optional<Path> executableFolderIn(Path place) {
+    try {
+      Path folder = Files.createTempDirectory(place, PREFIX);
+      Path probe = folder.resolve("probe");
+      Files.createFile(
+          probe,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      if (Files.isExecutable(probe)) {
+        return Optional.of(folder);
+      }
+      new FileTree(new FileDisk(), folder).delete();
+      return Optional.empty();
+    } catch (IOException | DiskFailure unwritable) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean loadFrom(Path folder) {
+    System.setProperty("library.leveldbjni.path", folder.toString());
+    try {
+      NativeDB.LIBRARY.load();
+      return true;
+    } catch (LinkageError unavailable) {
+      return false;
+    } finally {
+      try {
+        new FileTree(new FileDisk(), folder).delete();
+      } catch (DiskFailure stillMapped) {
+        // NFS keeps a loaded file under another name, so its directory cannot be deleted yet.
+      }
+    }
+  }
+}
