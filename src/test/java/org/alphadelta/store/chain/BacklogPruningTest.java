@@ -1,7 +1,5 @@
 package org.alphadelta.store.chain;
 
-import org.alphadelta.core.Bytes;
-import org.alphadelta.ledger.Payload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +7,9 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.leveldb.LevelEngine;
@@ -81,7 +81,10 @@ class BacklogPruningTest {
             .mapToObj(
                 i ->
                     TestChains.sign(
-                        chains.alpha.chain(), Actors.pair(1), i, new Payload.TransferPublic(Actors.v(2), 1, Bytes.of(new byte[800]))))
+                        chains.alpha.chain(),
+                        Actors.pair(1),
+                        i,
+                        new Payload.TransferPublic(Actors.v(2), 1, Bytes.of(new byte[800]))))
             .toArray(SignedTransaction[]::new);
     byte[] block = chains.alphaBlock(transfers).canonical().toArray();
     try (CheckedRecords records = open()) {
