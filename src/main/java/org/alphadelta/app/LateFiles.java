@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
@@ -68,7 +67,7 @@ final class LateFiles {
       secrets.add(home.validatorKey());
     }
     if (config.clustered()) {
-      secrets.add(ClusterKey.file(new HomeLayout(home.root())));
+      secrets.add(new HomeLayout(home.root()).clusterKey());
       if (config.settings().get(ClusterKeys.DATABASE_TLS)) {
         secrets.add(ClusterSettings.authority(home));
       }

@@ -112,7 +112,7 @@ final class SeatCandidate {
             try (HeldSeat seat = database.take(validator, remind.look())) {
               share(seat).remind();
               say.accept(
-                  "restored the data that the database lost in a rollback ("
+                  "compared the database with the signatures of this machine ("
                       + remind.doubt()
                       + ")");
             }

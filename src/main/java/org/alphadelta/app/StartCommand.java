@@ -12,6 +12,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Migration;
@@ -142,14 +143,14 @@ final class StartCommand extends AdnCommand {
    * files could double-sign.
    */
   private void requireOnlyMachine(HomeLayout home) {
-    if (disk.exists(home.follower().records())) {
+    if (SharedRecords.isMachine(home)) {
       throw new OperatorError(
           ExitCode.SAFETY_STOP,
           ClusterKeys.MACHINE.key()
               + " is not set, but "
               + home.home()
               + " belongs to a clustered validator, and running it alone could sign twice. "
-              + "Set the key to this machine's name.");
+              + "Run 'adn cluster init' until it succeeds; see docs/run-a-clustered-validator.md.");
     }
   }
 

@@ -2,6 +2,7 @@ package org.alphadelta.cli;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.util.Optional;
 import org.alphadelta.cluster.DatabaseRecords;
 import org.alphadelta.config.ConfigException;
@@ -34,12 +35,21 @@ public final class SharedRecords {
   }
 
   /**
+   * Returns whether other machines may sign with this home's validator key. That is so as soon as
+   * the home has the cluster key, even if {@code adn cluster init} has not succeeded.
+   */
+  public static boolean isMachine(HomeLayout home) {
+    return Files.exists(home.follower().records())
+        || Files.exists(home.clusterKey(), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /**
    * Fails with exit code 2 if {@code home} belongs to a validator that runs on several machines.
    * Such a validator keeps its records in a shared database. The local files are only copies, so a
    * command must not change them.
    */
   public static void requireNone(HomeLayout home) {
-    if (Files.exists(home.follower().records())) {
+    if (isMachine(home)) {
       throw OperatorError.usage(
           home.home()
               + " belongs to a clustered validator, whose records are in the database. This "

@@ -24,10 +24,6 @@ import org.alphadelta.store.disk.HomeLayout;
 public final class ClusterKey {
   private ClusterKey() {}
 
-  public static Path file(HomeLayout home) {
-    return home.nodeKey().resolveSibling("cluster.key");
-  }
-
   /**
    * Reads this machine's copy of the cluster key, with which a validator's machines authenticate
    * each other.
@@ -35,7 +31,7 @@ public final class ClusterKey {
    * @throws OperatorError with exit code 2 if the file is missing
    */
   public static KeyPair read(NodeConfig config) throws KeyFileException {
-    Path file = file(new HomeLayout(config.home().root()));
+    Path file = new HomeLayout(config.home().root()).clusterKey();
     if (!Files.exists(file)) {
       throw OperatorError.usage(
           file
@@ -58,14 +54,20 @@ public final class ClusterKey {
                 "UPDATE seat SET epoch = epoch + 1, cluster_key = ? WHERE cluster_key = '' OR"
                     + " validator = ''")) {
       Seat seat = Database.seat(session);
-      if ((seat.clusterKey().isEmpty() || seat.validator().isEmpty())
-          && !Files.exists(file(home))) {
-        KeyFile.write(
-            file(home), KeyPair.generate(random), Passphrase.read(config.passphraseFile()), random);
+      boolean isNew =
+          (seat.clusterKey().isEmpty() || seat.validator().isEmpty())
+              && !Files.exists(home.clusterKey());
+      KeyPair key = isNew ? KeyPair.generate(random) : read(config);
+      PublicKey own = key.publicKey();
+      if (seat.validator().isEmpty()) {
+        database.register(database.machine());
       }
-      PublicKey own = read(config).publicKey();
       first.setString(1, own.hex());
       first.executeUpdate();
+      // The file comes last. A key that an empty database does not know belongs to another cluster.
+      if (isNew) {
+        KeyFile.write(home.clusterKey(), key, Passphrase.read(config.passphraseFile()), random);
+      }
       require(Database.seat(session), home, own);
     } catch (SQLException e) {
       throw database.failure(e);
@@ -81,7 +83,7 @@ public final class ClusterKey {
       throw DatabaseFailures.unsuitable(
           lenientFormat(
               "%s holds key %s, but the other machines use %s. Copy the file from one of them.",
-              file(home), own.hex(), seat.clusterKey()));
+              home.clusterKey(), own.hex(), seat.clusterKey()));
     }
   }
 }

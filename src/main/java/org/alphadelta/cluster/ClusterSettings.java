@@ -24,6 +24,8 @@ import org.alphadelta.wire.ListenAddress;
  *
  * @param machine this machine's unique name
  * @param authority the CA certificate file for the database server; used only with TLS
+ * @param synchronousFailover whether the operator has declared that failovers lose no commit and
+ *     stop the old primary
  */
 public record ClusterSettings(
     String machine,
@@ -32,7 +34,8 @@ public record ClusterSettings(
     String user,
     Path passwordFile,
     boolean tls,
-    Path authority) {
+    Path authority,
+    boolean synchronousFailover) {
   public ClusterSettings {
     servers = List.copyOf(servers);
   }
@@ -74,7 +77,8 @@ public record ClusterSettings(
         settings.get(ClusterKeys.DATABASE_USER),
         home.resolve(settings.get(ClusterKeys.DATABASE_PASSWORD_FILE)),
         settings.get(ClusterKeys.DATABASE_TLS),
-        authority);
+        authority,
+        settings.get(ClusterKeys.SYNCHRONOUS_FAILOVER));
   }
 
   public static Path authority(Home home) {

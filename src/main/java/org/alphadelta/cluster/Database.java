@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -56,6 +57,10 @@ public final class Database {
 
   Sessions sessions() {
     return sessions;
+  }
+
+  boolean failsOverSynchronously() {
+    return settings.synchronousFailover();
   }
 
   /** Returns the name of this machine. */
@@ -149,13 +154,64 @@ public final class Database {
   /**
    * Reads the current state of the seat (the right to sign for the validator). If this machine's
    * local files show that the database has lost data, first marks the database as rolled back,
-   * which pauses signing.
+   * which pauses signing. While signing is paused, reports this machine's last signatures.
    */
   public SeatPoll look(HomeLayout home) throws SQLException {
     try (Connection connection = watch()) {
-      return new SeatWatch(machine(), new FileDisk(), home, MonotonicClock.system(), line -> {})
-          .look(new MachineSession(connection, machine(), ""))
-          .look();
+      return watchOf(home)
+          .inspect(new MachineSession(connection, machine(), ""), failsOverSynchronously());
+    }
+  }
+
+  /**
+   * Pauses signing until the machines have reported their last signatures, and reports those of
+   * this machine. Earlier reports no longer count.
+   */
+  public SeatPoll pause(HomeLayout home, String reason) throws SQLException {
+    try (Connection connection = watch()) {
+      MachineSession session = new MachineSession(connection, machine(), "");
+      watchOf(home).pause(session, session.look(), reason);
+    }
+    return look(home);
+  }
+
+  /**
+   * Like {@link #look}, but also pauses signing on a server that has not been checked for lost
+   * writes. A command must call this before it relies on the signatures in the database.
+   */
+  public SeatPoll lookOrPause(HomeLayout home) throws SQLException {
+    SeatPoll look = look(home);
+    return look.isChecked() || look.seat().doubt().exists()
+        ? look
+        : pause(home, SeatWatch.UNWITNESSED);
+  }
+
+  private SeatWatch watchOf(HomeLayout home) {
+    return new SeatWatch(machine(), new FileDisk(), home, MonotonicClock.system(), line -> {});
+  }
+
+  /** Fails unless the database holds a validator that has not been moved out of it. */
+  public void requireInUse() throws SQLException {
+    try (Connection connection = watch()) {
+      Seat seen = seat(connection);
+      requireOwn(seen, seen.validator());
+    }
+  }
+
+  /**
+   * Adds a machine to the list of machines, so that every later backup names it. Returns false if
+   * the name was already listed.
+   */
+  boolean register(String machine) throws SQLException {
+    try (Connection connection = watch()) {
+      return SigningRecovery.name(connection, List.of(machine)) > 0;
+    }
+  }
+
+  /** Reads the seat without comparing the database with a home. */
+  SeatPoll poll() throws SQLException {
+    try (Connection connection = watch()) {
+      return SeatPoll.at(connection, machine());
     }
   }
 
@@ -328,7 +384,7 @@ public final class Database {
     try (Connection connection = sessions.open(Optional.empty());
         PreparedStatement update =
             connection.prepareStatement(
-                "UPDATE seat SET epoch = epoch + 1, complete = true WHERE epoch = ?")) {
+                "UPDATE seat SET epoch = epoch + 1, complete = true, server = server_id() WHERE epoch = ?")) {
       update.setLong(1, seen.epoch());
       if (update.executeUpdate() == 0) {
         throw new SQLException("another machine has taken the seat in the meantime");
@@ -375,7 +431,7 @@ public final class Database {
         connection.prepareStatement(
             "UPDATE seat SET epoch = epoch + 1, token = ?, holder = ?, validator = ?, offered = '',"
                 + " timeline = left(pg_walfile_name(pg_current_wal_insert_lsn()), 8),"
-                + " taken_at = clock_timestamp() WHERE epoch = ?"
+                + " server = server_id(), taken_at = clock_timestamp() WHERE epoch = ?"
                 + " RETURNING "
                 + Seat.COLUMNS)) {
       update.setString(1, HexFormat.of().formatHex(token));

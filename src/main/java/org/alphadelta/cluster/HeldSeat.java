@@ -178,15 +178,22 @@ public final class HeldSeat implements AutoCloseable {
   /**
    * Permanently prevents every machine from taking the seat (the right to sign). This is called
    * when the validator's data is moved out of the database, back to a single machine.
+   *
+   * @throws SeatLost if the seat has changed hands, so that another machine may have signed
    */
   void halt(String reason) {
     run(
         session -> {
           try (var update =
               session.prepareStatement(
-                  "UPDATE seat SET epoch = epoch + 1, holder = '', halted = ?")) {
+                  "UPDATE seat SET epoch = epoch + 1, holder = '', halted = ? WHERE epoch = ? AND token = ?")) {
             update.setString(1, reason);
-            return update.executeUpdate();
+            update.setLong(2, seat.epoch());
+            update.setString(3, seat.token());
+            if (update.executeUpdate() == 0) {
+              throw new SQLException("the seat has changed hands after epoch " + seat.epoch());
+            }
+            return true;
           }
         });
   }

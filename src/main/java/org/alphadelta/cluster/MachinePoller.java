@@ -283,7 +283,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     long agreed = clock.millis();
     for (long count = 0; !Thread.currentThread().isInterrupted(); count++) {
       long asked = clock.millis();
-      SeatWatch.Seen seen = watch.look(session);
+      SeatWatch.Seen seen = watch.look(session, database.failsOverSynchronously());
       database.requireOwn(seen.look().seat(), identity.validator().hex());
       ClusterKey.require(seen.look().seat(), home, identity.cluster());
       server = Optional.of(seen.look().server());

@@ -36,7 +36,7 @@ public record MachineSession(Connection open, String name, String process) imple
       VALUES (?, ?, ?, ?, ?, ?, ?::jsonb, ?, clock_timestamp(), clock_timestamp())
       ON CONFLICT (name) DO UPDATE SET process = excluded.process, node_key = excluded.node_key,
         host = excluded.host, port = excluded.port, joined = excluded.joined,
-        trouble = excluded.trouble, seen_at = excluded.seen_at,
+        trouble = excluded.trouble, seen_at = excluded.seen_at, server = excluded.server,
         heights = CASE WHEN machine.process = excluded.process
           THEN machine.heights || excluded.heights ELSE excluded.heights END,
         began_at = CASE WHEN machine.process = excluded.process

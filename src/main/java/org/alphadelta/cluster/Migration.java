@@ -3,16 +3,20 @@ package org.alphadelta.cluster;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.home.JournalCopy;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -26,6 +30,8 @@ import org.alphadelta.store.signing.AnchorFile;
  * must be stopped.
  */
 public final class Migration {
+  private static final int RECEIPT_BYTES = 256;
+
   private final Disk disk = new FileDisk();
   private final Home stopped;
   private final HomeLayout home;
@@ -48,6 +54,58 @@ public final class Migration {
       throw OperatorError.usage(
           home.signing()
               + " holds no signing states. Run 'adn genesis import' or start the node once first.");
+    }
+  }
+
+  /**
+   * Fails with exit code 10 if this home may lack signatures that other machines have made, so that
+   * it must not fill an empty database. Only this machine's own unfinished migration may be
+   * repeated.
+   */
+  public void requireOnlyMachine() {
+    try {
+      database.requireEmpty();
+      if (disk.exists(RollbackDetector.file(disk, home).path())
+          || disk.exists(home.clusterKey()) && !hasBegun()) {
+        throw new OperatorError(
+            ExitCode.SAFETY_STOP,
+            "The database is empty, but "
+                + home.home()
+                + " already belongs to a cluster and may lack the latest signatures. Check the"
+                + " database's address and name, or restore it from a backup; see docs/run-a-clustered-validator.md.");
+      }
+    } catch (SQLException e) {
+      throw database.failure(e);
+    }
+  }
+
+  private boolean hasBegun() throws SQLException {
+    SeatPoll look = database.poll();
+    return look.now().machines().contains(database.machine())
+        && KeyFile.publicKey(home.clusterKey())
+            .filter(key -> key.hex().equals(look.seat().clusterKey()))
+            .isPresent();
+  }
+
+  /**
+   * Lists this home as a further machine. If the name is already listed, the home replaces a lost
+   * one and cannot report that machine's signatures in a recovery.
+   */
+  public void join(String machine) {
+    try {
+      if (database.register(machine)) {
+        remember();
+      }
+    } catch (SQLException e) {
+      throw database.failure(e);
+    }
+  }
+
+  /** Stores the home's first observation of the database, which lets it report in a recovery. */
+  private void remember() throws SQLException {
+    AtomicFile memory = RollbackDetector.file(disk, home);
+    if (!disk.exists(memory.path())) {
+      memory.replace(database.poll().now().canonical());
     }
   }
 
@@ -90,6 +148,7 @@ public final class Migration {
             new SharedHome(disk, home, new PostgresStore(seat)).copyThere();
             new SharedJournal(seat).copyFrom(journal);
           });
+      remember();
     } catch (SQLException e) {
       throw database.failure(e);
     } catch (SeatLost e) {
@@ -109,23 +168,16 @@ public final class Migration {
   public void back() throws IOException {
     String moved = "the validator runs on " + database.machine() + " alone";
     try (HomeLock lock = HomeLock.require(home)) {
-      Seat seen = database.overview().seat();
-      if (!seen.halted().equals(moved)) {
-        SeatPoll look = database.look(home);
-        Seat.Doubt doubt = look.seat().doubt();
-        if (doubt.exists()) {
-          throw new OperatorError(
-              ExitCode.SAFETY_STOP,
-              "the database may have lost signatures ("
-                  + doubt.reason()
-                  + "); run 'adn cluster recover' first");
-        }
-        try (HeldSeat seat = database.take(validator, look)) {
-          fetch(seat);
-          seat.halt(moved);
-        }
+      Seat seen = database.poll().seat();
+      if (!seen.halted().equals(moved) || !hasLeft(seen)) {
+        database.requireOwn(seen, validator.hex());
+        leave(moved);
       }
-      // Removing the follower directory lets this home start on its own again.
+      // Without the cluster key and the follower directory, this home starts on its own again.
+      if (disk.exists(home.clusterKey())) {
+        disk.rename(home.clusterKey(), home.clusterKey().resolveSibling("cluster.key.retired"));
+        disk.syncDirectory(home.home().resolve("keys"));
+      }
       if (disk.exists(home.follower().records())) {
         new Quarantine(disk, home).take(home.follower().records());
       }
@@ -135,6 +187,43 @@ public final class Migration {
     } catch (SeatLost e) {
       throw new OperatorError(ExitCode.UNREACHABLE, e.getMessage() + "; run the command again");
     }
+  }
+
+  /** Takes the seat, copies the validator's data into the home, and halts the seat. */
+  private void leave(String moved) throws IOException, SQLException {
+    SeatPoll look = database.lookOrPause(home);
+    if (look.seat().doubt().exists() && database.recollection().needs(database.machine())) {
+      try (HeldSeat seat = database.take(validator, look)) {
+        new SharedHome(disk, home, new PostgresStore(seat)).remind();
+      }
+      look = database.lookOrPause(home);
+    }
+    if (look.seat().doubt().exists()) {
+      throw new OperatorError(
+          ExitCode.SAFETY_STOP,
+          "the database may have lost signatures ("
+              + look.seat().doubt().reason()
+              + "); run 'adn cluster recover' on every machine first");
+    }
+    try (HeldSeat seat = database.take(validator, look)) {
+      fetch(seat);
+      receipt().replace(Bytes.utf8(seat.seat().token()));
+      seat.halt(moved);
+    }
+  }
+
+  /**
+   * Returns the file with the token under which this home fetched the validator's data. A machine
+   * name is not enough, because a backup or a replacement of the home has the same name.
+   */
+  private AtomicFile receipt() {
+    return new AtomicFile(disk, home.follower().records().resolve("left"));
+  }
+
+  /** Returns whether it was this home that halted the seat. */
+  private boolean hasLeft(Seat halted) {
+    return receipt().read(RECEIPT_BYTES).equals(Optional.of(Bytes.utf8(halted.token())))
+        || !disk.exists(home.follower().records()) && !disk.exists(home.clusterKey());
   }
 
   private void fetch(HeldSeat seat) throws IOException {

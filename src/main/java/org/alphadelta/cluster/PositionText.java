@@ -3,6 +3,7 @@ package org.alphadelta.cluster;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Digits;
 
 /**
@@ -10,7 +11,17 @@ import org.alphadelta.core.Digits;
  * sort in the same order as the positions.
  */
 public final class PositionText {
+  /**
+   * Marks a position whose signed message is stored with it. It sorts after the same position
+   * without a message, so a recovered signature replaces a watermark that was only raised.
+   */
+  private static final String SIGNED = ".signed";
+
   private PositionText() {}
+
+  static String of(SignRecord record) {
+    return of(record.watermark()) + (record.last().isPresent() ? SIGNED : "");
+  }
 
   static String of(Position position) {
     return padded(position.height(), 19)
@@ -22,7 +33,7 @@ public final class PositionText {
 
   /** Parses the output of {@link #of}. */
   public static Position parse(String text) {
-    String[] parts = text.split("\\.", 3);
+    String[] parts = text.split("\\.", 4);
     return new Position(
         Digits.toLong(parts[0]),
         Digits.toInt(parts[1]),

@@ -37,6 +37,9 @@ public record RollbackDetector(
     List<String> signed,
     List<String> machines)
     implements Canonical {
+  /** A restore to a point in time and a promoted standby look the same to a client. */
+  static final String CAUSE = "failover or restore: ";
+
   private static final int MAX = 1_000;
   private static final int LIMIT = 1 << 20;
 
@@ -94,16 +97,20 @@ public record RollbackDetector(
   /**
    * Compares this earlier observation of the database with {@code now}. If the database has lost
    * data or changed its history in between, returns a description of the change.
+   *
+   * @param synchronousFailover whether a later timeline is acceptable. The WAL position is then not
+   *     compared, because the old primary may have flushed writes that it never confirmed.
    */
-  Optional<String> forgotten(RollbackDetector now) {
+  Optional<String> forgotten(RollbackDetector now, boolean synchronousFailover) {
+    boolean failedOver = synchronousFailover && now.timeline.compareTo(timeline) > 0;
     if (!system.equals(now.system)) {
-      return changed("its system identifier changed", system, now.system);
-    } else if (!timeline.equals(now.timeline)) {
-      return changed("its timeline changed", timeline, now.timeline);
-    } else if (now.log < log) {
-      return changed("its WAL position moved back", log, now.log);
+      return changed("system identifier changed", system, now.system);
+    } else if (!failedOver && !timeline.equals(now.timeline)) {
+      return changed("timeline changed", timeline, now.timeline);
+    } else if (!failedOver && now.log < log) {
+      return changed("WAL position moved back", log, now.log);
     } else if (now.epoch < epoch) {
-      return changed("the seat's epoch moved back", epoch, now.epoch);
+      return changed("seat epoch moved back", epoch, now.epoch);
     }
     return now.lacks(signed);
   }
@@ -116,11 +123,11 @@ public record RollbackDetector(
   Optional<String> lacks(List<String> known) {
     return newest(List.of(known, signed)).equals(newest(List.of(signed)))
         ? Optional.empty()
-        : Optional.of("signatures that it had stored are missing");
+        : Optional.of(CAUSE + "the database lacks signatures that it had stored");
   }
 
   private static Optional<String> changed(String what, Object before, Object now) {
-    return Optional.of(what + " from " + before + " to " + now);
+    return Optional.of(CAUSE + "the database's " + what + " from " + before + " to " + now);
   }
 
   /**

@@ -27,7 +27,8 @@ public record Seat(
     Doubt doubt,
     String clusterKey) {
   static final String COLUMNS =
-      "validator, epoch, token, holder, halted, doubt, doubted, complete, trusted, cluster_key";
+      "validator, epoch, token, holder, halted, doubt, doubted,"
+          + " complete AND seat.server = server_id(), trusted, cluster_key";
 
   /**
    * Records whether the validator's database is suspected of having lost signatures in a rollback.
@@ -37,7 +38,7 @@ public record Seat(
    * @param since the epoch (the count of changes of the signing machine) at which the rollback was
    *     detected
    * @param complete whether the operator has confirmed that the machines which have not reported
-   *     signed nothing newer
+   *     signed nothing newer; a confirmation that was given on another server does not count
    * @param trusted the epoch at which the last recovery finished
    */
   public record Doubt(String reason, long since, boolean complete, long trusted) {

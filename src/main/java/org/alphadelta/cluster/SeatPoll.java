@@ -14,11 +14,30 @@ import java.util.Optional;
  *     rollback
  * @param server identifies the running database server; a server started from a copy of the data
  *     has a different value
+ * @param continuity what is known about the change from the previous server to this one
  * @param running the number of the validator's machines that are running
  * @param free why this machine may take the seat, or empty if it may not
  */
 public record SeatPoll(
-    Seat seat, RollbackDetector now, String server, int running, Optional<String> free) {
+    Seat seat,
+    RollbackDetector now,
+    String server,
+    Continuity continuity,
+    int running,
+    Optional<String> free) {
+  /** Whether the server can be relied on to have every write of the servers before it. */
+  public enum Continuity {
+    /** The seat has been taken on this server, so the server has passed a check. */
+    CHECKED,
+    /**
+     * Not checked yet. The data of the previous server ends within three seconds of this machine's
+     * last heartbeat there.
+     */
+    ENDS_WITH_OWN_HEARTBEAT,
+    /** Not checked yet. The previous server went on without this machine. */
+    UNKNOWN
+  }
+
   /**
    * The query that decides whether the seat (the right to sign) is free. The seat is free if the
    * signing machine's database session has ended, or if its heartbeat is more than three seconds
@@ -39,7 +58,7 @@ public record SeatPoll(
             (SELECT string_agg(name || ' ' || position, E'\n' ORDER BY name) FROM file),
             (SELECT string_agg(name, E'\n' ORDER BY name) FROM machine),
             (SELECT count(*) FROM machine WHERE seen_at > clock_timestamp() - interval '3 s'),
-            extract(epoch FROM pg_postmaster_start_time())::text,
+            server_id(),
           CASE WHEN pg_postmaster_start_time() > clock_timestamp() - interval '3 s'
               AND EXISTS (SELECT FROM machine WHERE seen_at < pg_postmaster_start_time()) THEN NULL
             WHEN holder = '' AND offered = '' THEN 'no machine had it'
@@ -52,7 +71,13 @@ public record SeatPoll(
               WHEN NOT EXISTS (SELECT FROM machine
                 WHERE name = holder AND seen_at > clock_timestamp() - interval '3 s')
                 THEN holder || ' was silent'
-            END
+            END,
+            CASE WHEN seat.server = server_id() THEN 'CHECKED'
+              WHEN (SELECT seen_at + interval '3 s' FROM machine WHERE name = ? AND server <> server_id())
+                >= (SELECT max(seen_at) FROM machine WHERE server <> server_id() AND isfinite(seen_at))
+                THEN 'ENDS_WITH_OWN_HEARTBEAT'
+              ELSE 'UNKNOWN'
+            END AS continuity
           FROM seat
           """;
 
@@ -63,6 +88,7 @@ public record SeatPoll(
   static SeatPoll at(Connection open, String machine) throws SQLException {
     try (PreparedStatement query = open.prepareStatement(QUERY)) {
       query.setString(1, machine);
+      query.setString(2, machine);
       try (ResultSet row = query.executeQuery()) {
         row.next();
         Seat seat = Seat.of(row);
@@ -76,10 +102,16 @@ public record SeatPoll(
                 lines(row, 14),
                 lines(row, 15)),
             row.getString(17),
+            Continuity.valueOf(row.getString("continuity")),
             row.getInt(16),
             Optional.ofNullable(row.getString(18)));
       }
     }
+  }
+
+  /** Returns whether the server has passed a check for lost writes since it started. */
+  public boolean isChecked() {
+    return continuity == Continuity.CHECKED;
   }
 
   private static List<String> lines(ResultSet row, int column) throws SQLException {

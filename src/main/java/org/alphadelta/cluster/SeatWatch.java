@@ -21,10 +21,15 @@ import org.alphadelta.store.disk.HomeLayout;
  * <pre>
  * trusted -> trusted  no rollback: returns Free if the seat has no live holder
  * trusted -> doubted  the database has less than this machine saw or signed
+ * trusted -> doubted  the server is new, and no witness takes the seat
  * doubted -> doubted  reports this machine's signatures; if the seat is free, returns
  *                     Remind if this machine can advance the recovery, else Doubted
  * doubted -> trusted  a machine or the operator has finished the recovery
  * </pre>
+ *
+ * <p>A machine that was stopped cannot tell a restart of the database from a restore. Only a
+ * <i>witness</i> may therefore be the first to take the seat on a new server: a process that polled
+ * the previous server until its data ends (ADR 137).
  */
 public final class SeatWatch {
   /**
@@ -32,6 +37,18 @@ public final class SeatWatch {
    * detect a database rollback after a restart.
    */
   private static final Duration REMEMBER_EVERY = Duration.ofSeconds(1);
+
+  /**
+   * How long the free seat of an unchecked server is left to a witness. Safety does not depend on
+   * it.
+   */
+  private static final Duration WITNESS_FIRST = Duration.ofSeconds(2);
+
+  /** Why signing is paused on an unchecked server for which no machine can vouch. */
+  public static final String UNWITNESSED =
+      "restart, "
+          + RollbackDetector.CAUSE
+          + "the database server changed while no machine was watching";
 
   /**
    * The action that a machine of a clustered validator should take after it has polled the
@@ -86,6 +103,14 @@ public final class SeatWatch {
    */
   private String compared = "";
 
+  /** Whether this process has polled the database without a gap since it last found it in order. */
+  private boolean witness;
+
+  /** The unchecked server whose seat this machine leaves to a witness, and since when. */
+  private String unwitnessed = "";
+
+  private long unwitnessedAt;
+
   private String doubt = "";
   private long doubtedAt;
   private boolean reported;
@@ -102,32 +127,90 @@ public final class SeatWatch {
 
   /**
    * Polls the seat (the right to sign) once and decides what this machine should do. If the
-   * database lacks data that this machine has seen or signed, records that the database was rolled
-   * back.
+   * database lacks data that this machine has seen or signed, or if no running machine can vouch
+   * for a new server, records that the database may have been rolled back.
+   *
+   * @param synchronousFailover whether the operator has declared that failovers lose no commit
    */
-  public Seen look(SeatView database) throws SQLException {
-    SeatPoll look = database.look();
-    Seat seat = look.seat();
-    if (seat.doubt().exists()) {
+  public Seen look(SeatView database, boolean synchronousFailover) throws SQLException {
+    SeatPoll look = check(database, synchronousFailover);
+    if (look.seat().doubt().exists()) {
+      witness = false;
       return new Seen(look, doubted(database, look));
     }
-    Optional<String> forgotten = forgotten(database, look);
-    if (forgotten.isPresent()) {
-      log.accept("the database was restored or rolled back: " + forgotten.get());
-      database.doubt(
-          seat, remembered.map(RollbackDetector::epoch).orElse(0L), forgotten.get(), machines());
-      return new Seen(database.look(), Optional.empty());
+    if (!compared.equals(look.server()) && look.continuity() == SeatPoll.Continuity.UNKNOWN) {
+      witness = false;
     }
+    if (!look.isChecked() && !witness) {
+      return new Seen(awaitWitness(database, look), Optional.empty());
+    }
+    if (remembered.filter(last -> !last.timeline().equals(look.now().timeline())).isPresent()) {
+      log.accept("the database is now on timeline " + look.now().timeline());
+    }
+    witness = true;
     compared = look.server();
     remember(look.now());
     return new Seen(look, look.free().map(reason -> new Free(look, reason)));
   }
 
-  private Optional<String> forgotten(SeatView database, SeatPoll look) throws SQLException {
+  /**
+   * Compares the database with this machine's files for a command, and reports the machine's
+   * signatures if signing is paused. It writes no local file, so a node may be running.
+   */
+  SeatPoll inspect(SeatView database, boolean synchronousFailover) throws SQLException {
+    SeatPoll look = check(database, synchronousFailover);
+    if (look.seat().doubt().exists()) {
+      report(database, look);
+    }
+    return look;
+  }
+
+  /**
+   * Pauses signing until the machines have reported their last signatures, and returns the next
+   * poll.
+   *
+   * @throws SQLException also if the seat has changed since {@code look}
+   */
+  SeatPoll pause(SeatView database, SeatPoll look, String reason) throws SQLException {
+    database.doubt(
+        look.seat(), remembered.map(RollbackDetector::epoch).orElse(0L), reason, machines());
+    SeatPoll paused = database.look();
+    if (paused.seat().doubt().since() <= look.seat().epoch()) {
+      throw new SQLException("another machine has taken the seat in the meantime");
+    }
+    return paused;
+  }
+
+  /** Polls the database, and pauses signing if it lacks data that this machine knows of. */
+  private SeatPoll check(SeatView database, boolean synchronousFailover) throws SQLException {
+    SeatPoll look = database.look();
+    if (look.seat().doubt().exists()) {
+      return look;
+    }
+    Optional<String> forgotten = forgotten(database, look, synchronousFailover);
+    if (forgotten.isPresent()) {
+      return pause(database, look, forgotten.get());
+    }
+    return look;
+  }
+
+  /** Leaves the seat of an unchecked server to a witness, and pauses signing if none takes it. */
+  private SeatPoll awaitWitness(SeatView database, SeatPoll look) throws SQLException {
+    if (look.free().isEmpty() || !unwitnessed.equals(look.server())) {
+      unwitnessed = look.free().isEmpty() ? "" : look.server();
+      unwitnessedAt = clock.millis();
+    }
+    return clock.millis() - unwitnessedAt > WITNESS_FIRST.toMillis()
+        ? pause(database, look, UNWITNESSED)
+        : look;
+  }
+
+  private Optional<String> forgotten(SeatView database, SeatPoll look, boolean synchronousFailover)
+      throws SQLException {
     Optional<String> since =
         remembered
             .filter(last -> last.epoch() >= look.seat().doubt().trusted())
-            .flatMap(last -> last.forgotten(look.now()));
+            .flatMap(last -> last.forgotten(look.now(), synchronousFailover));
     if (since.isPresent() || compared.equals(look.server())) {
       return since;
     }
@@ -137,7 +220,7 @@ public final class SeatWatch {
     return database.look().now().lacks(signed);
   }
 
-  private Optional<Call> doubted(SeatView database, SeatPoll look) throws SQLException {
+  private void report(SeatView database, SeatPoll look) throws SQLException {
     Seat seat = look.seat();
     // Include the server, because a second rollback can reach the same epoch again.
     String which = seat.doubt().since() + " of " + look.server();
@@ -151,11 +234,17 @@ public final class SeatWatch {
     if (!reported && (remembered.isPresent() || !copies.signed().isEmpty())) {
       reported = database.tell(seat.doubt().since(), copies.signed(), machines());
     }
+  }
+
+  private Optional<Call> doubted(SeatView database, SeatPoll look) throws SQLException {
+    report(database, look);
     boolean needed = database.recollection().needs(name);
     return look.free()
         .map(
             reason ->
-                needed ? new Remind(look, seat.doubt().reason()) : new Doubted(look, doubtedAt));
+                needed
+                    ? new Remind(look, look.seat().doubt().reason())
+                    : new Doubted(look, doubtedAt));
   }
 
   private List<String> machines() {

@@ -50,7 +50,7 @@ public final class SharedDisk implements Disk {
     if (!path.toString().endsWith(SIGN_STATE)) {
       return Optional.empty();
     }
-    return Optional.of(PositionText.of(FileSignState.read(path, file).watermark()));
+    return Optional.of(PositionText.of(FileSignState.read(path, file)));
   }
 
   @Override

@@ -124,10 +124,11 @@ public final class SharedHome {
     for (Path copy : copies.signStates()) {
       if (isAhead(copy, entries)) {
         throw store.doubt(
-            copy
+            RollbackDetector.CAUSE
+                + copy
                 + " holds a signature at "
                 + copies.record(copy).watermark()
-                + " that the database lacks; was the database restored from an older copy?");
+                + " that the database lacks");
       }
     }
     copies.all().stream()
@@ -177,6 +178,9 @@ public final class SharedHome {
    * After a database rollback, uploads each local signing state that is newer than the database's
    * version. The chain's consensus log is uploaded first. It holds the block on which the validator
    * is locked, and recovery assumes that a restored signature comes with that block.
+   *
+   * <p>A signature also counts as newer than a watermark that recovery has raised to the same
+   * position. The watermark stays where it is, and consensus sends the signature again unchanged.
    */
   private void uploadLost() {
     SortedMap<String, SharedStore.Entry> entries = store.entries();

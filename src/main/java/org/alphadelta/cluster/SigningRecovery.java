@@ -37,7 +37,7 @@ public record SigningRecovery(
     try (Statement query = open.createStatement();
         ResultSet row =
             query.executeQuery(
-                "SELECT name, doubted, signed, told_to = pg_postmaster_start_time() FROM machine"
+                "SELECT name, doubted, signed, told_to = server_id() FROM machine"
                     + " ORDER BY name")) {
       while (row.next()) {
         if (row.getBoolean(4) && row.getLong(2) == now.seat().doubt().since()) {
@@ -118,27 +118,31 @@ public record SigningRecovery(
         session
             .open()
             .prepareStatement(
-                "UPDATE machine SET signed = ?, doubted = ?, told_to = pg_postmaster_start_time()"
-                    + " WHERE name = ? AND process = ?")) {
+                "UPDATE machine SET signed = ?, doubted = ?, told_to = server_id()"
+                    + " WHERE name = ? AND (process = ? OR ? AND seen_at < clock_timestamp() - interval '3 s')")) {
       told.setString(1, String.join("\n", signed));
       told.setLong(2, doubt);
       told.setString(3, session.name());
       told.setString(4, session.process());
+      // A command reports for a machine whose process was killed.
+      told.setBoolean(5, session.process().isEmpty());
       return told.executeUpdate() == 1;
     }
   }
 
   /**
    * Adds machines to the database's machine table, so that recovery from a rollback waits for each
-   * of them to report its last signatures.
+   * of them to report its last signatures. Returns how many names were new.
    */
-  static void name(Connection open, List<String> machines) throws SQLException {
+  static int name(Connection open, List<String> machines) throws SQLException {
     try (PreparedStatement known =
         open.prepareStatement("INSERT INTO machine (name) VALUES (?) ON CONFLICT DO NOTHING")) {
+      int added = 0;
       for (String name : machines) {
         known.setString(1, name);
-        known.executeUpdate();
+        added += known.executeUpdate();
       }
+      return added;
     }
   }
 }

@@ -111,5 +111,15 @@ public final class ClusterKeys {
           "Whether to connect with TLS and verify the server's certificate against "
               + "config/database-ca.pem. Use false only for a server on this machine.");
 
+  public static final Setting<Boolean> SYNCHRONOUS_FAILOVER =
+      Setting.of(
+          "adn.cluster.database.synchronous-failover",
+          "false",
+          ValueFormat.bool(),
+          "Your promise that every failover stops the old primary first and promotes a standby "
+              + "that has every confirmed commit. Signing then resumes after a failover without "
+              + "waiting for machines that are down. If the promise is broken, the validator may "
+              + "sign twice.");
+
   private ClusterKeys() {}
 }

@@ -250,6 +250,7 @@ public final class ConfigKeys {
           ClusterKeys.DATABASE_USER,
           ClusterKeys.DATABASE_PASSWORD_FILE,
           ClusterKeys.DATABASE_TLS,
+          ClusterKeys.SYNCHRONOUS_FAILOVER,
           GENESIS_FOLLOW,
           PROPOSE_TIMEOUT,
           PREVOTE_TIMEOUT,

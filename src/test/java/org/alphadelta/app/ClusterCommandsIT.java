@@ -48,11 +48,14 @@ class ClusterCommandsIT extends OnPostgres {
 
   @TempDir private Path directory;
   private Path home;
+  private Path pair;
 
   @BeforeEach
   void empty() throws IOException {
     server().renew();
-    home = SoleValidator.found(Files.createDirectories(directory.resolve("one"))).home();
+    SoleValidator sole = SoleValidator.found(Files.createDirectories(directory.resolve("one")));
+    home = sole.home();
+    pair = sole.pair();
   }
 
   private static Outcome init(Path home, String machine, String... more) {
@@ -82,7 +85,7 @@ class ClusterCommandsIT extends OnPostgres {
     assertThat(at(home, "journal checkpoint").exitCode()).isZero();
     assertThat(at(home, "journal streams").exitCode()).isEqualTo(ExitCode.DONE);
     assertThat(at(home, "cluster status").exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(at(home, "cluster recover").out()).startsWith("the database has every signature");
+    assertThat(at(home, "cluster recover").exitCode()).isEqualTo(ExitCode.DONE);
   }
 
   @Test
@@ -377,6 +380,7 @@ class ClusterCommandsIT extends OnPostgres {
     assertThat(KeyFile.publicKey(added.resolve("keys/node.key")))
         .isNotEqualTo(KeyFile.publicKey(home.resolve("keys/node.key")));
     assertThat(at(added, "config validate").exitCode()).isZero();
+    assertThat(query("SELECT count(*) FROM adn.machine")).as("named in a backup").isEqualTo("2");
     Path copied = new HomeLayout(added).config();
     assertThat(Files.readString(copied)).contains("[::1]:4130");
     Files.writeString(copied, "adn.cluster.machine = \"\"\n", StandardOpenOption.APPEND);
@@ -390,6 +394,7 @@ class ClusterCommandsIT extends OnPostgres {
         "INSERT INTO adn.machine (name, process, joined, seen_at) SELECT 'm' || n, 'p', true, now()"
             + " + '1 hour' FROM ";
     String take = "UPDATE adn.seat SET epoch = epoch + 1, holder = 'm1'";
+    query("DELETE FROM adn.machine");
     server().sql("adn", "-c", runs + "generate_series(1, 2) n", "-c", take);
     assertThat(at(home, "cluster status").exitCode()).as("two of three").isEqualTo(ExitCode.NO);
     query(runs + "generate_series(3, 3) n");
@@ -471,9 +476,117 @@ class ClusterCommandsIT extends OnPostgres {
   @Test
   void aDatabaseInDoubtGivesNoValidatorBack() throws IOException {
     init(home, "m1");
+    query("INSERT INTO adn.machine VALUES ('m2')");
     query("UPDATE adn.seat SET epoch = epoch + 1, doubt = 'restored'");
     assertThat(at(home, "cluster migrate --back").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(home.resolve("follower")).exists();
+  }
+
+  /** Returns a copy of the home from before its migration, with the cluster key. */
+  private Path initWithASecondHome() throws IOException {
+    Path later = directory.resolve("later");
+    Directories.copy(home, later);
+    init(home, "m1");
+    Files.copy(
+        home.resolve("keys/cluster.key"),
+        later.resolve("keys/cluster.key"),
+        StandardCopyOption.COPY_ATTRIBUTES);
+    return later;
+  }
+
+  /** Returns the exit code of a start. Without its node key, an unguarded node exits with 2. */
+  private static int startAlone(Path home) throws IOException {
+    Files.delete(home.resolve("keys/node.key"));
+    return at(home, "start").exitCode();
+  }
+
+  @Test
+  void aHomeWithTheClusterKeySignsNothingAlthoughItsInitFailed() throws IOException {
+    Path later = initWithASecondHome();
+    assertThat(init(later, "m2", "--database-name", "typo").exitCode()).isEqualTo(ExitCode.USAGE);
+
+    for (String command :
+        List.of("journal retire --yes", "signer watermark raise --chain alpha --height 9 --yes")) {
+      isUsageError(at(later, command), "clustered validator");
+    }
+    Files.move(later.resolve("signing"), directory.resolve("never copied"));
+    assertThat(at(later, "genesis import " + pair).exitCode()).isZero();
+    assertThat(later.resolve("signing"))
+        .as("no attestation and no new signing state")
+        .doesNotExist();
+    Files.move(directory.resolve("never copied"), later.resolve("signing"));
+    assertThat(startAlone(later)).isEqualTo(ExitCode.SAFETY_STOP);
+  }
+
+  @Test
+  void aHomeWhoseInitLackedTheClusterKeyDoesNotStartAlone() throws IOException {
+    Path later = initWithASecondHome();
+    Files.delete(later.resolve("keys/cluster.key"));
+    isUsageError(init(later, "m2"), "cluster.key is missing");
+    assertThat(startAlone(later)).isEqualTo(ExitCode.SAFETY_STOP);
+  }
+
+  @Test
+  void noMachineOfAClusterFillsAnEmptyDatabaseOrCallsItWhole() throws IOException {
+    Path later = initWithASecondHome();
+    server().renew();
+
+    assertThat(init(later, "m2").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(init(home, "m1").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(at(home, "cluster migrate").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    for (String command : List.of("recover", "recover --complete", "migrate --back")) {
+      isUsageError(at(home, "cluster " + command), "holds no validator");
+    }
+    assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo("0");
+  }
+
+  @Test
+  void onlyTheFirstMachineRepeatsItsFailedMigration() throws IOException {
+    query("REVOKE INSERT ON adn.file FROM adn");
+    Path later = initWithASecondHome();
+    query("GRANT INSERT ON adn.file TO adn");
+    assertThat(init(later, "m2").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(init(home, "m1").exitCode()).isZero();
+    assertThat(init(later, "m2").exitCode()).isZero();
+  }
+
+  @Test
+  void aRestoredDatabaseIsNotReliedOnUntilEveryMachineHasReported() throws IOException {
+    Path later = initWithASecondHome();
+    init(later, "m2");
+    server().saveDump();
+    server().restoreDump();
+
+    assertThat(at(later, "cluster recover").exitCode()).isEqualTo(ExitCode.NO);
+    assertThat(at(later, "cluster migrate --back").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(at(home, "cluster recover").exitCode()).isEqualTo(ExitCode.NO);
+    assertThat(at(later, "cluster migrate --back").exitCode()).isZero();
+  }
+
+  @Test
+  void anOperatorDeclaresARestoreThatNoMachineCanDetect() throws IOException {
+    init(initWithASecondHome(), "m2");
+    Outcome declared = at(home, "cluster recover --restored -o json");
+    assertThat(declared.exitCode()).isEqualTo(ExitCode.NO);
+    assertThat(declared.out()).containsPattern("\"silent\"\\W+m2\"\\s*]");
+    assertThat(query("SELECT doubt <> '' FROM adn.seat")).isEqualTo("t");
+  }
+
+  @Test
+  void aBackupOfTheHomeThatLeftTheClusterCannotLeaveItToo() throws IOException {
+    init(home, "m1");
+    Path backup = directory.resolve("backup");
+    Directories.copy(home, backup);
+    Path config = new HomeLayout(home).config();
+    String clustered = Files.readString(config);
+    assertThat(at(home, "cluster migrate --back").exitCode()).isZero();
+
+    assertThat(at(backup, "cluster migrate --back").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+
+    Files.writeString(config, clustered);
+    assertThat(at(home, "cluster migrate --back").exitCode()).as("after a crash").isZero();
+    server().renew();
+    assertThat(init(home, "m1").exitCode()).as("a new cluster").isZero();
   }
 
   /** Returns a usage error that is caused by options of {@code init}. */

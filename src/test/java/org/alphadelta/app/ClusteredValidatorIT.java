@@ -18,12 +18,17 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cluster.OnPostgres;
+import org.alphadelta.cluster.PositionText;
+import org.alphadelta.cluster.RollbackDetector;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -169,6 +174,45 @@ class ClusteredValidatorIT extends OnPostgres {
     }
   }
 
+  @Test
+  @Tag("full")
+  void goesOnWhenALostMachineReturnsWithItsPrevoteAfterAForcedRecovery() throws IOException {
+    SoleValidator sole = SoleValidator.found(directory);
+    join(sole.home(), 0);
+    Path home = another(sole);
+    join(home, 1);
+    SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
+    server().save();
+    String prevote = "0000000000000000001.0000000000." + SigningStep.PREVOTE.number();
+    String newest = "SELECT max(position) FROM adn.file";
+    // The first machine gets no further than its first prevote, and the second one only watches.
+    sql("ALTER TABLE adn.file ADD CHECK (position <= '" + prevote + ".signed')");
+    sql("ALTER TABLE adn.seat ADD CHECK (holder <> 'm1')");
+    try (sole;
+        Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
+      try (Adn.RunningNode first =
+          Adn.RunningNode.start(sole.home(), directory.resolve("m0.log"))) {
+        until(
+            () ->
+                RollbackDetector.seen(new FileDisk(), new HomeLayout(home))
+                    .toString()
+                    .contains(prevote));
+        first.kill();
+      }
+      server().restore();
+      until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
+      SoleValidator.command("cluster", "recover", "--complete", "--home", home.toString());
+      until(() -> second.log().contains("holds the seat"));
+      assertThat(sql(newest)).isEqualTo(prevote);
+
+      try (Adn.RunningNode back =
+          Adn.RunningNode.start(sole.home(), directory.resolve("back.log"))) {
+        until(() -> PositionText.parse(sql(newest)).height() > 3);
+        assertThat(back.isAlive() && second.isAlive()).isTrue();
+      }
+    }
+  }
+
   /**
    * Rolls back the database and the signing state, as if a machine that is now lost had signed
    * since the backup. The remaining machine keeps its blocks.
@@ -211,7 +255,7 @@ class ClusteredValidatorIT extends OnPostgres {
   private void leavesTheSeatWithoutAGenesis(Path home) {
     String epoch = sql("SELECT epoch FROM adn.seat");
     try (Adn.RunningNode early = Adn.RunningNode.start(home, directory.resolve("early.log"))) {
-      until(() -> early.isAlive() && sql("SELECT port <> 0 FROM adn.machine").equals("t"));
+      until(() -> early.isAlive() && sql("SELECT bool_or(port <> 0) FROM adn.machine").equals("t"));
     }
     assertThat(sql("SELECT epoch FROM adn.seat")).isEqualTo(epoch);
   }

@@ -41,7 +41,8 @@ final class Machine {
                 "adn",
                 directory.resolve("password"),
                 false,
-                directory.resolve("authority")));
+                directory.resolve("authority"),
+                false));
   }
 
   /** Migrates a validator that has signed nothing into the database. */

@@ -14,7 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.bench.RecordedJournal;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.consensus.signing.SigningVerdict;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -55,7 +62,7 @@ class RestoredDatabaseIT extends OnPostgres {
     server().restore();
     assertThatThrownBy(() -> one.signs(one.take()))
         .isInstanceOf(SeatLost.class)
-        .hasMessageContaining("restored from an older copy");
+        .hasMessageContaining("failover or restore");
     try (MachinePoller second = two.looks("02")) {
       assertThat(second.await()).isInstanceOf(SeatWatch.Doubted.class);
     }
@@ -107,6 +114,36 @@ class RestoredDatabaseIT extends OnPostgres {
       assertThat(two.look().seat().doubt().exists()).isFalse();
       assertThat(two.watermark()).as("what it has seen outweighs that word").isEqualTo(position(2));
     }
+  }
+
+  /** Without its prevote, a sole validator can never finish the round. */
+  @Test
+  void aReturningMachineBringsBackTheSignatureAtARaisedWatermark() throws Exception {
+    OwnMessage prevote =
+        new OwnMessage.OfVote(
+            new SignedVote(
+                new Vote(VoteType.PREVOTE, 2, 0, Optional.empty(), Machine.VALIDATOR),
+                Signature.of(new byte[Signature.LENGTH])));
+    one.signs(one.take()).create();
+    one.database().register("m1");
+    server().saveDump();
+    one.signs(one.take()).change(record -> record.signed(prevote));
+    try (MachinePoller second = two.looks("02")) {
+      seen(second, one);
+    }
+    server().restoreDump();
+    two.database().complete(two.database().look(two.home()).seat());
+    two.beside(two.take()).remind();
+    assertThat(two.watermark()).isEqualTo(prevote.position());
+
+    assertThat(one.database().look(one.home()).seat().doubt().exists()).isTrue();
+    two.database().look(two.home());
+    one.beside(one.take()).remind();
+
+    assertThat(two.database().look(two.home()).seat().doubt().exists()).isFalse();
+    SignRecord recovered = two.signs(two.take()).load().orElseThrow();
+    assertThat(recovered.watermark()).isEqualTo(prevote.position());
+    assertThat(recovered.judge(prevote)).isEqualTo(new SigningVerdict.Repeat(prevote.signature()));
   }
 
   @Test

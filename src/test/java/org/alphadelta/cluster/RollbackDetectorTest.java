@@ -30,15 +30,30 @@ class RollbackDetectorTest {
   @ParameterizedTest
   @MethodSource("forgetful")
   void detectsLessDataOrADifferentHistory(RollbackDetector now) {
-    assertThat(LAST.forgotten(now)).isPresent();
+    assertThat(LAST.forgotten(now, false)).isPresent();
   }
 
   @Test
   void acceptsADatabaseThatHasAdvanced() {
-    assertThat(LAST.forgotten(LAST)).isEmpty();
+    assertThat(LAST.forgotten(LAST, false)).isEmpty();
     assertThat(
-            LAST.forgotten(now("71", "00000001", 6, 200, "a.state 10", "b.state 07", "c.state 01")))
+            LAST.forgotten(
+                now("71", "00000001", 6, 200, "a.state 10", "b.state 07", "c.state 01"), false))
         .isEmpty();
+  }
+
+  @Test
+  void aSynchronousFailoverExcusesOnlyALaterTimelineAndItsWalPosition() {
+    assertThat(LAST.forgotten(now("71", "00000002", 5, 99, "a.state 09", "b.state 07"), true))
+        .isEmpty();
+    assertThat(
+            List.of(
+                now("72", "00000002", 5, 100, "a.state 09", "b.state 07"),
+                now("71", "00000000", 5, 100, "a.state 09", "b.state 07"),
+                now("71", "00000001", 5, 99, "a.state 09", "b.state 07"),
+                now("71", "00000002", 4, 100, "a.state 09", "b.state 07"),
+                now("71", "00000002", 5, 100, "a.state 08", "b.state 07")))
+        .allMatch(now -> LAST.forgotten(now, true).isPresent());
   }
 
   @Test

@@ -236,6 +236,16 @@ class SeatIT extends OnPostgres {
         .hasStackTraceContaining("is not at version");
   }
 
+  /** Another machine may have signed since this one copied the signing state. */
+  @Test
+  void aFormerHolderCannotHaltTheSeat() throws Exception {
+    HeldSeat former = one.take();
+    one.database().offer(one.epoch(), "m2");
+    sign(two.firstSigns(two.take()), 1);
+    assertThatThrownBy(() -> former.halt("moved")).isInstanceOf(SeatLost.class);
+    assertThat(two.look().seat().halted()).isEmpty();
+  }
+
   @Test
   void aSignatureIsNeverForgotten() throws Exception {
     HeldSeat seat = one.take();

@@ -113,7 +113,8 @@ class SeededSeatBugsTest extends OnPostgres {
             "adn_owner",
             none,
             false,
-            none),
+            none,
+            false),
         "adn",
         "filesystem:" + directory);
     new Machine(directory, "m0", server().port()).fill();
@@ -158,6 +159,17 @@ class SeededSeatBugsTest extends OnPostgres {
                 MemberHeights.class,
                 "Quorum.agreement(shown.size(), chain.committee.size())",
                 "3 * shown.size() > chain.committee.size()")),
+        arguments(
+            "a halt in any epoch",
+            SEAT + "aFormerHolderCannotHaltTheSeat",
+            new SourceEdit(
+                HeldSeat.class,
+                "halted = ? WHERE epoch = ? AND",
+                "halted = ? WHERE true OR epoch = ? AND")),
+        arguments(
+            "a stale machine vouches for a new server",
+            SIMULATION,
+            new SourceEdit(SeatWatch.class, "if (!look.isChecked() && !witness)", "if (false)")),
         arguments(
             "a refused write is passed over",
             SIMULATION,

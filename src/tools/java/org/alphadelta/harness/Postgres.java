@@ -182,6 +182,31 @@ public final class Postgres implements AutoCloseable {
     begin();
   }
 
+  /** Takes a logical backup with pg_dump, for {@link #restoreDump}. */
+  public void saveDump() {
+    asOwner(
+        "pg_dump",
+        "-h",
+        LOOPBACK,
+        "-p",
+        String.valueOf(port),
+        "-U",
+        USER,
+        "--clean",
+        "-f",
+        dump(),
+        "adn");
+  }
+
+  /** Replaces the tables with those of the saved dump, while the server keeps running. */
+  public void restoreDump() {
+    sql("adn", "-1", "-f", dump());
+  }
+
+  private String dump() {
+    return folder.resolve("dump.sql").toString();
+  }
+
   /** Makes every commit wait for the standby of this name. An empty name turns that off. */
   public void waitFor(String standby) {
     sql(

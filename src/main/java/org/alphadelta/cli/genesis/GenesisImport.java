@@ -13,6 +13,7 @@ import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
@@ -103,11 +104,13 @@ final class GenesisImport extends ContextCommand {
       List<AccountsRoot> missing =
           GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell())
               .check(Optional.of(new StateFiles(disk, layout.state())));
-      if (validator.isPresent()) {
-        signStates(layout, pair, validator.get());
+      // Only the database knows what a clustered validator has signed.
+      Optional<KeyPair> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
+      if (signer.isPresent()) {
+        signStates(layout, pair, signer.get());
       }
       Optional<SignedAttestation> attestation =
-          validator
+          signer
               .filter(v -> pair.committee().keys(Role.GOVERNOR).contains(v.publicKey()))
               .map(v -> attest(layout, pair, v));
       missing.forEach(

@@ -8,6 +8,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -65,6 +66,7 @@ final class JournalRepairCommands {
     @Override
     protected int run() {
       HomeLayout layout = HomeFiles.layout(home.existing());
+      SharedRecords.requireNone(layout);
       JournalAnchor anchor = accept ? accepted(layout) : present(layout);
       Map<String, List<Link>> json = Map.of("streams", json(anchor.newest()));
       print(
@@ -116,6 +118,7 @@ final class JournalRepairCommands {
     @Override
     protected int run() {
       HomeLayout layout = HomeFiles.layout(home.existing());
+      SharedRecords.requireNone(layout);
       try (HomeLock lock = HomeFiles.lock(home.existing())) {
         shell()
             .confirm(

@@ -14,7 +14,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.EditedConfig;
@@ -99,7 +98,7 @@ final class AddCommand extends ContextCommand {
         new ArrayList<>(
             List.of(
                 own.validatorKey(),
-                ClusterKey.file(HomeFiles.layout(own)),
+                HomeFiles.layout(own).clusterKey(),
                 own.pinFile(),
                 ClusterSettings.authority(own)));
     List<String> lines =
@@ -119,7 +118,8 @@ final class AddCommand extends ContextCommand {
     ConfigLoader.check(created, text, context.settings());
 
     HomeFiles.privateDirectory(created.root());
-    new Migration(created, database, validator).mark();
+    Migration migration = new Migration(created, database, validator);
+    migration.mark();
     for (Path file : files.stream().filter(Files::exists).distinct().toList()) {
       Path copy = created.root().resolve(own.root().relativize(file));
       HomeFiles.privateDirectory(copy.resolveSibling(".").normalize());
@@ -130,6 +130,7 @@ final class AddCommand extends ContextCommand {
         KeyPair.generate(shell().random()),
         Passphrase.read(config.passphraseFile()),
         shell().random());
+    migration.join(machine);
     // Write the configuration last, because this file marks the directory as a complete home.
     HomeFiles.write(created.configFile(), text, false);
 

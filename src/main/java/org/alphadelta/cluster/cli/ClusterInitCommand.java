@@ -144,7 +144,11 @@ final class ClusterInitCommand extends ContextCommand {
       first = isFirst(database, validator);
       migration = new Migration(existing, database, validator);
       if (first) {
+        migration.requireOnlyMachine();
         migration.requireWhole();
+      } else {
+        // Whatever fails from here on, this home must not sign alone.
+        migration.mark();
       }
       ClusterKey.ensure(config, database, context.shell().random());
       certificate.ifPresent(new AtomicFile(new FileDisk(), kept)::replace);
@@ -153,7 +157,7 @@ final class ClusterInitCommand extends ContextCommand {
     if (first) {
       migration.there();
     } else {
-      migration.mark();
+      migration.join(machine);
     }
     record Report(String machine, PublicKey validator, boolean first) {}
     print(

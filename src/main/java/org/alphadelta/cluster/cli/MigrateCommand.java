@@ -57,6 +57,7 @@ final class MigrateCommand extends ContextCommand {
 
     } else {
       migration.requireSignStates();
+      migration.requireOnlyMachine();
       ClusterKey.ensure(config, database, context.shell().random());
       migration.there();
     }

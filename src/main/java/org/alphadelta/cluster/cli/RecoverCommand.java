@@ -8,13 +8,16 @@ import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.Database;
+import org.alphadelta.cluster.Overview;
 import org.alphadelta.cluster.PositionText;
 import org.alphadelta.cluster.RollbackDetector;
 import org.alphadelta.cluster.Seat;
+import org.alphadelta.cluster.SeatPoll;
 import org.alphadelta.cluster.SigningRecovery;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,13 +29,30 @@ import picocli.CommandLine.Option;
     name = "recover",
     description =
         "Show the signatures that each machine of the cluster has recorded but the shared "
-            + "database has lost through a restore or rollback. After such a loss, signing is "
-            + "paused. Exits with 3 while the pause lasts.",
+            + "database has lost through a failover or restore. After such a loss, signing is "
+            + "paused, and this command reports the last signatures of its home. Exits with 3 while the pause lasts, or while a restarted database is unchecked.",
     footer = {
       "  adn cluster recover --home node1",
+      "  adn cluster recover --restored --home node1",
       "  adn cluster recover --complete --home node1"
     })
 final class RecoverCommand extends DatabaseCommand {
+  private static final String UNCHECKED =
+      "the database has not been checked since its last restart, failover or restore";
+
+  private record Report(
+      Optional<String> doubt,
+      Map<String, Map<String, String>> remembers,
+      List<String> silent,
+      Map<String, String> unaccounted) {}
+
+  @Option(
+      names = "--restored",
+      description =
+          "Declare that the database was restored from a backup. Signing is paused until the machines "
+              + "have reported their last signatures. Run this after every restore, before you start a machine.")
+  private boolean restored;
+
   @Option(
       names = "--complete",
       description =
@@ -47,13 +67,47 @@ final class RecoverCommand extends DatabaseCommand {
 
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
-    SigningRecovery found = database.recollection();
-    found.seat().requireNotHalted();
-    Seat.Doubt doubt = found.seat().doubt();
+    database.requireInUse();
+    HomeLayout home = HomeFiles.layout(config.home());
+    if (restored) {
+      database.pause(home, "an operator has restored the database");
+    }
+    SeatPoll look = complete ? database.lookOrPause(home) : database.look(home);
+    return look.seat().doubt().exists() ? paused(database, home) : notPaused(database, look);
+  }
 
+  private int notPaused(Database database, SeatPoll look) throws SQLException {
+    List<String> silent =
+        database.overview().machines().stream()
+            .filter(machine -> !machine.runs())
+            .map(Overview.Machine::name)
+            .toList();
+    List<String> lines = new ArrayList<>();
+    if (look.isChecked()) {
+      lines.add("No signature is known to be missing.");
+      silent.forEach(machine -> lines.add(machine + ": is not running"));
+      if (!silent.isEmpty()) {
+        lines.add("If you have restored the database, use --restored before you start a machine.");
+      }
+    } else {
+      lines.add("doubt    " + UNCHECKED);
+      lines.add("Start all machines. They check the database before they sign.");
+    }
+    print(
+        lines,
+        new Report(
+            look.isChecked() ? Optional.empty() : Optional.of(UNCHECKED),
+            Map.of(),
+            silent,
+            Map.of()));
+    return look.isChecked() ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  private int paused(Database database, HomeLayout home) throws SQLException {
+    SigningRecovery found = database.recollection();
+    Seat.Doubt doubt = found.seat().doubt();
     if (!doubt.exists()) {
-      print(List.of("the database has every signature"), Map.of("doubt", Optional.empty()));
-      return ExitCode.DONE;
+      return notPaused(database, database.look(home));
     }
     List<String> lines = new ArrayList<>(List.of("doubt    " + doubt.reason()));
     found
@@ -71,7 +125,7 @@ final class RecoverCommand extends DatabaseCommand {
         .forEach(
             machine -> lines.add(machine + ": is not running, or has lost its home directory"));
     Map<String, String> unaccounted =
-        found.unaccounted(RollbackDetector.seen(new FileDisk(), HomeFiles.layout(config.home())));
+        found.unaccounted(RollbackDetector.seen(new FileDisk(), home));
 
     unaccounted.forEach(
         (file, position) ->
@@ -83,20 +137,22 @@ final class RecoverCommand extends DatabaseCommand {
     if (complete) {
       database.complete(found.seat());
       lines.add("Signing will resume using the records of these machines.");
+      if (!unaccounted.isEmpty()) {
+        lines.add(
+            "The validator will not sign again up to those positions. If a chain needs its vote there, start the missing machine, which sends the signature again.");
+      }
     } else {
       lines.add(
           found.isComplete()
-              ? "The lost signatures will be restored automatically."
+              ? "No report is missing. The running machines now resume signing by themselves."
               : "To resume signing, start the missing machines, or wait for responses from "
                   + "other validators with more than two thirds of the voting weight, or use "
                   + "--complete.");
     }
-    record Report(
-        String doubt,
-        Map<String, Map<String, String>> remembers,
-        List<String> silent,
-        Map<String, String> unaccounted) {}
-    print(lines, new Report(doubt.reason(), found.missing(), found.silent(), unaccounted));
+
+    print(
+        lines,
+        new Report(Optional.of(doubt.reason()), found.missing(), found.silent(), unaccounted));
     return complete ? ExitCode.DONE : ExitCode.NO;
   }
 }

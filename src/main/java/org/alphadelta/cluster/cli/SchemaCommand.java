@@ -98,7 +98,8 @@ final class SchemaCommand extends AdnCommand {
                 owner,
                 password,
                 !plain,
-                authority),
+                authority,
+                false),
             node,
             Schema.MIGRATIONS);
     record Report(int version, int applied) {}

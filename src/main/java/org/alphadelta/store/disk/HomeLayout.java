@@ -49,6 +49,11 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("keys").resolve("node.key");
   }
 
+  /** Returns the key that the machines of a clustered validator share. Only their homes have it. */
+  public Path clusterKey() {
+    return home.resolve("keys").resolve("cluster.key");
+  }
+
   public Path validatorKey() {
     return records.resolve("keys").resolve("validator.key");
   }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ClusterSimulationTest {
   private static Campaign.Result run(int seeds, boolean split) {
     return new Campaign(
-            new Campaign.Seeds(split ? 6 : 129, seeds, true),
+            new Campaign.Seeds(split ? 6 : 130, seeds, true),
             40,
             Engines.REAL,
             split,

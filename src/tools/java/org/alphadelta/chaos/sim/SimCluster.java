@@ -31,6 +31,13 @@ final class SimCluster {
   private final HonestNode node;
   private final SimDatabase database;
   private final List<SimMachine> machines;
+
+  /**
+   * Whether the operator has declared that failovers lose no write. The faults keep that promise.
+   */
+  private final boolean synchronousFailover;
+
+  private boolean restoring;
   private Optional<SimMachine.Taken> last = Optional.empty();
   private int takeovers;
 
@@ -41,6 +48,7 @@ final class SimCluster {
     this.database = new SimDatabase(world, names);
     this.machines =
         names.stream().map(name -> new SimMachine(world, node, database, name)).toList();
+    this.synchronousFailover = world.random.nextInt(3) == 0;
   }
 
   void start() {
@@ -89,7 +97,7 @@ final class SimCluster {
   private void work(SimMachine machine) throws IOException {
     Optional<SeatWatch.Call> call;
     try {
-      call = machine.look();
+      call = machine.look(synchronousFailover);
     } catch (SQLException e) {
       throw new IllegalStateException("unexpected SQL error from the simulated database", e);
     }
@@ -165,14 +173,16 @@ final class SimCluster {
 
   /**
    * Injects or schedules one random fault: a database restart, lost or failing database writes, a
-   * pause of the signing machine, or a disk fault on one machine.
+   * pause of the signing machine, a disk fault on one machine, or a restore that only stale
+   * machines see.
    */
   void strike() {
-    switch (world.random.nextInt(8)) {
+    switch (world.random.nextInt(9)) {
       case 0 -> database.restart(world.random.nextInt(AWAY_MILLIS), 0, false);
       case 1 -> forget(world.random.nextBoolean());
       case 2, 3 -> world.time.after(1, () -> pause(world.random.nextInt(PAUSE_MILLIS)));
       case 4 -> machines.get(world.random.nextInt(machines.size())).home().scheduleFault();
+      case 5 -> restoreBehindStaleMachines();
       default -> database.strike(1 + world.random.nextInt(SOON_WRITES));
     }
   }
@@ -181,6 +191,11 @@ final class SimCluster {
     // Without a new WAL timeline, only the last seat holder can notice that the latest writes were
     // lost.
     boolean witnessed = machines.stream().allMatch(SimMachine::runs);
+    if (synchronousFailover && (failover || !witnessed)) {
+      world.note(node.index(), () -> "has its database failed over without loss");
+      database.restart(world.random.nextInt(POLL_MILLIS), 0, true);
+      return;
+    }
     int writes = 1 + world.random.nextInt(SimDatabase.HISTORY);
     world.note(node.index(), () -> "has its database rolled back by " + writes + " writes");
     database.restart(world.random.nextInt(POLL_MILLIS), writes, failover || !witnessed);
@@ -188,8 +203,38 @@ final class SimCluster {
   }
 
   /**
+   * Stops the standby machines and backs the database up. A little later the signing machine is
+   * lost too, the backup is restored, and the standby machines start first.
+   */
+  private void restoreBehindStaleMachines() {
+    if (restoring || world.random.nextBoolean() || !node.runs() || !holds()) {
+      return;
+    }
+    restoring = true;
+    SimMachine holder = last.orElseThrow().machine();
+    int millis = 1 + world.random.nextInt(AWAY_MILLIS);
+    List<SimMachine> stale = machines.stream().filter(other -> other != holder).toList();
+    stale.forEach(machine -> machine.crash(false, millis + 1));
+    SimDatabase.Tables backup = database.backup();
+    world.time.after(
+        millis,
+        () -> {
+          restoring = false;
+          if (signs(holder)) {
+            world.note(node.index(), () -> "has its database restored behind stale machines");
+            node.die(true);
+            holder.pause(1 + world.random.nextInt(LOST_MILLIS));
+            stale.forEach(machine -> machine.crash(false, 1));
+            database.restore(backup, synchronousFailover);
+            node.chains().forEach(HonestChain::mayLackBlocks);
+          }
+        });
+  }
+
+  /**
    * Takes the validator's signing machine down for a long time. At the same moment, the shared
-   * database fails over to a standby that lacks the latest writes.
+   * database fails over to a standby that lacks the latest writes, unless failovers are
+   * synchronous.
    */
   void loseHolderAndPrimary() {
     node.die(true);

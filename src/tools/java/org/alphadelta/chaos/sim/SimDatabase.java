@@ -53,13 +53,19 @@ final class SimDatabase {
 
   private record Told(long doubt, int server, List<String> signed) {}
 
+  private record Heartbeat(int server, long atMillis) {}
+
   /** The database's durable state. */
   static final class Tables {
     Seat seat = new Seat("", 0, "", "", "", new Seat.Doubt("", 0, false, 0), "");
     final SortedMap<String, File> files = new TreeMap<>();
     private final Map<ChainId, NavigableMap<Long, CertifiedBlock>> decided = new LinkedHashMap<>();
     private final SortedMap<String, Told> told = new TreeMap<>();
+    private final SortedMap<String, Heartbeat> heartbeats = new TreeMap<>();
     private long log;
+
+    /** The server on which the seat was last taken. */
+    private int server;
 
     NavigableMap<Long, CertifiedBlock> decided(ChainId chain) {
       return decided.computeIfAbsent(chain, any -> new TreeMap<>());
@@ -87,7 +93,9 @@ final class SimDatabase {
       copy.files.putAll(files);
       decided.forEach((chain, blocks) -> copy.decided(chain).putAll(blocks));
       copy.told.putAll(told);
+      copy.heartbeats.putAll(heartbeats);
       copy.log = log;
+      copy.server = server;
       return copy;
     }
   }
@@ -163,8 +171,24 @@ final class SimDatabase {
     looked.clear();
   }
 
+  /** Returns a backup of the database, for {@link #restore}. */
+  Tables backup() {
+    return tables.copy();
+  }
+
+  /** Restarts the database from a backup, on the same timeline or on a new one. */
+  void restore(Tables backup, boolean newTimeline) {
+    restart(0, 0, newTimeline);
+    history.clear();
+    tables = backup;
+  }
+
   SimSession take(String machine) {
-    commit(all -> all.raise(machine, String.valueOf(++tokens), all.seat.doubt()));
+    commit(
+        all -> {
+          all.raise(machine, String.valueOf(++tokens), all.seat.doubt());
+          all.server = server;
+        });
     holder = Optional.of(new SimSession(world, this));
     return holder.get();
   }
@@ -191,6 +215,27 @@ final class SimDatabase {
         machines.stream().filter(name -> !told.containsKey(name)).toList());
   }
 
+  /** Records the heartbeat that a machine writes after each poll. */
+  void beat(String machine) {
+    tables.heartbeats.put(machine, new Heartbeat(server, world.time.now()));
+  }
+
+  private SeatPoll.Continuity continuity(String machine) {
+    if (tables.server == server) {
+      return SeatPoll.Continuity.CHECKED;
+    }
+    Heartbeat own = tables.heartbeats.get(machine);
+    boolean sawEnd =
+        own != null
+            && own.server() != server
+            && tables.heartbeats.values().stream()
+                .allMatch(
+                    other ->
+                        other.server() == server
+                            || other.atMillis() <= own.atMillis() + GRACE_MILLIS);
+    return sawEnd ? SeatPoll.Continuity.ENDS_WITH_OWN_HEARTBEAT : SeatPoll.Continuity.UNKNOWN;
+  }
+
   SeatView view(String machine) {
     return new SeatView() {
       @Override
@@ -204,6 +249,7 @@ final class SimDatabase {
             new RollbackDetector(
                 "", String.valueOf(timeline), tables.seat.epoch(), tables.log, signed(), machines),
             String.valueOf(server),
+            continuity(machine),
             looked.size(),
             free ? Optional.of("it was free") : Optional.empty());
       }

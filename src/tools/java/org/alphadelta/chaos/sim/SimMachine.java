@@ -87,7 +87,7 @@ final class SimMachine {
    * machine should take, such as taking over signing. The first call after a start also reads the
    * chain heights from this machine's disk.
    */
-  Optional<SeatWatch.Call> look() throws SQLException {
+  Optional<SeatWatch.Call> look(boolean synchronousFailover) throws SQLException {
     if (watch.isEmpty()) {
       for (HonestChain chain : node.chains()) {
         stores(chain.world(), chain.home().follow(home.disk()));
@@ -95,7 +95,13 @@ final class SimMachine {
       watch =
           Optional.of(new SeatWatch(name, home.disk(), NodeHome.LAYOUT, this::nanos, this::note));
     }
-    return database.answers() ? watch.get().look(database.view(name)).call() : Optional.empty();
+    if (!database.answers()) {
+      return Optional.empty();
+    }
+    Optional<SeatWatch.Call> call =
+        watch.get().look(database.view(name), synchronousFailover).call();
+    database.beat(name);
+    return call;
   }
 
   /**
