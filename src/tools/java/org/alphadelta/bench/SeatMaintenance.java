@@ -68,6 +68,9 @@ final class SeatMaintenance {
   private final SignatureRegistry signatures;
   private final Consumer<String> log;
 
+  /** The machine that held the seat when the cluster was last found complete. */
+  private LiveMember holder;
+
   private SeatMaintenance(LiveNetwork network, Consumer<String> log) {
     this.network = network;
     this.clustered = network.members().getFirst();
@@ -75,6 +78,7 @@ final class SeatMaintenance {
     this.signatures =
         new SignatureRegistry(network.pair(), network.committee(), Ed25519.verifier());
     this.log = log;
+    this.holder = clustered;
   }
 
   /**
@@ -145,7 +149,7 @@ final class SeatMaintenance {
       settle();
       Map<ChainKind, Long> from = newestVotes();
       for (int move = 1; move <= moves; move++) {
-        String next = machines.get((machines.indexOf(holder()) + 1) % machines.size()).name();
+        String next = machines.get((machines.indexOf(holder) + 1) % machines.size()).name();
         step(
             "move " + move + " of " + moves + ", to " + next,
             () -> ProposedUpgrade.adn("cluster", "seat", "move", next, "--home", clustered.home()));
@@ -185,14 +189,15 @@ final class SeatMaintenance {
 
   private boolean isComplete() {
     try {
-      return machines.contains(holder());
+      holder = askForHolder();
+      return true;
     } catch (IllegalStateException incomplete) {
       return false;
     }
   }
 
   /** Asks {@code adn cluster status}, and throws if the cluster is incomplete. */
-  private LiveMember holder() {
+  private LiveMember askForHolder() {
     String name =
         OperatorCommands.json(List.of("cluster", "status", "--home", clustered.home().toString()))
             .path("holder")
