@@ -167,6 +167,7 @@ final class AddCommand extends ContextCommand {
     chosen.put(ClusterKeys.PORT.key(), String.valueOf(at.port()));
     chosen.put(ClusterKeys.ADVERTISED_PORT.key(), "0");
     chosen.put(ConfigKeys.P2P_ADVERTISED_HOST.key(), "");
+    chosen.put(ConfigKeys.P2P_ADVERTISED_PORT.key(), "0");
     for (Setting<String> host : List.of(ConfigKeys.P2P_HOST, ConfigKeys.REST_HOST)) {
       if (!WILDCARDS.contains(own.get(host)) && !LOOPBACKS.contains(own.get(host))) {
         chosen.put(host.key(), at.host());
