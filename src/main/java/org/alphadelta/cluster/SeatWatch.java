@@ -29,7 +29,7 @@ import org.alphadelta.store.disk.HomeLayout;
  *
  * <p>A machine that was stopped cannot tell a restart of the database from a restore. Only a
  * <i>witness</i> may therefore be the first to take the seat on a new server: a process that polled
- * the previous server until its data ends (ADR 137).
+ * the previous server until its data ends (ADR 98).
  */
 public final class SeatWatch {
   /**

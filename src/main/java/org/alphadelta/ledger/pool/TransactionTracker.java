@@ -26,7 +26,7 @@ import org.alphadelta.ledger.pool.TransactionPool.Source;
  * transactions after a gap.
  *
  * <p>A transaction is <em>local</em> if a client submitted it, or a later one of the same sender,
- * to this node. Source: docs/adr/0147-offer-pending-transactions-again.md.
+ * to this node. Source: docs/adr/0096-offer-pending-transactions-again.md.
  */
 public final class TransactionTracker {
   /** The wait before a transaction is offered again. It doubles with each offer. */
