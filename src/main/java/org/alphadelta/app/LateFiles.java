@@ -67,7 +67,11 @@ final class LateFiles {
       secrets.add(home.validatorKey());
     }
     if (config.clustered()) {
-      secrets.add(new HomeLayout(home.root()).clusterKey());
+      HomeLayout layout = new HomeLayout(home.root());
+      // A handover that was interrupted while it left the cluster may have retired the key already.
+      if (Files.notExists(layout.retiredClusterKey())) {
+        secrets.add(layout.clusterKey());
+      }
       if (config.settings().get(ClusterKeys.DATABASE_TLS)) {
         secrets.add(ClusterSettings.authority(home));
       }

@@ -175,7 +175,7 @@ public final class Migration {
       }
       // Without the cluster key and the follower directory, this home starts on its own again.
       if (disk.exists(home.clusterKey())) {
-        disk.rename(home.clusterKey(), home.clusterKey().resolveSibling("cluster.key.retired"));
+        disk.rename(home.clusterKey(), home.retiredClusterKey());
         disk.syncDirectory(home.home().resolve("keys"));
       }
       if (disk.exists(home.follower().records())) {

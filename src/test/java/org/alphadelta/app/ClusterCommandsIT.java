@@ -494,9 +494,9 @@ class ClusterCommandsIT extends OnPostgres {
     return later;
   }
 
-  /** Returns the exit code of a start. Without its node key, an unguarded node exits with 2. */
+  /** Returns the exit code of a start. An unguarded node gets no further than its node key. */
   private static int startAlone(Path home) throws IOException {
-    Files.delete(home.resolve("keys/node.key"));
+    Files.writeString(home.resolve("keys/node.key"), "unreadable");
     return at(home, "start").exitCode();
   }
 

@@ -54,6 +54,11 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("keys").resolve("cluster.key");
   }
 
+  /** Returns where the cluster key is kept after the validator has left its cluster. */
+  public Path retiredClusterKey() {
+    return home.resolve("keys").resolve("cluster.key.retired");
+  }
+
   public Path validatorKey() {
     return records.resolve("keys").resolve("validator.key");
   }
