@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.config.ConfigException;
@@ -103,10 +106,23 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
       case AccessDeniedException denied ->
           OperatorError.usage(
               denied.getFile() + ": permission denied. Check the file's owner and permissions.");
-      case FileSystemException file ->
-          new OperatorError(
-              ExitCode.FAILURE, "Cannot access " + file.getFile() + ": " + file.getReason());
+      case FileAlreadyExistsException existing ->
+          OperatorError.usage(
+              existing.getFile() + " already exists. Remove it, or choose another name.");
+      case FileSystemException file -> inaccessible(file);
       default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + shown.getMessage());
     };
+  }
+
+  /** The JDK has no exception of its own for a path that leads through a regular file. */
+  private static OperatorError inaccessible(FileSystemException failure) {
+    Path path = Path.of(Objects.requireNonNullElse(failure.getFile(), ""));
+    for (Path parent = path.getParent(); parent != null; parent = parent.getParent()) {
+      if (Files.isRegularFile(parent)) {
+        return OperatorError.usage(parent + " is a file, not a directory. Check the path.");
+      }
+    }
+    return new OperatorError(
+        ExitCode.FAILURE, "Cannot access " + failure.getFile() + ": " + failure.getReason());
   }
 }

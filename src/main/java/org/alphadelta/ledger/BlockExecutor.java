@@ -47,12 +47,15 @@ public final class BlockExecutor {
     record Later() implements Verdict {}
   }
 
+  /** A proposed block whose validation was postponed. It stays decoded for the next attempt. */
+  public record Postponed(Candidate candidate, Block block) {}
+
   private record Checked(Block block, Executed executed) {}
 
   private final AlphaView alpha;
   private final SignatureVerifier verifier;
   private final Map<Hash, Checked> checked = new LinkedHashMap<>();
-  private final List<Candidate> waiting = new ArrayList<>();
+  private final List<Postponed> waiting = new ArrayList<>();
 
   public BlockExecutor(AlphaView alpha, SignatureVerifier verifier) {
     this.alpha = alpha;
@@ -69,14 +72,14 @@ public final class BlockExecutor {
 
   /** Validates a proposed block whose body is already decoded as {@code block}. */
   public Verdict judge(Candidate candidate, Block block, ChainHead head, long nowMillis) {
-    waiting.removeIf(held -> held.id().equals(candidate.id()));
+    waiting.removeIf(held -> held.candidate().id().equals(candidate.id()));
     long least = head.timeMillis() + 1; // always accepted, whatever the clock shows
     if (candidate.fresh()
         && block.header().timeMillis() != least
         && BlockRules.checkDrift(block.header(), nowMillis, MAX_DRIFT_MILLIS).isPresent()) {
       // Validity must not depend on a clock, so a block from the future is postponed, not
       // rejected.
-      return later(candidate);
+      return later(candidate, block);
     }
     return switch (BlockRules.check(head, block, alpha.snapshot(), verifier)) {
       case BlockVerdict.Valid valid -> {
@@ -84,15 +87,15 @@ public final class BlockExecutor {
         yield new Verdict.Valid();
       }
       case BlockVerdict.Invalid invalid -> new Verdict.Invalid(invalid.rejection());
-      case BlockVerdict.Waits waits -> later(candidate);
+      case BlockVerdict.Waits waits -> later(candidate, block);
     };
   }
 
-  private Verdict later(Candidate candidate) {
+  private Verdict later(Candidate candidate, Block block) {
     if (waiting.size() >= MAX_WAITING) {
       waiting.removeFirst(); // consensus requests it again when it is needed
     }
-    waiting.add(candidate);
+    waiting.add(new Postponed(candidate, block));
     return new Verdict.Later();
   }
 
@@ -106,8 +109,8 @@ public final class BlockExecutor {
    * Removes and returns the proposed blocks whose validation was postponed, so that the caller can
    * try them again.
    */
-  public List<Candidate> held() {
-    List<Candidate> held = List.copyOf(waiting);
+  public List<Postponed> held() {
+    List<Postponed> held = List.copyOf(waiting);
     waiting.clear();
     return held;
   }
@@ -137,6 +140,6 @@ public final class BlockExecutor {
    */
   public void advanced(ChainHead head) {
     checked.clear();
-    waiting.removeIf(c -> c.height() < head.nextHeight());
+    waiting.removeIf(held -> held.candidate().height() < head.nextHeight());
   }
 }

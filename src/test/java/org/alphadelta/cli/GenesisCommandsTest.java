@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.alphadelta.TestFiles;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -330,6 +332,42 @@ class GenesisCommandsTest {
     damaged[damaged.length - 5] ^= 4;
     Files.write(terms, damaged);
     cli.run("proposal", "check", terms, "--source", pair).exitsWith(3);
+  }
+
+  @Test
+  void createRefusesAParameterFileOverTwoMib() {
+    StringBuilder options = new StringBuilder("--generation 0");
+    for (int i = 0; i < 48_000; i++) {
+      PublicKey owner = new PublicKey(Sha256.plain(Bytes.utf8("owner " + i)).bytes());
+      options.append(" --account=" + new Address(NetworkId.TESTNET, owner) + "=" + (1L << 45));
+    }
+
+    createWith("large", options.toString()).isRefused(2, String.valueOf(2 << 20));
+    assertThat(directory.resolve("large")).doesNotExist();
+  }
+
+  @Test
+  void draftWritesNothingIfAnOutputFileExists() throws IOException {
+    createWith("next", "--generation 1");
+    Path next = directory.resolve("next");
+    Path copy = Files.writeString(directory.resolve("t.json"), "mine");
+
+    cli.draft(copy, next, pair).isRefused(2, copy.toString());
+    cli.draft(directory.resolve("t"), next, pair).isRefused(2, copy.toString());
+    assertThat(copy).hasContent("mine");
+    assertThat(directory.resolve("t")).doesNotExist();
+  }
+
+  @Test
+  void aFileInPlaceOfADirectoryIsAUsageError() {
+    cli.draft(directory.resolve("t"), pins, pair).isRefused(2, pins.toString());
+    createWith("genesis/pins.json/next", "--generation 1").isRefused(2, pins.toString());
+  }
+
+  @Test
+  void proposalVerifyDoesNotIgnoreAPinFile() {
+    cli.type("proposal verify %s --home %s --pins %s", "ab".repeat(32), home, pins)
+        .isRefused(2, "--pins");
   }
 
   @Test

@@ -10,6 +10,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.ledger.BlockExecutor.Candidate;
+import org.alphadelta.ledger.BlockExecutor.Postponed;
 import org.alphadelta.ledger.BlockExecutor.Verdict;
 import org.junit.jupiter.api.Test;
 
@@ -28,17 +29,27 @@ class BlockExecutorTest {
       all.add(future);
       assertThat(judge(future, NOW)).isInstanceOf(Verdict.Later.class);
     }
-    assertThat(executor.held()).containsExactlyElementsOf(all.subList(3, 11));
+    assertThat(executor.held())
+        .map(Postponed::candidate)
+        .containsExactlyElementsOf(all.subList(3, 11));
   }
 
   @Test
   void aPostponedBlockIsReturnedOnceAndValidatedLater() {
     Candidate future = candidate(NOW + DRIFT + 1);
     assertThat(judge(future, NOW)).isInstanceOf(Verdict.Later.class);
-    assertThat(executor.held()).containsExactly(future);
+    assertThat(executor.held()).map(Postponed::candidate).containsExactly(future);
     assertThat(executor.held()).isEmpty();
     assertThat(judge(future, NOW + 1)).isInstanceOf(Verdict.Valid.class);
     assertThat(executor.held()).isEmpty();
+  }
+
+  @Test
+  void aPostponedBlockStaysDecoded() {
+    Block future = built(NOW + DRIFT + 1);
+    assertThat(executor.judge(candidate(future), future, chains.alpha, NOW))
+        .isInstanceOf(Verdict.Later.class);
+    assertThat(executor.held().getFirst().block()).isSameAs(future);
   }
 
   @Test
@@ -67,7 +78,7 @@ class BlockExecutorTest {
     BlockExecutor executor = new BlockExecutor(behind.view, TestChains.VERIFIER);
     Candidate candidate = candidate(block);
     assertThat(executor.judge(candidate, behind.delta, NOW)).isInstanceOf(Verdict.Later.class);
-    assertThat(executor.held()).containsExactly(candidate);
+    assertThat(executor.held()).map(Postponed::candidate).containsExactly(candidate);
     behind.acceptAlpha(chains.alphaBlocks.getFirst());
     assertThat(executor.judge(candidate, behind.delta, NOW)).isInstanceOf(Verdict.Valid.class);
   }
@@ -80,7 +91,7 @@ class BlockExecutorTest {
     Candidate next = candidate(NOW + DRIFT + 2);
     assertThat(judge(next, NOW)).isInstanceOf(Verdict.Later.class);
     executor.advanced(chains.alpha);
-    assertThat(executor.held()).containsExactly(next);
+    assertThat(executor.held()).map(Postponed::candidate).containsExactly(next);
   }
 
   @Test

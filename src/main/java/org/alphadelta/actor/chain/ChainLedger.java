@@ -216,7 +216,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   private void validateHeld() {
-    executor.held().forEach(candidate -> judge(new ProposedBlock(candidate)));
+    executor.held().forEach(held -> judge(new ProposedBlock(held)));
   }
 
   private void judge(ProposedBlock block) {

@@ -31,6 +31,11 @@ final class ProposedBlock {
     this.block = Block.CODEC.decode(candidate.body()).toOptional();
   }
 
+  ProposedBlock(BlockExecutor.Postponed held) {
+    this.candidate = held.candidate();
+    this.block = Optional.of(held.block());
+  }
+
   Candidate candidate() {
     return candidate;
   }

@@ -3,6 +3,7 @@ package org.alphadelta.cli.genesis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.InputFile;
@@ -75,8 +76,12 @@ public final class ParameterFiles {
     if (!Files.isDirectory(directory)) {
       return Optional.empty();
     }
+    // An oversized file is an error only if no other file is the wanted one.
+    Comparator<Path> order =
+        Comparator.comparing((Path f) -> f.toFile().length() > Limits.PARAMETERS_BYTES)
+            .thenComparing(Comparator.naturalOrder());
     try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.filter(f -> f.toString().endsWith(".params")).sorted().toList()) {
+      for (Path file : files.filter(f -> f.toString().endsWith(".params")).sorted(order).toList()) {
         Bytes content = bytes(file);
         if (cid.names(content)) {
           return Optional.of(content);

@@ -35,7 +35,7 @@ import org.alphadelta.ledger.SignedTransaction;
  *
  * <p>People and scripts believe the readable fields of a file that has passed. Each response is
  * therefore rebuilt from verified data, and every field in the file must equal the rebuilt field.
- * Fields may be left out, but not added or repeated.
+ * Fields may be left out, except from the value of a shown key, but not added or repeated.
  */
 record SavedResponses(Path file, List<JsonNode> responses) {
   /** Enough for two full blocks, whose JSON is about seven times their binary size. */
@@ -69,8 +69,21 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     for (JsonNode response : responses) {
       JsonNode rebuilt = Json.parse(Json.write(rebuilt(response, proven)).utf8());
       compare("", response, rebuilt);
+      if (response.has("proof")) {
+        requireWholeValue(response, rebuilt.path("value"));
+      }
     }
     return proven;
+  }
+
+  /** Refuses an entry that shows its key but hides its value, which would read as "absent". */
+  private void requireWholeValue(JsonNode entry, JsonNode proven) {
+    if ((entry.has("key") || entry.has("value"))
+        && !proven.isNull()
+        && !proven.equals(entry.path("value"))) {
+      throw no(
+          "the key has a value, but the field value is missing or incomplete. Request the key again.");
+    }
   }
 
   /** Returns the highest block, which must have the entry's height, or empty for the genesis. */

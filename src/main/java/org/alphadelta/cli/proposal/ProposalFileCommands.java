@@ -4,6 +4,8 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -153,9 +155,12 @@ final class ProposalFileCommands {
       requirePossible(params.toString(), terms, from);
       TermsJson shown = TermsJson.of(terms);
       ObjectNode json = json(shown);
+      Path copy = file.resolveSibling(file.getFileName() + ".json");
+      if (Files.exists(copy) && !Files.exists(file)) {
+        throw new FileAlreadyExistsException(copy.toString()); // before half of the output exists
+      }
       HomeFiles.write(file, terms.canonical().toArray(), false);
-      HomeFiles.write(
-          file.resolveSibling(file.getFileName() + ".json"), json.toPrettyString() + "\n", false);
+      HomeFiles.write(copy, json.toPrettyString() + "\n", false);
       print(ProposalText.fields(shown, shown.successor()), json);
       return ExitCode.DONE;
     }

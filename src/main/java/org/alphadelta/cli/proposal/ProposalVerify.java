@@ -79,8 +79,8 @@ final class ProposalVerify extends ContextCommand {
       paramLabel = "FILE",
       description =
           "Pin file: the list of governors (validators that vouch for a genesis) that you "
-              + "trust. With --node, these governors must have signed that node's genesis. With "
-              + "--home, the genesis stored in the home directory is used.")
+              + "trust. These governors must have signed the genesis of the --node. Not allowed with "
+              + "--home, which trusts the genesis stored in the home directory.")
   private Optional<Path> pins = Optional.empty();
 
   @Mixin private final MinHeightOption minHeight = new MinHeightOption();
@@ -91,6 +91,10 @@ final class ProposalVerify extends ContextCommand {
 
   @Override
   protected int run() throws IOException, ConfigException {
+    if (pins.isPresent() && node.home().isPresent()) {
+      throw OperatorError.usage(
+          "--pins needs --node, because --home trusts the genesis that is stored in the home.");
+    }
     NodeHttpClient client = node.publicPort(context);
     Path directory =
         params

@@ -239,6 +239,16 @@ class ProofCommandTest {
     }
   }
 
+  /** To a script, a missing value looks like the null of an absent key. */
+  @Test
+  void refusesAnEntryThatHidesItsValue() {
+    ObjectNode partial = entry(5, ACCOUNT);
+    ((ObjectNode) partial.path("value")).remove("balance");
+    assertThat(exitCode(entry(5, ACCOUNT).without("value"), block(5))).isEqualTo(3);
+    assertThat(exitCode(partial, block(5))).isEqualTo(3);
+    assertThat(exitCode(entry(5, NOBODY).without("value"), block(5))).isZero();
+  }
+
   @Test
   void refusesResponsesAndFieldsThatTheProofDoesNotCover() {
     JsonNode entry = entry(5, ACCOUNT);

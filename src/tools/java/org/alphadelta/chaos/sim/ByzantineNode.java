@@ -75,7 +75,7 @@ final class ByzantineNode implements SimPeer {
   private void tick() {
     behavior.sendUnprompted(head().nextHeight());
     takeOffered();
-    ledger.executor().held().forEach(c -> judge(c));
+    ledger.executor().held().forEach(held -> judge(held.candidate()));
     ask();
     world.time.after(TICK_MILLIS, this::tick);
   }

@@ -68,7 +68,7 @@ final class HonestVoter {
   }
 
   void judgeWaiting() {
-    sync.ledger().executor().held().forEach(this::judge);
+    sync.ledger().executor().held().forEach(held -> judge(held.candidate()));
   }
 
   private void perform(List<Effect> effects) {
