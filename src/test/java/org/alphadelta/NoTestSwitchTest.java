@@ -37,7 +37,8 @@ class NoTestSwitchTest {
 
   /** What a user or the launcher sets, or the JDK tells. */
   private static final List<String> READERS_OF_PROPERTIES =
-      List.of("Commands", "Launcher", "LevelEngine", "ProgressLine", "VersionCommand");
+      List.of(
+          "Commands", "Launcher", "LevelEngine", "NativeLibrary", "ProgressLine", "VersionCommand");
 
   @Test
   void noTestOrToolExtendsAClassOfTheProduct() throws URISyntaxException {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -307,7 +308,7 @@ final class ClusteredNode {
               });
       end.ifPresent(why -> requireHeld(seat, why));
       machines.nextHeights(); // the stopped node's heights would make this machine look ready
-      seat.giveUpTo(successor.get());
+      seat.giveUpTo(Objects.requireNonNull(successor.get()));
       say("this machine has given up the seat");
       change.set(
           Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up")));

@@ -112,6 +112,8 @@ public sealed interface PeerMessage extends WireMessage
   /**
    * Announces the height and hash of the sender's latest committed block, without proof. At height
    * 0, {@code head} is the genesis hash.
+   *
+   * @param clockMillis the sender's wall clock in Unix time, or 0 if it announces none
    */
   record ChainStatus(ChainKind chain, long height, Hash head, long clockMillis) implements OfChain {
     public static final Codec<ChainStatus> CODEC =
@@ -127,11 +129,6 @@ public sealed interface PeerMessage extends WireMessage
     public ChainStatus {
       Bounds.require(height >= 0, "a height", height);
       Bounds.require(clockMillis >= 0, "a time", clockMillis);
-    }
-
-    /** Creates a status without the sender's wall clock ({@code clockMillis}, Unix time). */
-    public ChainStatus(ChainKind chain, long height, Hash head) {
-      this(chain, height, head, 0);
     }
   }
 

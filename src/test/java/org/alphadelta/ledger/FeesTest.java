@@ -89,7 +89,7 @@ class FeesTest {
   }
 
   private TransactionPool pool() {
-    return new TransactionPool(100, chains.alpha.state(), next());
+    return new TransactionPool(100, chains.alpha.state(), next(), (dropped, reason) -> {});
   }
 
   private static Optional<String> refusalInPool(TransactionPool pool, SignedTransaction transfer) {

@@ -196,7 +196,7 @@ class FrameReaderTest {
       byte[] stream =
           joined(
                   Frames.encode(new PeerMessage.Ping(seed)),
-                  Frames.encode(new PeerMessage.ChainStatus(ChainKind.ALPHA, seed, hash())))
+                  Frames.encode(new PeerMessage.ChainStatus(ChainKind.ALPHA, seed, hash(), 0)))
               .toArray();
       for (int n = random.nextInt(4); n >= 0; n--) {
         stream[random.nextInt(stream.length)] = (byte) random.nextInt(256);

@@ -61,7 +61,8 @@ enum MicroPart {
     }
 
     Work poolCheck() {
-      TransactionPool pool = new TransactionPool(TRANSFERS, head.state(), context);
+      TransactionPool pool =
+          new TransactionPool(TRANSFERS, head.state(), context, (dropped, reason) -> {});
       TransactionPool.Source source = new TransactionPool.Source("bench", true);
       return new Work(TRANSFERS, () -> pool.check(all, source));
     }

@@ -93,11 +93,6 @@ public final class TransactionPool {
     this.governance = opening();
   }
 
-  /** Creates an empty mempool that does not report dropped transactions. */
-  public TransactionPool(int most, ChainState state, BlockContext next) {
-    this(most, state, next, (signed, reason) -> {});
-  }
-
   /** Returns the number of pending transactions. */
   public int size() {
     return capacity.taken();

@@ -1,5 +1,6 @@
 package org.alphadelta.store.leveldb;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,11 +8,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
 import org.fusesource.leveldbjni.internal.NativeDB;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Loads LevelDB's native library, once per process. The library must be unpacked into a directory
@@ -24,7 +25,14 @@ public final class NativeLibrary {
   private static final List<Path> PLACES =
       new ArrayList<>(List.of(Path.of(System.getProperty("java.io.tmpdir"))));
 
-  private static @Nullable Boolean loaded;
+  private static final Supplier<Boolean> LOADED =
+      Suppliers.memoize(
+          () ->
+              PLACES.stream()
+                  .flatMap(place -> executableFolderIn(place).stream())
+                  .findFirst()
+                  .map(NativeLibrary::loadFrom)
+                  .orElse(false));
 
   private NativeLibrary() {}
 
@@ -47,15 +55,7 @@ public final class NativeLibrary {
    * has no library for this platform.
    */
   static synchronized boolean load() {
-    if (loaded == null) {
-      loaded =
-          PLACES.stream()
-              .flatMap(place -> executableFolderIn(place).stream())
-              .findFirst()
-              .map(NativeLibrary::loadFrom)
-              .orElse(false);
-    }
-    return loaded;
+    return LOADED.get();
   }
 
   /** Creates a private directory, because other users could replace a file in a shared one. */

@@ -74,7 +74,7 @@ class BlockFetcherTest extends ActorSystemTest {
   private FakePeer peer(String name, PeerClass peerClass, long height) {
     return new FakePeer(life, name, peerClass, event -> fetcher.tell(new BlockFetcher.Event(event)))
         .connects()
-        .says(new ChainStatus(ChainKind.ALPHA, height, chains.alpha.hash()));
+        .says(new ChainStatus(ChainKind.ALPHA, height, chains.alpha.hash(), 0));
   }
 
   private static BlocksResponse answer(CertifiedBlock... blocks) {
@@ -160,7 +160,7 @@ class BlockFetcherTest extends ActorSystemTest {
     FakePeer peer = peer("peer", 0);
     peer.says(new BlocksResponse(ChainKind.ALPHA, List.of(Bytes.utf8("no block"))));
     peer.says(answer(block(1)));
-    peer.says(new ChainStatus(ChainKind.ALPHA, 4, chains.alpha.hash()));
+    peer.says(new ChainStatus(ChainKind.ALPHA, 4, chains.alpha.hash(), 0));
     assertThat(peer.hears(BlocksRequest.class).from()).isEqualTo(1);
   }
 

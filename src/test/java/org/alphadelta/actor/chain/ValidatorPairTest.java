@@ -195,7 +195,7 @@ class ValidatorPairTest {
                 new SignedProposal(proposal, signature, Optional.empty()),
                 Optional.of(Bytes.utf8("no block")))),
         frame(kind, new ConsensusMessage.ValueResponse(2, NOTHING, Bytes.utf8("no block"))),
-        new PeerMessage.ChainStatus(kind, Long.MAX_VALUE, NOTHING),
+        new PeerMessage.ChainStatus(kind, Long.MAX_VALUE, NOTHING, 0),
         new PeerMessage.BlocksRequest(kind, Long.MAX_VALUE, 1),
         new PeerMessage.BlocksResponse(kind, List.of(Bytes.utf8("no block"))));
   }

@@ -380,7 +380,7 @@ class PeerOverSocketsTest {
   private Dialer memberThatSent(int windows) throws IOException {
     Dialer member = node.member(1);
     for (int i = 0; i < windows * ReadGate.WINDOW_MESSAGES; i++) {
-      member.send(new PeerMessage.ChainStatus(ChainKind.ALPHA, i, Sha256.plain(Bytes.EMPTY)));
+      member.send(new PeerMessage.ChainStatus(ChainKind.ALPHA, i, Sha256.plain(Bytes.EMPTY), 0));
     }
     return member;
   }

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerSocketTest {
   private static final String HERE = "127.0.0.1";
   private static final PeerMessage STATUS =
-      new PeerMessage.ChainStatus(ChainKind.ALPHA, 1, Hash.of(new byte[Hash.LENGTH]));
+      new PeerMessage.ChainStatus(ChainKind.ALPHA, 1, Hash.of(new byte[Hash.LENGTH]), 0);
 
   @TempDir private Path home;
   private ListeningNode node;

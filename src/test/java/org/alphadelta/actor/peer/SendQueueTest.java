@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class SendQueueTest {
   private static final Hash HASH = Sha256.plain(Bytes.utf8("x"));
   private static final WireMessage URGENT = new PeerMessage.Ping(7);
-  private static final WireMessage STATUS = new PeerMessage.ChainStatus(ChainKind.ALPHA, 5, HASH);
+  private static final WireMessage STATUS =
+      new PeerMessage.ChainStatus(ChainKind.ALPHA, 5, HASH, 0);
   private static final WireMessage BULK =
       new GenesisMessage.ParametersResponse(new Cid(HASH), Bytes.of(new byte[1 << 20]));
 

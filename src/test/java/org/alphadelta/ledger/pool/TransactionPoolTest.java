@@ -50,7 +50,7 @@ class TransactionPoolTest {
   private TransactionPool pool = pool(MOST);
 
   private TransactionPool pool(int most) {
-    return new TransactionPool(most, chains.alpha.state(), next());
+    return new TransactionPool(most, chains.alpha.state(), next(), (dropped, reason) -> {});
   }
 
   private BlockContext next() {

@@ -211,7 +211,7 @@ final class FloodResources {
     List<PeerMessage> small =
         List.of(
             new PeerMessage.Ping(7),
-            new PeerMessage.ChainStatus(ChainKind.ALPHA, 7, hash),
+            new PeerMessage.ChainStatus(ChainKind.ALPHA, 7, hash, 0),
             new PeerMessage.BlocksRequest(ChainKind.DELTA, 7, 7),
             new GenesisMessage.AttestationsRequest(NetworkId.DEVNET, 0),
             new GenesisMessage.GenesisChunkRequest(pair(), ChainKind.ALPHA, 0),

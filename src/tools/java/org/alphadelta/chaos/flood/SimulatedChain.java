@@ -82,7 +82,7 @@ final class SimulatedChain {
     this.head = ChainHead.genesis(origin);
     this.alpha =
         alphaChain.map(chain -> chain.alpha).orElseGet(() -> new StoredAlphaView(origin, store));
-    this.pool = new TransactionPool(POOL_SIZE, head.state(), next());
+    this.pool = new TransactionPool(POOL_SIZE, head.state(), next(), (dropped, reason) -> {});
   }
 
   long nextHeight() {

@@ -317,7 +317,7 @@ final class ByzantineBehavior {
           world.broadcast(
               index,
               new PeerMessage.ChainStatus(
-                  world.kind, Long.MAX_VALUE - random.nextInt(9), SimValue.GENESIS));
+                  world.kind, Long.MAX_VALUE - random.nextInt(9), SimValue.GENESIS, 0));
     }
   }
 }

@@ -104,7 +104,7 @@ final class ByzantineNode implements SimPeer {
   }
 
   private PeerMessage status() {
-    return new PeerMessage.ChainStatus(world.kind, head().height(), head().hash());
+    return new PeerMessage.ChainStatus(world.kind, head().height(), head().hash(), 0);
   }
 
   private void send(int peer, PeerMessage message) {

@@ -81,7 +81,7 @@ final class HonestSync {
   }
 
   private PeerMessage status() {
-    return new PeerMessage.ChainStatus(world.kind, head().height(), head().hash());
+    return new PeerMessage.ChainStatus(world.kind, head().height(), head().hash(), 0);
   }
 
   void receive(int from, PeerMessage message) {
