@@ -9,12 +9,15 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.Provider;
@@ -112,7 +115,12 @@ class ProvidersTest {
         "no provider is registered",
         noClasses()
             .should()
-            .dependOnClassesThat(assignableTo(Security.class).or(assignableTo(Provider.class)))
+            .dependOnClassesThat(assignableTo(Provider.class))
+            .orShould(
+                ArchConditions.accessTargetWhere(
+                    DescribedPredicate.describe(
+                        "the class Security is used for more than turning off the DNS cache",
+                        ProvidersTest::usesSecurity)))
             .because("a registered provider would change what the JDK's TLS and hashes use"));
     rules.put(
         "no digest and no provider of BouncyCastle",
@@ -147,5 +155,11 @@ class ProvidersTest {
         Signature.getInstance("Ed25519"), new SHA256Digest(), MessageDigest.getInstance("SHA-256"),
       };
     }
+  }
+
+  private static boolean usesSecurity(JavaAccess<?> access) {
+    return access.getTargetOwner().isEquivalentTo(Security.class)
+        && !(access.getName().equals("setProperty")
+            && access.getOrigin().getName().equals("disableNameCache"));
   }
 }
