@@ -68,6 +68,23 @@ public class ArchitectureTest {
         .isEmpty();
   }
 
+  /** An unnamed logger may get the name of an Akka class, whose INFO lines are not shown. */
+  @ArchTest
+  static void actorsNameTheirLoggers(JavaClasses classes) {
+    assertThat(classes.stream().filter(type -> callsAkka(type, "log"))).isEmpty();
+    assertThat(classes.stream().filter(type -> type.isAssignableTo("akka.actor.typed.Behavior")))
+        .filteredOn(type -> callsAkka(type, "getLog") && !callsAkka(type, "setLoggerName"))
+        .isEmpty();
+  }
+
+  private static boolean callsAkka(JavaClass type, String method) {
+    return type.getMethodCallsFromSelf().stream()
+        .anyMatch(
+            call ->
+                call.getName().equals(method)
+                    && call.getTargetOwner().getPackageName().startsWith("akka.actor.typed"));
+  }
+
   @ArchTest
   static final ArchRule packagesFormNoCycle =
       slices().matching("org.alphadelta.(**)").should().beFreeOfCycles();

@@ -120,7 +120,7 @@ final class ClusteredNode {
             context);
     this.database = new Database(ClusterSettings.of(config));
     MembershipSettings finding = ClusterSettings.membership(config.settings());
-    PortCheck.requireFree(config);
+    PortCheck.requireFree(config, context.shell()::say);
     KeyPair clusterKey = ClusterKey.read(config);
     MachinePoller.Identity identity =
         new MachinePoller.Identity(

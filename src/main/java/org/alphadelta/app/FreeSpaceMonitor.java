@@ -7,12 +7,16 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Polls the free disk space while a node runs. It logs a warning when space is low, and stops the
  * node before the disk is full.
  */
 final class FreeSpaceMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(FreeSpaceMonitor.class);
+
   /**
    * How often the free disk space is checked. The interval is short, because another process can
    * fill the disk quickly.
@@ -39,10 +43,7 @@ final class FreeSpaceMonitor {
             () -> {
               Optional<String> warning = freeSpace.warning();
               if (low.getAndSet(warning.isPresent()) != warning.isPresent()) {
-                system
-                    .log()
-                    .warn(
-                        warning.orElse("The disk of " + folder + " has enough free space again."));
+                LOG.warn(warning.orElse("The disk of " + folder + " has enough free space again."));
               }
               freeSpace.shortage().ifPresent(stop);
             },

@@ -3,11 +3,9 @@ package org.alphadelta.app;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.cluster.ClusterSettings;
@@ -27,9 +25,6 @@ import org.alphadelta.store.signing.SigningFolder;
  * manager starts the node again. A file with wrong content remains a mistake or damage.
  */
 final class LateFiles {
-  private static final Duration LOCK_PATIENCE = Duration.ofSeconds(10);
-  private static final Duration LOCK_POLL = Duration.ofMillis(100);
-
   private LateFiles() {}
 
   /** Fails if the home or its configuration is absent, or if a link in the home leads nowhere. */
@@ -117,17 +112,8 @@ final class LateFiles {
 
   /** Gives a previous process that still holds the home's lock some time to exit. */
   static void awaitUnlocked(HomeLayout home, Consumer<String> say) {
-    if (HomeLock.heldBy(home).isEmpty()) {
-      return;
-    }
-    say.accept(
-        "note: another process uses this home. Waiting up to "
-            + LOCK_PATIENCE.toSeconds()
-            + " s for it to exit.");
-    long polls = LOCK_PATIENCE.dividedBy(LOCK_POLL);
-    for (long poll = 0; poll < polls && HomeLock.heldBy(home).isPresent(); poll++) {
-      LockSupport.parkNanos(LOCK_POLL.toNanos());
-    }
+    new StartupWait(say)
+        .until(() -> HomeLock.heldBy(home).isEmpty(), "another process uses this home");
   }
 
   private static OperatorError unmounted(Path folder) {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigKeys;
@@ -17,23 +19,41 @@ import org.alphadelta.core.OperatorError;
  */
 final class PortCheck {
   private static final String LOOPBACK = "127.0.0.1";
+  private static final int ANY_PORT = 0;
 
   private PortCheck() {}
 
-  /** Throws an error that names the configuration key of the first port that cannot be bound. */
-  static void requireFree(NodeConfig config) {
-    require(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port());
-    require(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port());
-    require(ConfigKeys.ADMIN_PORT, LOOPBACK, config.adminPort());
+  /**
+   * Throws an error that names the configuration key of the first port that cannot be bound. At
+   * boot, an address may appear or a name may resolve a moment late, so it waits for those first.
+   */
+  static void requireFree(NodeConfig config, Consumer<String> say) {
+    StartupWait wait = new StartupWait(say);
+    require(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port(), wait);
+    require(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port(), wait);
+    require(ConfigKeys.ADMIN_PORT, LOOPBACK, config.adminPort(), wait);
     if (config.clustered()) {
       String host = config.settings().get(ClusterKeys.HOST);
-      require(ClusterKeys.PORT, host, config.clusterPort());
+      require(ClusterKeys.PORT, host, config.clusterPort(), wait);
       require(
-          ClusterKeys.MANAGEMENT_PORT, host, config.settings().get(ClusterKeys.MANAGEMENT_PORT));
+          ClusterKeys.MANAGEMENT_PORT,
+          host,
+          config.settings().get(ClusterKeys.MANAGEMENT_PORT),
+          wait);
     }
   }
 
-  private static void require(Setting<Integer> key, String host, int port) {
+  static void require(Setting<Integer> key, String host, int port, StartupWait wait) {
+    wait.until(
+        () -> tryBind(host, ANY_PORT).isEmpty(), host + " is not an address of this machine");
+    Optional<BindFailure> failure = tryBind(host, port);
+    if (failure.isPresent()) {
+      throw new OperatorError(
+          failure.get().exitCode(), key.key() + ": " + failure.get().getMessage());
+    }
+  }
+
+  private static Optional<BindFailure> tryBind(String host, int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true); // connections of the previous process may still linger
       InetSocketAddress address = new InetSocketAddress(host, port);
@@ -41,9 +61,9 @@ final class PortCheck {
         throw new UnknownHostException("unknown host");
       }
       socket.bind(address);
+      return Optional.empty();
     } catch (IOException e) {
-      BindFailure failure = new BindFailure(host, port, e);
-      throw new OperatorError(failure.exitCode(), key.key() + ": " + failure.getMessage());
+      return Optional.of(new BindFailure(host, port, e));
     }
   }
 }

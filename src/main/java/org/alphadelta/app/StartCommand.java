@@ -119,7 +119,7 @@ final class StartCommand extends AdnCommand {
       HomeFiles.requireBuildRuns(
           handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)),
           context.build());
-      PortCheck.requireFree(config);
+      PortCheck.requireFree(config, shell()::say);
       KeyPair nodeKey = HomeFiles.nodeKey(config);
       Optional<KeyPair> validator =
           config.role() == NodeRole.VALIDATOR
@@ -226,7 +226,7 @@ final class StartCommand extends AdnCommand {
       Optional<GenesisPairId> served = takeover.archived();
       served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context.build()));
       List<String> recovered = check(layout);
-      PortCheck.requireFree(config);
+      PortCheck.requireFree(config, shell()::say);
       Pins proven = served.map(pair -> takeover.pins(pinned, pair)).orElse(pinned);
       Optional<GenesisPairId> earlier =
           takeover

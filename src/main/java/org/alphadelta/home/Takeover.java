@@ -14,6 +14,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -283,6 +284,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     cache(home).write(new CachedGenesis(now, List.of()));
     new ChainPointer(disk, home).pointAt(now.id());
     for (GenesisPair pair : earlier) {
+      // An ended chain includes no more transactions, so its mempool is not worth archiving.
+      for (ChainKind kind : ChainKind.values()) {
+        new FileTree(disk, home.mempool(pair.id().chain(kind))).delete();
+      }
       new FileTree(disk, home.pair(pair.id())).moveTo(archive.pair(pair.id()));
     }
   }

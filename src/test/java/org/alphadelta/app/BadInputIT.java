@@ -201,6 +201,7 @@ class BadInputIT {
         home.toString());
   }
 
+  @Tag("full")
   @ParameterizedTest
   @CsvSource({"adn.p2p.host", "adn.rest.host"})
   void anAddressThatHasNotAppearedYetAllowsARestart(String key) throws IOException {

@@ -209,6 +209,7 @@ class HandoverIT {
     takeOver(counted.disk, whole);
     Map<String, Hash> expected = content(whole);
     assertThat(counted.changes()).isGreaterThan(20);
+    assertThat(whole.resolve("mempool")).as("transactions of the ended chains").isEmptyDirectory();
 
     for (int last = 0; last < counted.changes(); last++) {
       Path home = copy("ends-" + last);

@@ -76,6 +76,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       SwapWork work,
       Journaling journaling) {
     super(start(), journaling);
+    context.setLoggerName(ChainSwap.class);
     this.context = context;
     this.timers = timers;
     this.node = node;

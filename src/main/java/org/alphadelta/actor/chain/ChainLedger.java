@@ -161,6 +161,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       StoredChain chain,
       ActorRef<Notification> pair) {
     super(context);
+    context.setLoggerName(ChainLedger.class);
     this.verifier = environment.node().verifier();
     this.clock = environment.clock();
     this.genesis = chain.genesis();

@@ -154,6 +154,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       Blocks blocks,
       ActorRef<Notification> pair) {
     super(context);
+    context.setLoggerName(Consensus.class);
     this.kind = engine.chain().kind();
     this.engine = engine;
     this.blocks = blocks;

@@ -100,7 +100,10 @@ public final class EvidenceKeeper
       SignatureVerifier verifier,
       Journaling journaling) {
     return Behaviors.setup(
-        context -> new EvidenceKeeper(context.getLog(), kind, node, verifier, journaling));
+        context -> {
+          context.setLoggerName(EvidenceKeeper.class);
+          return new EvidenceKeeper(context.getLog(), kind, node, verifier, journaling);
+        });
   }
 
   private EvidenceKeeper(

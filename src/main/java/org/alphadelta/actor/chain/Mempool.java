@@ -220,6 +220,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       ChainEnvironment environment,
       Duration emptyBlockInterval) {
     super(context);
+    context.setLoggerName(Mempool.class);
     this.environment = environment;
     this.self = environment.node().validator();
     this.clock = environment.monotonic();

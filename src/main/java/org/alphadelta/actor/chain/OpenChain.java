@@ -41,6 +41,7 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Destination;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A running chain: its block store and its actors. */
 record OpenChain(
@@ -176,7 +177,7 @@ record OpenChain(
     }
 
     private void pruneBacklog(LevelBlockStore store, ChainId chain) {
-      Logger log = parent.getSystem().log();
+      Logger log = LoggerFactory.getLogger(OpenChain.class);
       store.pruneBacklog(
           () -> log.info("{} has deleted its old blocks and freed their disk space", chain),
           failure -> log.warn("{} stopped deleting old blocks: {}", chain, failure.getMessage()));

@@ -87,6 +87,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private SnapshotWriter(
       ActorContext<Command> context, GenesisPairId pair, ChainEnvironment environment) {
     super(context);
+    context.setLoggerName(SnapshotWriter.class);
     this.pair = pair;
     this.every = environment.settings().retention().snapshots();
     this.prunes = environment.settings().retention().blocks() > 0;

@@ -87,6 +87,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
 
   private GenesisServer(ActorContext<Command> context, NodeEnvironment environment) {
     super(context);
+    context.setLoggerName(GenesisServer.class);
     this.parameters = new ParameterStore(environment.disk(), environment.home());
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
     this.state = snapshots.trees();

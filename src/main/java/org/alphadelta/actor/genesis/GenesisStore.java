@@ -192,6 +192,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       ActorRef<Peers.Command> peers,
       ActorRef<Notification> node) {
     super(context);
+    context.setLoggerName(GenesisStore.class);
     this.peers = peers;
     this.node = node;
     this.checks = environment.checks();

@@ -149,6 +149,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private StateFetcher(
       ActorContext<Command> context, TimerScheduler<Command> timers, NodeEnvironment environment) {
     super(context);
+    context.setLoggerName(StateFetcher.class);
     this.timers = timers;
     this.environment = environment;
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());

@@ -143,6 +143,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       Journaling journaling,
       Links links) {
     super(context, journaling);
+    context.setLoggerName(Governor.class);
     this.timers = timers;
     this.selfRef = context.getSelf();
     this.links = links;

@@ -149,6 +149,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private Node(ActorContext<Command> context, NodeSetup setup) {
     super(context);
+    context.setLoggerName(Node.class);
     this.setup = setup;
 
     // Without this watch, the actors would wait 30 s for a journal that could not be opened.

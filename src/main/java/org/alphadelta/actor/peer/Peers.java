@@ -176,6 +176,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       PeerSettings settings,
       NodeEnvironment environment) {
     super(context);
+    context.setLoggerName(Peers.class);
     this.settings = settings;
     this.served = new ServedPairs(environment.pins().network());
     this.book = new AddressBook(settings, environment, served, now());

@@ -1,5 +1,6 @@
 package org.alphadelta.cli.root;
 
+import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -139,6 +140,8 @@ public final class Commands {
     for (Class<Long> type : List.of(Long.class, long.class)) {
       root.registerConverter(type, text -> read(text, Digits::toLong, "a whole number"));
     }
+    root.registerConverter(
+        URI.class, text -> read(text, URI::create, "a URL such as http://127.0.0.1:4180"));
     root.registerConverter(Path.class, Commands::path);
   }
 

@@ -105,9 +105,14 @@ public record HomeLayout(Path home, Path records) {
         .resolve("consensus.log");
   }
 
+  /** Returns the directory of the mempool files. */
+  public Path mempools() {
+    return home.resolve("mempool");
+  }
+
   /** Returns the log of the transactions that clients submitted to this node for one chain. */
   public Path mempool(ChainId chain) {
-    return home.resolve("mempool").resolve(chain.genesis().hex() + ".transactions");
+    return mempools().resolve(chain.genesis().hex() + ".transactions");
   }
 
   /** Returns the file that holds the Alpha and Delta genesis blocks of a chain pair. */

@@ -51,7 +51,12 @@ public final class Volumes {
       }
     }
     folders.addAll(
-        List.of(home.parameters(), home.state(), home.genesisChunks(), home.quarantine()));
+        List.of(
+            home.mempools(),
+            home.parameters(),
+            home.state(),
+            home.genesisChunks(),
+            home.quarantine()));
     for (HomeLayout own : List.of(new HomeLayout(home.home()), home.follower())) {
       folders.addAll(
           List.of(
@@ -73,14 +78,14 @@ public final class Volumes {
   }
 
   /**
-   * Fails with exit code 1 if a folder of the home is a link to nothing. Its volume may be mounted
+   * Fails with exit code 13 if a folder of the home is a link to nothing. Its volume may be mounted
    * later, so the folder must not be taken for an empty one.
    */
   public static void requireLinksResolve(HomeLayout home) {
     for (Path folder : dataFolders(home)) {
       if (Files.isSymbolicLink(folder) && !Files.exists(folder)) {
         throw new OperatorError(
-            ExitCode.FAILURE,
+            ExitCode.NOT_READY,
             lenientFormat(
                 "%s is a link to a directory that does not exist. Mount its volume, or create the"
                     + " directory.",

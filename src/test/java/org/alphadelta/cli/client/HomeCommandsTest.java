@@ -233,6 +233,7 @@ class HomeCommandsTest {
     cli.type("status --node http://127.0.0.1:1 --home %s", home())
         .isRefused(2, "--node and --home");
     cli.run("status", "--node", "nonsense").isRefused(2, "'nonsense'");
+    cli.run("status", "--node", "127.0.0.1:1").isRefused(2, "http://");
   }
 
   @Test

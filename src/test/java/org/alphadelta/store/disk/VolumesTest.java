@@ -125,11 +125,12 @@ class VolumesTest {
     HomeLayout home = new HomeLayout(volumes.mount(directory.resolve("home"), "size=2g"));
     volumes.mount(home.home().resolve("keys"), "size=1m");
     Path blocks = volumes.mount(home.blocks("pair", ChainKind.DELTA), "size=1m");
+    Path mempool = volumes.mount(home.home().resolve("mempool"), "size=2g");
     Path other = volumes.mount(directory.resolve("other"), "size=100m");
     TestVolumes.link(home.journal(), other.resolve("journal"));
     FreeSpaceCheck check = FreeSpaceCheck.of(home, 1024);
 
-    assertThat(check.folders()).containsExactly(home.home(), blocks, home.journal());
+    assertThat(check.folders()).containsExactly(home.home(), blocks, mempool, home.journal());
     assertThat(check.freeBytes()).isLessThanOrEqualTo(1 << 20);
     assertThat(check.warning().orElseThrow()).contains(blocks + " ", home.journal() + " ");
     assertThat(check.shortage().orElseThrow()).contains(blocks + " ").doesNotContain("journal");
@@ -142,6 +143,7 @@ class VolumesTest {
 
     assertThatThrownBy(() -> HomeLock.require(home).close())
         .isInstanceOfSatisfying(
-            OperatorError.class, error -> assertThat(error.exitCode()).isEqualTo(ExitCode.FAILURE));
+            OperatorError.class,
+            error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NOT_READY));
   }
 }
