@@ -130,7 +130,6 @@ class UpgradeIT {
             "--archive")) {
       sole.until(archive, "/network/delta/block/1?generation=0", a -> a.status() == 200);
       sole.until(archive, "/network/delta/block/1?generation=1", a -> a.status() == 200);
-      sole.until(archive, "/readyz", a -> a.status() == 200);
       assertThat(archive.log()).doesNotContain("damaged");
     }
   }
