@@ -494,10 +494,11 @@ class ClusterCommandsIT extends OnPostgres {
     return later;
   }
 
-  /** Returns the exit code of a start. An unguarded node gets no further than its node key. */
-  private static int startAlone(Path home) throws IOException {
+  /** Starts the node. An unguarded node gets no further than its node key. */
+  private static void refusesToStartAlone(Path home) throws IOException {
     Files.writeString(home.resolve("keys/node.key"), "unreadable");
-    return at(home, "start").exitCode();
+    Outcome start = at(home, "start");
+    assertThat(start.exitCode()).as(start.err()).isEqualTo(ExitCode.SAFETY_STOP);
   }
 
   @Test
@@ -515,7 +516,7 @@ class ClusterCommandsIT extends OnPostgres {
         .as("no attestation and no new signing state")
         .doesNotExist();
     Files.move(directory.resolve("never copied"), later.resolve("signing"));
-    assertThat(startAlone(later)).isEqualTo(ExitCode.SAFETY_STOP);
+    refusesToStartAlone(later);
   }
 
   @Test
@@ -523,7 +524,7 @@ class ClusterCommandsIT extends OnPostgres {
     Path later = initWithASecondHome();
     Files.delete(later.resolve("keys/cluster.key"));
     isUsageError(init(later, "m2"), "cluster.key is missing");
-    assertThat(startAlone(later)).isEqualTo(ExitCode.SAFETY_STOP);
+    refusesToStartAlone(later);
   }
 
   @Test

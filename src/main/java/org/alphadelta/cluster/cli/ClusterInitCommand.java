@@ -139,7 +139,7 @@ final class ClusterInitCommand extends ContextCommand {
     try (HomeLock lock = HomeFiles.lock(existing)) {
       Optional<Bytes> certificate = readAuthority();
       Path kept = ClusterSettings.authority(existing);
-      ClusterSettings.membership(config.settings());
+      checkMembership(config);
       Database database = new Database(ClusterSettings.of(config, authority.orElse(kept)));
       first = isFirst(database, validator);
       migration = new Migration(existing, database, validator);
@@ -216,5 +216,14 @@ final class ClusterInitCommand extends ContextCommand {
                     + ". Give the path of a CA certificate in PEM format.");
           }
         });
+  }
+
+  /** A starting node retries a name that does not resolve. Here, it is a mistyped option. */
+  private static void checkMembership(NodeConfig config) {
+    try {
+      ClusterSettings.membership(config.settings());
+    } catch (OperatorError wrong) {
+      throw new OperatorError(ExitCode.USAGE, wrong.lines());
+    }
   }
 }
