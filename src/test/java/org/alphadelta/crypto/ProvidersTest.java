@@ -108,6 +108,9 @@ class ProvidersTest {
     rules.put(
         "no signature of the JDK",
         noClasses()
+            .that()
+            .doNotHaveSimpleName(
+                "PemTls") // checks that the operator's TLS key fits its certificate
             .should()
             .dependOnClassesThat(assignableTo(Signature.class))
             .because("the JDK verifies only inside TLS, and verifiers differ on edge cases"));

@@ -304,8 +304,8 @@ class LevelFilesTest {
       byte[] newest = {(byte) ahead};
       try (DB db = engine.open(directory)) {
         db.put(key("key 0"), newest);
-        assertThat(LevelFiles.look(directory)).as(ahead + " ahead").isEqualTo(SOUND);
       }
+      assertThat(LevelFiles.look(directory)).as(ahead + " ahead").isEqualTo(SOUND);
       try (DB db = engine.open(directory)) {
         assertThat(db.get(key("key 0"))).as(ahead + " ahead").isEqualTo(newest);
       }
