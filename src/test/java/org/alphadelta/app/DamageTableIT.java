@@ -1,6 +1,7 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelFiles;
 import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Tag;
@@ -197,11 +199,16 @@ class DamageTableIT {
   void damageInTheDataOfATableEndsTheRunningNode() throws IOException {
     try (SoleValidator sole = SoleValidator.used(directory)) {
       Path table = Kind.BLOCKS_TABLE.in(sole.home()).orElseThrow();
-      Damage.ONE_BIT.to(table, 100, table); // in the first block, which a start has no use for
+      Damage.ONE_BIT.to(table, 100, table);
+      assertThat(LevelFiles.checkBeforeOpening(table.getParent()).damages()).isEmpty();
+      assertThatThrownBy(
+              () -> StartCheck.runInBackground(new FileDisk(), new HomeLayout(sole.home())))
+          .hasMessageStartingWith(table + " at byte 100: ");
+
+      // Either the background check or a read of the chain finds the damage first.
       Adn.Outcome outcome = Adn.process("start", "--home", sole.home().toString());
       assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
-      assertThat(outcome.err()).as("it had opened its ports").contains("rest http");
-      assertThat(outcome.err()).contains("safety stop: " + table + " at byte 100: ");
+      assertThat(outcome.err()).contains("safety stop: ", table.getParent().toString());
     }
   }
 
