@@ -43,7 +43,7 @@ class DamagedBlocksIT {
           "\nadn.journal.native = " + nativeEngine + "\n",
           StandardOpenOption.APPEND);
       Adn.RunningNode node = sole.start();
-      assertThat(sole.get("/network/alpha/block/4").status()).isEqualTo(200);
+      sole.until("/network/alpha/block/4", answer -> answer.status() == 200);
       SoleValidator.Answer refused = sole.get("/network/alpha/block/5");
 
       assertThat(refused.status()).isEqualTo(500);
