@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.genesis.HeapShortage;
 
 /**
@@ -37,6 +38,12 @@ public final class ConfigKeys {
           ValueFormat.fileName(),
           "File whose first line is the passphrase of the key files. A relative path is "
               + "resolved against the home directory.");
+  public static final Setting<ValidatorNames> VALIDATOR_NAMES =
+      Setting.of(
+          "adn.validators.names",
+          "[]",
+          ValueFormat.validatorNames(),
+          "Your names for validators, such as [\"alice=axtest1...\"]. Text for people shows them in place of addresses. Peers never see them.");
   public static final Setting<String> P2P_HOST =
       Setting.of(
           "adn.p2p.host",
@@ -217,6 +224,7 @@ public final class ConfigKeys {
           NETWORK,
           ROLE,
           PASSPHRASE_FILE,
+          VALIDATOR_NAMES,
           P2P_HOST,
           P2P_PORT,
           P2P_ADVERTISED_HOST,

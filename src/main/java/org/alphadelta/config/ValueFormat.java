@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -93,6 +94,13 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
   public static <T> ValueFormat<List<T>> list(
       String elements, Function<String, Optional<T>> parser) {
     return new ValueFormat<>("a list of " + elements, raw -> elements(raw, parser));
+  }
+
+  /** Accepts a list of {@code name=address}. */
+  public static ValueFormat<ValidatorNames> validatorNames() {
+    return new ValueFormat<>(
+        "a list of name=address with no name or address twice; a name is a letter and up to 31 letters, digits, '.', '_' and '-'",
+        raw -> ValueFormat.<String>elements(raw, Optional::of).flatMap(ValidatorNames::parse));
   }
 
   public static ValueFormat<List<PeerAddress>> peers() {

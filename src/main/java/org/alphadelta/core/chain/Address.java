@@ -1,5 +1,7 @@
 package org.alphadelta.core.chain;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bech32m;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -40,6 +42,22 @@ public record Address(NetworkId network, PublicKey key) {
                     new IllegalArgumentException(
                         "found '" + text + "', expected an address of a 32-byte key"));
     return new Address(network, new PublicKey(key));
+  }
+
+  /** Parses an address whose prefix names its network. Returns empty if the text is malformed. */
+  public static Optional<Address> ofAnyNetwork(String text) {
+    Optional<Bech32m.Decoded> decoded = Bech32m.decode(text);
+    Optional<PublicKey> key =
+        decoded
+            .flatMap(Bech32m.Decoded::toBytes)
+            .filter(bytes -> bytes.length() == PublicKey.LENGTH)
+            .map(PublicKey::new);
+    return Stream.of(NetworkId.values())
+        .filter(
+            network ->
+                key.isPresent() && network.addressPrefix().equals(decoded.orElseThrow().prefix()))
+        .findFirst()
+        .map(network -> new Address(network, key.orElseThrow()));
   }
 
   @Override

@@ -1,0 +1,56 @@
+package org.alphadelta.core.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.PublicKey;
+import org.junit.jupiter.api.Test;
+
+class ValidatorNamesTest {
+  private static final Address ONE = address(1);
+  private static final Address TWO = address(2);
+  private static final Address THREE = address(3);
+
+  private final ValidatorNames names =
+      ValidatorNames.parse(List.of("alice=" + ONE, "bob = " + TWO)).orElseThrow();
+
+  @Test
+  void showsNamesAndMarksTheOwnValidator() {
+    String text = ONE + ", " + TWO + " and " + THREE + ".";
+
+    assertThat(names.withOwn(Optional.of(TWO.key())).in(text))
+        .isEqualTo("alice, bob (this node) and " + THREE + ".");
+  }
+
+  @Test
+  void marksAnUnnamedOwnValidatorOnce() {
+    ValidatorNames mine = names.withOwn(Optional.of(THREE.key()));
+
+    assertThat(mine.in(mine.in(THREE.toString()))).isEqualTo(THREE + " (this node)");
+  }
+
+  @Test
+  void aNameHoldsAfterAnUpgradeToAnotherNetwork() {
+    assertThat(names.of(new Address(NetworkId.MAINNET, ONE.key()))).isEqualTo("alice");
+  }
+
+  @Test
+  void refusesEntriesThatCouldMislead() {
+    assertThat(
+            List.of(
+                List.of("alice=" + ONE, "alice=" + TWO),
+                List.of("alice=" + ONE, "bob=" + ONE),
+                List.of("alice (this node)=" + ONE),
+                List.of(TWO + "=" + ONE),
+                List.of("alice=" + ONE + "q"),
+                List.of(ONE.toString())))
+        .allSatisfy(entries -> assertThat(ValidatorNames.parse(entries)).isEmpty());
+  }
+
+  private static Address address(int number) {
+    byte[] key = new byte[PublicKey.LENGTH];
+    key[0] = (byte) number;
+    return new Address(NetworkId.TESTNET, PublicKey.of(key));
+  }
+}
