@@ -719,6 +719,9 @@ node.sign-state-raised.1 chain:ChainId key:key height:u64
 node.sign-state-ended.1 chain:ChainId key:key last_height:u64
 node.seat-taken.1 machine:text epoch:u64 reason:text
 node.seat-lost.1 machine:text epoch:u64 reason:text
+node.condition-started.1 code:text subject:text since_millis:u64 sentence:text validators:key* height:u64? skipped:u32
+node.condition-changed.1 code:text subject:text sentence:text validators:key*
+node.condition-ended.1 code:text subject:text lasted_millis:u64?
 
 Obstacle kind:1-10 subject:text found:text expected:text
 succession.preflighted.1 proposal:hash source:GenesisPairId target:GenesisPairId activation_height:u64

@@ -16,6 +16,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Numbered;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.core.condition.Severity;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.Correlation;
@@ -39,7 +41,37 @@ class LabelsTest {
     assertThat(labels(GenesisSource.values())).containsExactly("import", "cache", "peers");
     assertThat(labels(Activity.values()))
         .containsExactly(
-            "agreeing", "below-watermark", "syncing", "closing", "stopped", "archived");
+            "agreeing",
+            "below-watermark",
+            "following",
+            "syncing",
+            "stalled",
+            "closing",
+            "stopped",
+            "archived");
+    assertThat(labels(Severity.values())).containsExactly("critical", "warning", "info");
+    assertThat(labels(ConditionCode.values()))
+        .containsExactly(
+            "database-trouble",
+            "other-network",
+            "other-governors",
+            "swap-blocked",
+            "not-signing",
+            "chain-stalled",
+            "evidence-found",
+            "disk-low",
+            "heap-low",
+            "file-descriptors-low",
+            "clock-wrong",
+            "too-few-peers",
+            "no-committee-peers",
+            "genesis-missing",
+            "node-behind",
+            "preflight-failed",
+            "genesis-differs",
+            "vote-needed",
+            "upgrade-scheduled",
+            "proposal-open");
     assertThat(labels(NodePhase.values()))
         .containsExactly(
             "unknown", "fetching", "verified", "running", "switching", "blocked", "handed-over");

@@ -3,6 +3,12 @@ package org.alphadelta.journal;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
+import org.alphadelta.core.Durations;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.journal.NodeEvent.ConditionChanged;
+import org.alphadelta.journal.NodeEvent.ConditionEnded;
+import org.alphadelta.journal.NodeEvent.ConditionStarted;
 import org.alphadelta.journal.NodeEvent.JournalBegan;
 import org.alphadelta.journal.NodeEvent.NodeStarted;
 import org.alphadelta.journal.NodeEvent.NodeStopped;
@@ -86,9 +92,44 @@ final class NodeCodecs {
               e ->
                   lenientFormat(
                       "Machine %s lost the seat of epoch %s: %s.",
-                      e.machine(), e.epoch(), e.reason())));
+                      e.machine(), e.epoch(), e.reason())),
+          new EventCodec<>(
+              "node.condition-started.1",
+              ConditionStarted.class,
+              ConditionStarted.CODEC,
+              (e, names) ->
+                  describe(e, e.sentence(), e.validators(), names)
+                      + (e.skipped() == 0
+                          ? ""
+                          : " Before it, " + e.skipped() + " more were not journaled.")),
+          new EventCodec<>(
+              "node.condition-changed.1",
+              ConditionChanged.class,
+              ConditionChanged.CODEC,
+              (e, names) -> describe(e, e.sentence(), e.validators(), names)),
+          new EventCodec<>(
+              "node.condition-ended.1",
+              ConditionEnded.class,
+              ConditionEnded.CODEC,
+              e ->
+                  e.key()
+                      + e.lastedMillis()
+                          .map(millis -> " ended after " + Durations.text(millis) + ".")
+                          .orElse(" still lasted when the previous run ended.")));
 
   private NodeCodecs() {}
+
+  /** A condition's sentence names only the first validators, so this adds a longer list. */
+  private static String describe(
+      NodeEvent.OfCondition event, String sentence, List<PublicKey> validators, Names names) {
+    String text = event.code() + ": " + sentence + ".";
+    return validators.size() <= Condition.MAX_NAMED
+        ? text
+        : text
+            + " All validators: "
+            + String.join(", ", validators.stream().map(names::of).toList())
+            + ".";
+  }
 
   private static String describe(LinkChain position) {
     return position.stream() + " " + position.sequence() + " " + position.link().brief();

@@ -1,19 +1,22 @@
 package org.alphadelta.journal;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The events of the journal stream {@code node}. They record when the process starts and stops, and
- * when a key gains or loses permission to sign on a chain. For a validator that runs on several
- * machines, they also record which machine signs. Individual signatures are not recorded.
+ * The events of the journal stream {@code node}. They record when the process starts and stops,
+ * which conditions it has, and when a key gains or loses permission to sign on a chain. For a
+ * validator that runs on several machines, they also record which machine signs. Individual
+ * signatures are not recorded.
  */
 public sealed interface NodeEvent extends Canonical {
   /**
@@ -176,6 +179,108 @@ public sealed interface NodeEvent extends Canonical {
             SignStateEnded::new);
   }
 
+  /**
+   * An event about a condition. {@code code} is a label of docs/conditions.md. It is stored as
+   * text, so that a journal with codes of a later version stays readable.
+   */
+  sealed interface OfCondition extends NodeEvent {
+    String code();
+
+    String subject();
+
+    /** Returns the code and the subject, which together identify a condition. */
+    default String key() {
+      return code() + " (" + subject() + ")";
+    }
+  }
+
+  /**
+   * A condition has started.
+   *
+   * @param sinceMillis when its cause began, in milliseconds since 1970
+   * @param validators the validators that it is about, such as the missing ones
+   * @param height the chain's height, for a condition of a chain
+   * @param skipped how many conditions of this code came and went too quickly to be journaled
+   */
+  record ConditionStarted(
+      String code,
+      String subject,
+      long sinceMillis,
+      String sentence,
+      List<PublicKey> validators,
+      Optional<Long> height,
+      int skipped)
+      implements OfCondition {
+    public static final Codec<ConditionStarted> CODEC =
+        Codec.of(
+            "condition started",
+            MAX_BYTES,
+            Field.of(1, "code", FieldType.TEXT, ConditionStarted::code),
+            Field.of(2, "subject", FieldType.TEXT, ConditionStarted::subject),
+            Field.of(3, "since_millis", FieldType.UINT64, ConditionStarted::sinceMillis),
+            Field.of(4, "sentence", FieldType.TEXT, ConditionStarted::sentence),
+            Field.list(
+                5,
+                "validators",
+                Committee.MAX_MEMBERS,
+                FieldType.PUBLIC_KEY,
+                ConditionStarted::validators),
+            Field.optional(6, "height", FieldType.UINT64, ConditionStarted::height),
+            Field.of(7, "skipped", FieldType.UINT32, ConditionStarted::skipped),
+            ConditionStarted::new);
+
+    public ConditionStarted {
+      subject = cut(subject);
+      sentence = cut(sentence);
+      validators = validators.stream().limit(Committee.MAX_MEMBERS).toList();
+    }
+  }
+
+  /** A condition now names a validator that it did not name before. */
+  record ConditionChanged(String code, String subject, String sentence, List<PublicKey> validators)
+      implements OfCondition {
+    public static final Codec<ConditionChanged> CODEC =
+        Codec.of(
+            "condition changed",
+            MAX_BYTES,
+            Field.of(1, "code", FieldType.TEXT, ConditionChanged::code),
+            Field.of(2, "subject", FieldType.TEXT, ConditionChanged::subject),
+            Field.of(3, "sentence", FieldType.TEXT, ConditionChanged::sentence),
+            Field.list(
+                4,
+                "validators",
+                Committee.MAX_MEMBERS,
+                FieldType.PUBLIC_KEY,
+                ConditionChanged::validators),
+            ConditionChanged::new);
+
+    public ConditionChanged {
+      subject = cut(subject);
+      sentence = cut(sentence);
+      validators = validators.stream().limit(Committee.MAX_MEMBERS).toList();
+    }
+  }
+
+  /**
+   * A condition has ended. {@code lastedMillis} is empty if the process ended first. The next
+   * process then writes this event, and a new start if the cause is still there.
+   */
+  record ConditionEnded(String code, String subject, Optional<Long> lastedMillis)
+      implements OfCondition {
+    public static final Codec<ConditionEnded> CODEC =
+        Codec.of(
+            "condition ended",
+            MAX_BYTES,
+            Field.of(1, "code", FieldType.TEXT, ConditionEnded::code),
+            Field.of(2, "subject", FieldType.TEXT, ConditionEnded::subject),
+            Field.optional(3, "lasted_millis", FieldType.UINT64, ConditionEnded::lastedMillis),
+            ConditionEnded::new);
+
+    public ConditionEnded {
+      subject = cut(subject);
+    }
+  }
+
   @Override
   default Bytes canonical() {
     return switch (this) {
@@ -184,6 +289,9 @@ public sealed interface NodeEvent extends Canonical {
       case NodeStopped e -> NodeStopped.CODEC.encode(e);
       case SignStateCreated e -> SignStateCreated.CODEC.encode(e);
       case SignStateRaised e -> SignStateRaised.CODEC.encode(e);
+      case ConditionStarted e -> ConditionStarted.CODEC.encode(e);
+      case ConditionChanged e -> ConditionChanged.CODEC.encode(e);
+      case ConditionEnded e -> ConditionEnded.CODEC.encode(e);
       case SeatTaken e -> SeatTaken.CODEC.encode(e);
       case SeatLost e -> SeatLost.CODEC.encode(e);
       case SignStateEnded e -> SignStateEnded.CODEC.encode(e);

@@ -12,6 +12,8 @@ import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.wire.Scope;
 
 /**
@@ -55,7 +57,14 @@ final class FakeStatus {
         List.of(world.key(3).publicKey()),
         List.of(world.key(2).publicKey()),
         50_000_000_000L,
-        List.of("delta_min_alpha_blocks is not passed yet"),
+        List.of(
+            Condition.of(
+                    ConditionCode.UPGRADE_SCHEDULED,
+                    Condition.NODE,
+                    1_798_300_800_000L,
+                    "an upgrade takes effect at height 40, in 37 blocks")
+                .with("activation_height", 40)
+                .with("blocks_left", 37)),
         Optional.empty());
   }
 
@@ -97,7 +106,7 @@ final class FakeStatus {
         world.committee.size(),
         world.committee.tolerates(),
         false,
-        new Liveness(400, false, world.committee.size(), List.of()),
+        new Liveness(400, false, world.committee.size(), List.of(), List.of()),
         Freshness.of(Freshness.State.CURRENT));
   }
 }

@@ -54,7 +54,7 @@ class DivergentReadinessIT {
         assertThat(texts(tally.path("committed")))
             .containsExactlyInAnyOrderElementsOf(others.stream().map(LiveMember::address).toList());
         assertThat(tally.path("can_still_pass").asBoolean()).isTrue();
-        assertThat(other.status().orElseThrow().warnings().toString())
+        assertThat(other.status().orElseThrow().conditions().toString())
             .contains(odd.address() + " computed a different genesis");
         assertThat(metrics(other))
             .contains("adn_readiness_divergent{validator=\"" + odd.address() + "\"} 1.0");

@@ -208,7 +208,7 @@ class GovernanceIT {
   }
 
   private static String warnings() {
-    return get("/v1/node/status").path("warnings").toString();
+    return get("/v1/node/status").path("conditions").toString();
   }
 
   private static String preflight(int exitCode) {

@@ -141,7 +141,7 @@ class ProposalBudgetIT {
   private static String warnings(LiveMember member) {
     return member
         .ask("/v1/node/status")
-        .map(status -> status.path("warnings").toString())
+        .map(status -> status.path("conditions").toString())
         .orElse("");
   }
 

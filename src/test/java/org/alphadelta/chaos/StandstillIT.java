@@ -11,13 +11,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
+import org.alphadelta.api.json.NodeApi.ConditionsJson;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Waiting;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -25,11 +38,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Stops two of four real validators. Until they return, the others must report the stall and name
- * them in the readiness check, status, metrics and log.
+ * them in the readiness check, status, metrics, log and journal. The same network shows the other
+ * conditions that need real peers or files: a low disk, an open proposal and a wrong pin file.
  */
 @NotInMainnetBuild
 class StandstillIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
+
+  private static final ChainTiming TIMING = ChainTiming.running(200);
+
+  /** A limit that no disk meets. */
+  private static final Map<String, String> LOW_DISK =
+      Map.of(ConfigKeys.DISK_WARN.variable(), "100000000");
 
   private final HttpClient http = HttpClient.newHttpClient();
 
@@ -40,15 +60,18 @@ class StandstillIT {
 
   @Test
   void aChainWithoutAQuorumSaysWhoIsMissingUntilTheyAreBack() throws Exception {
-    try (LiveNetwork network = LiveNetwork.found(directory, 4, 200)) {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, TIMING)) {
       List<LiveMember> all = network.members();
       List<LiveMember> gone = all.subList(2, 4);
-      all.forEach(network::start);
+      network.start(all.getFirst(), LOW_DISK);
+      all.subList(1, 4).forEach(network::start);
+      LiveMember joiner = startWithWrongPins(network);
       all.forEach(member -> await("ready", () -> isReady(member)));
       // For the first few seconds, even a validator that has sent nothing counts as present.
       await(
           "all heard",
           () -> all.getFirst().height(ChainKind.DELTA) >= 10 && seesAll(all.getFirst()));
+      showsWhatElseIsWrong(network, joiner);
       linesBefore = Files.readAllLines(network.log(all.getFirst())).size();
 
       for (LiveMember member : gone) {
@@ -61,7 +84,8 @@ class StandstillIT {
         signal("CONT", network.pid(member));
       }
       all.forEach(member -> await("ready again", () -> isReady(member)));
-      assertThat(logged(network, all.getFirst(), "alpha g0 has resumed at height")).isNotEmpty();
+      await("the end of the stall", () -> stallOfAlpha(all.getFirst()).isEmpty());
+      explains(all.getFirst(), gone);
 
       gone.forEach(network::kill);
       await("not ready after the kill", () -> !isReady(all.getFirst()));
@@ -72,6 +96,40 @@ class StandstillIT {
     }
   }
 
+  private static LiveMember startWithWrongPins(LiveNetwork network) throws IOException {
+    LiveMember joiner = network.newcomer("joiner", List.of("--observer"));
+    Pins other = new Pins(network.pair().network(), 0, new TreeSet<>(List.of(Actors.v(1))));
+    Files.writeString(new Home(joiner.home()).pinFile(), PinFile.text(other));
+    network.start(joiner);
+    return joiner;
+  }
+
+  private static void showsWhatElseIsWrong(LiveNetwork network, LiveMember joiner) {
+    await("wrong pins", () -> condition(joiner, "other-governors", "node").isPresent());
+    network.kill(joiner);
+
+    LiveMember first = network.members().getFirst();
+    ProposedUpgrade upgrade = ProposedUpgrade.submit(network, TIMING);
+    await("a needed vote", () -> condition(first, "vote-needed", upgrade.id()).isPresent());
+    assertThat(OperatorCommands.run(List.of("status", "--home", first.home().toString())))
+        .contains("disk-low", "docs/runbooks/full-disk.md", "adn proposal show " + upgrade.id());
+    upgrade.vote(first, "no");
+    await("the vote", () -> condition(first, "proposal-open", upgrade.id()).isPresent());
+    assertThat(condition(first, "vote-needed", upgrade.id())).isEmpty();
+  }
+
+  private static void explains(LiveMember member, List<LiveMember> gone) {
+    List<String> explain =
+        List.of("journal", "explain", "stall", "--home", member.home().toString());
+    String[] names = gone.stream().map(LiveMember::address).toArray(String[]::new);
+    Awaitility.await()
+        .atMost(PATIENCE)
+        .pollInSameThread()
+        .untilAsserted(
+            () ->
+                assertThat(OperatorCommands.run(explain)).contains(names).contains("It ended at"));
+  }
+
   private void reports(LiveNetwork network, LiveMember member, List<LiveMember> gone)
       throws IOException {
     List<String> names = gone.stream().map(LiveMember::address).toList();
@@ -80,7 +138,9 @@ class StandstillIT {
         "both named for Alpha",
         () ->
             Stream.concat(names.stream(), Stream.of("last seen"))
-                .allMatch(warningOfAlpha(member)::contains));
+                .allMatch(stallOfAlpha(member).map(ConditionJson::sentence).orElse("")::contains));
+    assertThat(member.status().orElseThrow().chain(ChainKind.ALPHA).orElseThrow().activity())
+        .isEqualTo("stalled");
     // The other running validator is also reported as missing whenever it is slow.
     Awaitility.await()
         .atMost(PATIENCE)
@@ -95,17 +155,23 @@ class StandstillIT {
                   .containsPattern("adn_stalled\\{chain=\"alpha\"[^\n]* 1.0")
                   .containsPattern("adn_missing_validators\\{chain=\"alpha\"[^\n]* 2.0");
             });
-    assertThat(logged(network, member, "alpha g0 is stalled at height [1-9].*"))
-        .filteredOn(line -> names.stream().allMatch(line::contains))
-        .hasSize(1);
+    Awaitility.await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(String.join("", logged(network, member, "chain-stalled")))
+                    .contains(names));
   }
 
-  private static String warningOfAlpha(LiveMember member) {
-    return member.status().stream()
-        .flatMap(status -> status.warnings().stream())
-        .filter(warning -> warning.startsWith("alpha g0 is stalled at height "))
-        .findFirst()
-        .orElse("");
+  private static Optional<ConditionJson> stallOfAlpha(LiveMember member) {
+    return condition(member, "chain-stalled", "alpha g0");
+  }
+
+  private static Optional<ConditionJson> condition(LiveMember member, String code, String subject) {
+    return member.ask("/v1/node/conditions", ConditionsJson.class).stream()
+        .flatMap(all -> all.conditions().stream())
+        .filter(one -> one.code().equals(code) && one.subject().equals(subject))
+        .findFirst();
   }
 
   private static boolean seesAll(LiveMember member) {

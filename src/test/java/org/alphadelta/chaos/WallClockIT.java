@@ -126,7 +126,10 @@ class WallClockIT {
     await("a prepared upgrade", () -> !odd.upgradeStep().isEmpty());
     OperatorCommands.run(List.of("upgrade", "retry", "--home", odd.home().toString()));
     await("an upgrade that is " + step, () -> odd.upgradeStep().equals(step));
-    assertThat(odd.status().orElseThrow().warnings().toString().contains("clock-wrong"))
+    assertThat(
+            odd.status().orElseThrow().conditions().stream()
+                .filter(one -> one.code().equals("swap-blocked"))
+                .anyMatch(one -> one.sentence().contains("clock-wrong")))
         .isEqualTo(step.equals("blocked"));
   }
 

@@ -39,12 +39,13 @@ class HostileTextTest {
                   + "activity role genesis_hash proposal_id status target_network "
                   + "voting_ends_height governor_yes voter ballot name have need needed missing new "
                   + "staying yes no total address id code detail hint title stream manifest payload "
-                  + "link previous"));
+                  + "link previous severity since next_step page"));
   private static final List<String> OBJECTS =
       List.of("genesis", "validator", "upgrade", "governors", "public", "tolerates", "successor");
   private static final List<String> LISTS =
       List.of(
-          Typed.words("chains proposals votes rules members upgrades events records attestations"));
+          Typed.words(
+              "chains proposals votes rules members upgrades events records attestations conditions"));
 
   @TempDir private Path directory;
 
@@ -216,7 +217,6 @@ class HostileTextTest {
     OBJECTS.forEach(name -> json.set(name, flat.deepCopy()));
     LISTS.forEach(name -> json.putArray(name).add(flat.deepCopy()));
     json.putArray("streams").add(text).add("governor");
-    json.putArray("warnings").add(text);
     json.putArray("offenders").add(text);
     json.put("evidence", 1);
     json.put(text, text);

@@ -103,7 +103,8 @@ class NodeCommandsTest {
     node.on("GET /v1/admin/status", status).on("GET /v1/node/status", status);
 
     assertThat(cli.run("status", "--home", home).out())
-        .contains("height 17", "tolerates sample", "phase      sample", "warning    sample");
+        .contains("height 17", "tolerates sample", "phase      sample")
+        .startsWith("WARNING    sample: sample");
     assertThat(cli.run("status", "--node", node.url(), "-o", "json").out())
         .contains("\"height\" : \"17\"");
     assertThat(node.asked().get(0)).startsWith("GET /v1/admin/status Bearer " + TOKEN);

@@ -74,6 +74,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void conditionsPageListsEveryCondition() throws Exception {
+    same("conditions.md", ConditionsPage.text());
+  }
+
+  @Test
   void exitCodesPageNamesEveryCode() throws Exception {
     String page = Files.readString(DOCS.resolve("exit-codes.md"));
 

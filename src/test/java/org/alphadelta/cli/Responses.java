@@ -9,6 +9,7 @@ import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.ToleranceJson;
 import org.alphadelta.api.json.GovernanceApi.ValidatorJson;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.api.json.NodeApi.LivenessJson;
 import org.alphadelta.api.json.NodeApi.SeatJson;
@@ -70,7 +71,8 @@ public final class Responses {
         Optional.of(new UpgradeJson(ID, text, Optional.empty(), Optional.of(text), text)),
         1,
         List.of(address(2)),
-        List.of(text),
+        List.of(
+            new ConditionJson(text, text, "warning", text, text, text, text, List.of(), List.of())),
         Optional.of(new SeatJson(text, Optional.of(text), true, 1, 2, text)));
   }
 

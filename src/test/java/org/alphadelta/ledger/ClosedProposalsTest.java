@@ -107,6 +107,7 @@ class ClosedProposalsTest {
         "ledger/ChainState",
         "ledger/GovernanceSnapshots",
         "actor/governance/PendingUpgrades",
+        "actor/node/NodeFacts",
         "actor/node/StatusBoard",
         "api/routes/GovernanceRoutes"
       })

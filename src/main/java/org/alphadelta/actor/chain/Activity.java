@@ -14,8 +14,12 @@ public enum Activity implements Labeled {
    * watermark that its operator has raised.
    */
   BELOW_WATERMARK,
-  /** The node only follows the chain, because it is not in the next committee. */
+  /** The node keeps up with the chain, and is not in the next committee. */
+  FOLLOWING,
+  /** The node is catching up with the chain. */
   SYNCING,
+  /** The node waits for a block that is overdue. */
+  STALLED,
   /**
    * An upgrade has removed this validator from Alpha. It still votes on Delta until the last Delta
    * block of the pre-upgrade committee is final.
@@ -28,6 +32,17 @@ public enum Activity implements Labeled {
    * stored blocks to peers.
    */
   ARCHIVED;
+
+  /** Corrects the activity that a node's role gives it by what the chain really does. */
+  public Activity given(boolean stalled, boolean behind) {
+    if (this != AGREEING && this != FOLLOWING && this != CLOSING) {
+      return this;
+    }
+    if (stalled) {
+      return STALLED;
+    }
+    return behind ? SYNCING : this;
+  }
 
   @Override
   public String toString() {

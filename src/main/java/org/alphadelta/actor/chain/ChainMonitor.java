@@ -29,8 +29,15 @@ final class ChainMonitor {
    *
    * @param committee the committee of the next height; empty if no block is expected
    * @param heard the validators that have sent a message since the previous sample
+   * @param unvoted the validators whose votes the round is waiting for
    */
-  record Sample(long millis, long height, Committee committee, int round, Set<PublicKey> heard) {}
+  record Sample(
+      long millis,
+      long height,
+      Committee committee,
+      int round,
+      Set<PublicKey> heard,
+      List<PublicKey> unvoted) {}
 
   private static final int ABSENT_AFTER = 2;
   private static final int LATE_AFTER = 3;
@@ -47,6 +54,8 @@ final class ChainMonitor {
   private long began;
   private long height;
   private long advanced;
+  private int round;
+  private long roundBegan;
 
   ChainMonitor(Timeouts timeouts) {
     this.timeouts = timeouts;
@@ -66,6 +75,10 @@ final class ChainMonitor {
       height = sample.height();
       advanced = sample.millis();
     }
+    if (advanced == sample.millis() || sample.round() != round) {
+      round = sample.round();
+      roundBegan = sample.millis();
+    }
     List<Liveness.Missing> missing = new ArrayList<>();
     for (PublicKey member : sample.committee().keys()) {
       if (sample.heard().contains(member)) {
@@ -78,7 +91,23 @@ final class ChainMonitor {
       }
     }
     long idle = sample.millis() - advanced;
-    return new Liveness(idle, idle > overdueMillis(), sample.committee().size(), missing);
+    boolean stalled = idle > overdueMillis();
+    return new Liveness(
+        idle,
+        stalled,
+        sample.committee().size(),
+        missing,
+        stalled ? notVoting(sample, missing) : List.of());
+  }
+
+  /** Returns the members that are not missing, and have let the round wait for two periods. */
+  private List<PublicKey> notVoting(Sample sample, List<Liveness.Missing> missing) {
+    if (sample.millis() - roundBegan <= ABSENT_AFTER * longest(round)) {
+      return List.of();
+    }
+    List<PublicKey> present = new ArrayList<>(sample.unvoted());
+    missing.forEach(one -> present.remove(one.validator()));
+    return present;
   }
 
   /** Returns the time without a block after which the chain counts as stalled. */

@@ -92,6 +92,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    * The status of a chain. Sent when the chain opens, after every block and once a second.
    *
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
+   * @param clockAheadMillis this machine's clock minus the members' clocks; 0 if unknown
    */
   public record Advanced(
       GenesisPairId pair,
@@ -101,7 +102,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       Activity activity,
       long withheldHeight,
       Liveness liveness,
-      Freshness freshness)
+      Freshness freshness,
+      long clockAheadMillis)
       implements Notification {}
 
   /**
@@ -155,7 +157,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.environment = environment;
     this.links = links;
     this.watermarks = RaisedWatermarks.read(environment.node().home(), environment.self());
-    this.monitor = new PairMonitor(pair.id(), environment, context.getLog());
+    this.monitor = new PairMonitor(environment);
     this.reports =
         new PairReports(
             pair.id(),
@@ -258,7 +260,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void onLedger(ChainLedger.Notification notification) {
     switch (notification) {
       case ChainLedger.Advanced advanced -> advanced(advanced);
-      case ChainLedger.ClockCompared(long aheadMillis) -> reports.clock(aheadMillis);
+      case ChainLedger.ClockCompared(long aheadMillis) -> {
+        monitor.clockCompared(aheadMillis);
+        reports.clock(aheadMillis);
+      }
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
       case ChainLedger.Contradicted contradicted ->
@@ -359,7 +364,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                           watermarks.activity(lifecycle().activity(kind), view.head()),
                           watermarks.withheldHeight(view.head().chain()),
                           monitor.liveness(kind),
-                          monitor.freshness(view, lifecycle().awaited(kind))));
+                          monitor.freshness(view, lifecycle().awaited(kind)),
+                          monitor.clockAheadMillis()));
               reports.progress(kind, view, closed);
             });
   }

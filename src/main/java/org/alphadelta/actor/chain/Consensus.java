@@ -87,9 +87,10 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    *     just started waits for the other validators' votes
    * @param heard the validators that have sent a consensus message since the previous {@link
    *     AskProgress}
+   * @param unvoted the validators whose votes the current round is waiting for
    */
-  record Progress(int round, Set<PublicKey> heard) {
-    static final Progress UNKNOWN = new Progress(0, Set.of());
+  record Progress(int round, Set<PublicKey> heard, List<PublicKey> unvoted) {
+    static final Progress UNKNOWN = new Progress(0, Set.of(), List.of());
   }
 
   private record Elapsed(Timeout timeout) implements Command {}
@@ -190,7 +191,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
         .forEach(connection -> connection.validator().ifPresent(validators::add));
     heard.clear();
     int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
-    return new Progress(round, validators);
+    return new Progress(round, validators, engine.awaitedVoters());
   }
 
   private void start(Start start) {

@@ -34,6 +34,16 @@ public record Freshness(State state, long ageMillis) {
     return state == State.CURRENT || state == State.ARCHIVED;
   }
 
+  /**
+   * Returns whether the node lacks blocks. A block that is old only by a fast clock does not count.
+   *
+   * @param clockAheadMillis this machine's clock minus the clocks of the committee
+   */
+  public boolean isBehind(long clockAheadMillis) {
+    boolean fastClock = clockAheadMillis > FreshnessCheck.DELAY_MILLIS;
+    return state == State.CATCHING_UP || (state == State.OLD && !fastClock);
+  }
+
   /** Returns the freshness of the same chain on a node that does not follow upgrades. */
   public Freshness inArchive() {
     return state == State.ENDED ? of(State.ARCHIVED) : this;

@@ -16,7 +16,7 @@ import org.alphadelta.ledger.ChainHead;
  * Delta: AGREEING -> CLOSING   the validator has left Alpha
  * Delta: CLOSING  -> STOPPED   the last Delta block of the pre-upgrade committee is final
  * both:  STOPPED  -> ARCHIVED  the validator has left both chains and can never sign on them
- * both:  SYNCING  -> STOPPED   the chain ends (only nodes outside the committee are SYNCING)
+ * both:  FOLLOWING -> STOPPED  the chain ends (only nodes outside the committee are FOLLOWING)
  * </pre>
  *
  * @param alpha Alpha's head; empty until the chain is open
@@ -103,7 +103,7 @@ record PairLifecycle(
     }
     return self.filter(key -> head.filter(h -> h.committee().contains(key)).isPresent()).isPresent()
         ? Activity.AGREEING
-        : Activity.SYNCING;
+        : Activity.FOLLOWING;
   }
 
   private boolean departed(Optional<ChainHead> head) {

@@ -8,27 +8,39 @@ import java.util.Set;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.ChainHead;
-import org.slf4j.Logger;
 
 /**
- * Tracks the consensus round, liveness and freshness of an Alpha chain and its Delta chain. It logs
- * a line when a chain stalls, loses its quorum or resumes.
+ * Tracks the consensus round, liveness and freshness of an Alpha chain and its Delta chain. It also
+ * keeps the latest comparison of this machine's clock with the clocks of the committee.
  */
 final class PairMonitor {
-  private final GenesisPairId pair;
+  /** Comparisons arrive every second while members are connected. An older one is void. */
+  private static final long COMPARISON_MILLIS = 5_000;
+
   private final ChainEnvironment environment;
-  private final Logger log;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Liveness> liveness = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
 
-  PairMonitor(GenesisPairId pair, ChainEnvironment environment, Logger log) {
-    this.pair = pair;
+  private long clockAheadMillis;
+  private long comparedMillis;
+
+  PairMonitor(ChainEnvironment environment) {
     this.environment = environment;
-    this.log = log;
+  }
+
+  void clockCompared(long aheadMillis) {
+    clockAheadMillis = aheadMillis;
+    comparedMillis = environment.monotonic().millis();
+  }
+
+  /** Returns how far this machine's clock is ahead of the members' clocks, or 0 if unknown. */
+  long clockAheadMillis() {
+    return environment.monotonic().millis() - comparedMillis > COMPARISON_MILLIS
+        ? 0
+        : clockAheadMillis;
   }
 
   int round(ChainKind kind) {
@@ -90,15 +102,9 @@ final class PairMonitor {
                     view.height(),
                     awaited,
                     Math.max(0, progress.round()),
-                    heard));
-    Liveness before = liveness(kind);
+                    heard,
+                    progress.unvoted()));
     liveness.put(kind, now);
-    if (now.isWorseThan(before)) {
-      log.warn("{}", now.warning(pair, kind, view.height()));
-    } else if (before.stalled() && !now.stalled()) {
-      // Use the level of the stall warning, so that a log that shows the stall also shows its end.
-      log.warn("{} g{} has resumed at height {}", kind, pair.generation(), view.height());
-    }
   }
 
   private ChainMonitor monitor(ChainLedger.View view) {

@@ -15,6 +15,7 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.genesis.GenesisBootstrap.Step;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.FollowRule;
@@ -94,8 +95,12 @@ public final class GenesisFetcher
   /**
    * The count of attestations, for the node's status. {@code agreed} is true once enough governors
    * attest the same genesis pair and its download has started.
+   *
+   * @param unpinned governors outside the pin file whose attestations peers have offered. Their
+   *     signatures are not verified, because they only serve to explain a wrong pin file.
    */
-  public record Progress(long have, long needed, String sentence, boolean agreed)
+  public record Progress(
+      long have, long needed, String sentence, boolean agreed, List<PublicKey> unpinned)
       implements Notification {}
 
   /** The verified genesis from which the node starts. */

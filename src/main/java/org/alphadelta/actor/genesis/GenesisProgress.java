@@ -12,24 +12,27 @@ import org.alphadelta.genesis.AttestationTally;
 final class GenesisProgress {
   private GenesisProgress() {}
 
-  static GenesisFetcher.Progress of(AttestationTally.Result result, long needed) {
+  static GenesisFetcher.Progress of(
+      AttestationTally.Result result, long needed, List<PublicKey> unpinned) {
     return switch (result) {
       case AttestationTally.Result.Agreed agreed -> {
         int have = agreed.attestations().size();
-        yield new GenesisFetcher.Progress(have, needed, count(have, needed), true);
+        yield new GenesisFetcher.Progress(have, needed, count(have, needed), true, unpinned);
       }
       case AttestationTally.Result.Short few ->
           new GenesisFetcher.Progress(
               few.have(),
               few.needed(),
               few.answers().size() > 1 ? differing(few.words(), few.answers()) : few.words(),
-              false);
+              false,
+              unpinned);
       case AttestationTally.Result.Disputed disputed ->
           new GenesisFetcher.Progress(
               disputed.have(),
               disputed.needed(),
               differing(count(disputed.have(), disputed.needed()), disputed.answers()),
-              false);
+              false,
+              unpinned);
     };
   }
 

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
@@ -20,6 +22,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.AttestationTally;
@@ -91,6 +94,8 @@ final class GenesisSearch {
   private final Map<PeerConnection, Set<GenesisPairId>> vouched = new LinkedHashMap<>();
   private final BoundedMap<PublicKey, Rejection> badPeers = new BoundedMap<>(MAX_BAD_PEERS);
 
+  private final SortedSet<PublicKey> unpinned = new TreeSet<>();
+
   /** The time of the last request to a peer and the backoff until the next request, in ticks. */
   private record LastRequest(long at, long pause) {}
 
@@ -126,6 +131,7 @@ final class GenesisSearch {
     download = Optional.empty();
     asked.clear();
     vouched.clear();
+    unpinned.clear();
     connections.forEach(this::ask);
   }
 
@@ -209,6 +215,12 @@ final class GenesisSearch {
   List<SignedAttestation> news(PeerConnection from, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = attestations.stream().filter(agreement::isNews).toList();
     attestations.stream().filter(agreement::counts).forEach(known -> vouch(from, known));
+    for (SignedAttestation offered : attestations) {
+      PublicKey governor = offered.attestation().governor();
+      if (!line.pins().governors().contains(governor) && unpinned.size() < Committee.MAX_MEMBERS) {
+        unpinned.add(governor);
+      }
+    }
     return news;
   }
 
@@ -349,6 +361,6 @@ final class GenesisSearch {
   }
 
   GenesisFetcher.Progress progress() {
-    return GenesisProgress.of(agreement.result(), line.pins().needed());
+    return GenesisProgress.of(agreement.result(), line.pins().needed(), List.copyOf(unpinned));
   }
 }

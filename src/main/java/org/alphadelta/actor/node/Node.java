@@ -144,7 +144,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private boolean failed;
 
   public static Behavior<Command> create(NodeSetup setup) {
-    return Behaviors.setup(context -> new Node(context, setup));
+    return Behaviors.withTimers(
+        timers -> {
+          timers.startTimerWithFixedDelay(
+              new Asked(new NodeQueries.Evaluate()), ConditionWatch.INTERVAL);
+          return Behaviors.setup(context -> new Node(context, setup));
+        });
   }
 
   private Node(ActorContext<Command> context, NodeSetup setup) {
@@ -169,7 +174,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                 context.messageAdapter(UpgradeProtocol.Notification.class, FromUpgrade::new),
                 context.messageAdapter(EvidenceKeeper.Notification.class, FromKeeper::new)));
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
-    this.queries = new NodeQueries(context, children, pairs, board);
+    this.queries =
+        new NodeQueries(
+            context, children, pairs, board, new ConditionWatch(setup, children.journal()));
     this.launcher = new PairLauncher(context, setup, children, pairs, this::runDeferred);
   }
 
@@ -198,7 +205,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   public Behavior<Command> onMessage(Command command) {
     boolean question =
         command instanceof Asked || command instanceof AskServices || command instanceof Ending;
-    if (failed && !question) {
+    if (failed && (!question || command instanceof Asked(NodeQueries.Evaluate due))) {
       return this;
     }
     try {

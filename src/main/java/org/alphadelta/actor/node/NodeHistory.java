@@ -15,9 +15,15 @@ import org.alphadelta.store.signing.SigningFolder;
  * The state that {@link NodeJournal} rebuilds from its events. It holds the newest event, and what
  * the journal has recorded about each signing state (a file that prevents double signing on one
  * chain).
+ *
+ * @param conditions the start of each condition whose end is not journaled, by its key
  */
-record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates) {
-  static final NodeHistory EMPTY = new NodeHistory(Optional.empty(), new TreeMap<>());
+record NodeHistory(
+    Optional<NodeEvent> last,
+    SortedMap<String, Known> signStates,
+    SortedMap<String, NodeEvent.ConditionStarted> conditions) {
+  static final NodeHistory EMPTY =
+      new NodeHistory(Optional.empty(), new TreeMap<>(), new TreeMap<>());
 
   /**
    * What the journal has recorded about one signing state (the file that prevents double signing on
@@ -45,6 +51,7 @@ record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates
 
   NodeHistory after(NodeEvent event) {
     SortedMap<String, Known> next = new TreeMap<>(signStates);
+    SortedMap<String, NodeEvent.ConditionStarted> open = new TreeMap<>(conditions);
     switch (event) {
       case NodeEvent.SignStateCreated e -> next.put(name(e.chain(), e.key()), Known.NEW);
       case NodeEvent.SignStateRaised e ->
@@ -57,13 +64,23 @@ record NodeHistory(Optional<NodeEvent> last, SortedMap<String, Known> signStates
               name(e.chain(), e.key()),
               new Known(0, Optional.of(e.lastHeight())),
               (known, ended) -> new Known(known.raised(), ended.lastHeight()));
+      case NodeEvent.ConditionStarted e -> open.put(e.key(), e);
+      case NodeEvent.ConditionEnded e -> open.remove(e.key());
+      case NodeEvent.ConditionChanged e -> {}
       case NodeEvent.JournalBegan e -> {}
       case NodeEvent.NodeStarted e -> {}
       case NodeEvent.NodeStopped e -> {}
       case NodeEvent.SeatTaken e -> {}
       case NodeEvent.SeatLost e -> {}
     }
-    return new NodeHistory(Optional.of(event), next);
+    return new NodeHistory(Optional.of(event), next, open);
+  }
+
+  /** Returns an end for each condition that still lasted when the previous run ended. */
+  List<NodeEvent.ConditionEnded> interruptions() {
+    return conditions.values().stream()
+        .map(open -> new NodeEvent.ConditionEnded(open.code(), open.subject(), Optional.empty()))
+        .toList();
   }
 
   /**

@@ -19,9 +19,9 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * Journals each start and stop of the node, and changes to the files in {@code signing/}, which
- * prevent double signing. It polls that directory, so it also sees changes that an operator made
- * while the node was stopped.
+ * Journals each start and stop of the node, its conditions, and changes to the files in {@code
+ * signing/}, which prevent double signing. It polls that directory, so it also sees changes that an
+ * operator made while the node was stopped.
  */
 final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent, NodeHistory> {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
@@ -33,6 +33,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
    * that the node has started.
    */
   private record Poll() implements Command {}
+
+  /** Conditions have started, changed or ended. */
+  record Conditions(List<NodeEvent> events) implements Command {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   record Ending(int exitCode, String reason, ActorRef<Done> replyTo) implements Command {}
@@ -75,6 +78,12 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     List<NodeEvent> events = ended ? new ArrayList<>() : newEvents(journal.state());
     return switch (command) {
       case Poll poll -> persist(journal, events, after -> {});
+      case Conditions conditions -> {
+        if (!ended) {
+          events.addAll(conditions.events());
+        }
+        yield persist(journal, events, after -> {});
+      }
       case Ending ending -> {
         if (!ended) {
           ended = true;
@@ -108,6 +117,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
               history.lastEnd(),
               setup.start().recovered()));
       setup.start().seat().change().ifPresent(events::add);
+      events.addAll(history.interruptions());
     }
     events.addAll(history.changes(signing.entries()));
     return events;

@@ -18,6 +18,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.Condition;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -26,7 +27,11 @@ import org.alphadelta.ledger.SignedTransaction;
  * StatusBoard}, or forwarded to the actor that runs the requested chains.
  */
 record NodeQueries(
-    ActorContext<Node.Command> node, NodeChildren children, OpenPairs pairs, StatusBoard board) {
+    ActorContext<Node.Command> node,
+    NodeChildren children,
+    OpenPairs pairs,
+    StatusBoard board,
+    ConditionWatch conditions) {
   /** A request that gets a single reply. */
   sealed interface Query {}
 
@@ -47,18 +52,24 @@ record NodeQueries(
 
   record RetryUpgrade(ActorRef<CommandResult> replyTo) implements Query {}
 
-  private record PeersAre(Peers.Connections connections, ActorRef<NodeStatus> replyTo)
+  /** The root actor's own periodic request to evaluate the conditions. It gets no reply. */
+  record Evaluate() implements Query {}
+
+  /** {@code connections} is empty if the {@link Peers} actor has not answered in time. */
+  private record PeersAre(
+      Optional<Peers.Connections> connections, Optional<ActorRef<NodeStatus>> replyTo)
       implements Query {}
 
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
-  private static final Peers.Connections NO_ANSWER =
-      new Peers.Connections(List.of(), Optional.empty());
-
   void answer(Query query) {
     switch (query) {
-      case AskStatus ask -> askPeers(ask);
-      case PeersAre are -> are.replyTo().tell(board.status(are.connections(), pairs.current()));
+      case AskStatus ask -> askPeers(Optional.of(ask.replyTo()));
+      case Evaluate due -> {
+        board.measure();
+        askPeers(Optional.empty());
+      }
+      case PeersAre are -> evaluate(are);
       case AskEvidence ask -> ask.replyTo().tell(board.offences());
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
@@ -68,13 +79,18 @@ record NodeQueries(
     }
   }
 
-  private void askPeers(AskStatus ask) {
+  private void evaluate(PeersAre are) {
+    are.connections().ifPresent(board::connected);
+    List<Condition> active = conditions.update(board.facts(pairs.current()));
+    are.replyTo().ifPresent(to -> to.tell(board.status(pairs.current(), active)));
+  }
+
+  private void askPeers(Optional<ActorRef<NodeStatus>> replyTo) {
     node.pipeToSelf(
         AskPattern.<Peers.Command, Peers.Connections>ask(
             children.peers(), Peers.Connected::new, ASK_TIMEOUT, node.getSystem().scheduler()),
         (connections, late) ->
-            new Node.Asked(
-                new PeersAre(connections == null ? NO_ANSWER : connections, ask.replyTo())));
+            new Node.Asked(new PeersAre(Optional.ofNullable(connections), replyTo)));
   }
 
   private void askGenesis(AskGenesis ask) {

@@ -13,6 +13,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.condition.Condition;
 import org.alphadelta.wire.Scope;
 
 /**
@@ -22,6 +23,7 @@ import org.alphadelta.wire.Scope;
  * @param evidence the number of journaled offences
  * @param offenders the validators that committed those offences
  * @param divergent the Yes voters on open proposals that computed an unexpected genesis hash
+ * @param conditions what the operator should know or do, the most urgent first; none if healthy
  * @param seat the state of the seat (the right to sign), for a clustered validator
  */
 public record NodeStatus(
@@ -42,14 +44,14 @@ public record NodeStatus(
     List<PublicKey> offenders,
     List<PublicKey> divergent,
     long diskFreeBytes,
-    List<String> warnings,
+    List<Condition> conditions,
     Optional<SeatStatus> seat) {
   public NodeStatus {
     chains = List.copyOf(chains);
     peers = List.copyOf(peers);
     offenders = List.copyOf(offenders);
     divergent = List.copyOf(divergent);
-    warnings = List.copyOf(warnings);
+    conditions = List.copyOf(conditions);
     upgrades = List.copyOf(upgrades);
   }
 

@@ -6,14 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.UpgradeStep;
-import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.genesis.GenesisFetcher;
+import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.node.NodeStatus.ChainProgress;
 import org.alphadelta.actor.node.NodeStatus.ConnectedPeer;
@@ -27,23 +26,28 @@ import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.condition.Condition;
 import org.alphadelta.genesis.DoubleAttestations;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Approval;
-import org.alphadelta.governance.GovernanceState;
-import org.alphadelta.governance.Proposal;
-import org.alphadelta.governance.Tally;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.ChainHead;
 
-/** Collects the actors' latest notifications and builds the node's status from them. */
+/** Collects the actors' latest notifications. It builds the node's status and facts from them. */
 final class StatusBoard {
   private final NodeSetup setup;
   private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
   private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
+  private final NodeFacts facts;
+  private final RecentOffenders offenders;
   private GenesisProgress genesis;
+  private Peers.Connections connections =
+      new Peers.Connections(List.of(), Optional.empty(), List.of());
+  private boolean searching;
+  private List<PublicKey> unpinned = List.of();
   private List<String> aboutProposals = List.of();
   private NodePhase phase = NodePhase.UNKNOWN;
   private List<UpgradeProgress> upgrades = List.of();
@@ -52,6 +56,8 @@ final class StatusBoard {
 
   StatusBoard(NodeSetup setup) {
     this.setup = setup;
+    this.facts = new NodeFacts(setup);
+    this.offenders = new RecentOffenders(setup.peers().ticks());
     long needed = setup.environment().pins().needed();
     this.genesis =
         new GenesisProgress(
@@ -70,6 +76,8 @@ final class StatusBoard {
             setup.environment().pins().governors().size(),
             progress.sentence(),
             Optional.empty());
+    unpinned = progress.unpinned();
+    searching = true;
     phase = progress.agreed() ? NodePhase.FETCHING : NodePhase.UNKNOWN;
   }
 
@@ -81,6 +89,7 @@ final class StatusBoard {
             setup.environment().pins().governors().size(),
             "verified (" + verified.source() + ")",
             Optional.of(verified.source()));
+    searching = false;
     phase = NodePhase.VERIFIED;
   }
 
@@ -121,10 +130,16 @@ final class StatusBoard {
 
   void kept(EvidenceKeeper.Notification notification) {
     evidence.put(notification.kind(), notification.evidence());
+    offenders.kept(
+        Streams.evidence(notification.kind()),
+        notification.evidence().stream()
+            .map(one -> new Offence.OnChain(notification.kind(), one))
+            .toList());
   }
 
   void contradicted(DoubleAttestations found) {
     contradictions = found;
+    offenders.kept(Streams.GENESIS, found.all().stream().map(Offence.OnGenesis::new).toList());
   }
 
   List<Offence> offences() {
@@ -135,7 +150,51 @@ final class StatusBoard {
     return offences;
   }
 
-  NodeStatus status(Peers.Connections connections, Optional<GenesisPairId> current) {
+  void connected(Peers.Connections now) {
+    connections = now;
+  }
+
+  void measure() {
+    facts.measure();
+  }
+
+  Facts facts(Optional<GenesisPairId> current) {
+    Pins pins = setup.environment().pins();
+    return new Facts(
+        facts.nowMillis(),
+        current.map(GenesisPairId::network).orElse(pins.network()),
+        setup.follow().validator(),
+        current.isEmpty() && searching
+            ? Optional.of(new Facts.Search(pins, genesis.have(), genesis.sentence(), unpinned))
+            : Optional.empty(),
+        chains.values().stream().map(chain -> facts.chain(chain, current)).toList(),
+        facts.peers(connections, current),
+        upgrades(connections.upgrade(), current),
+        offenders.now(),
+        facts.machine(),
+        facts.seat());
+  }
+
+  private Facts.Upgrades upgrades(
+      Optional<UpgradeAnnouncements> announced, Optional<GenesisPairId> current) {
+    List<String> obstacles = new ArrayList<>(aboutProposals);
+    current.map(foreseen::get).ifPresent(obstacles::addAll);
+    return new Facts.Upgrades(
+        alpha(current).map(ChainHead::height).orElse(0L),
+        alpha(current).map(facts::open).orElse(List.of()),
+        announced.flatMap(UpgradeAnnouncements::activation),
+        announced.filter(UpgradeAnnouncements::isStale).isPresent(),
+        obstacles,
+        shown().flatMap(UpgradeProgress::blocked));
+  }
+
+  private Optional<ChainHead> alpha(Optional<GenesisPairId> current) {
+    return current
+        .map(pair -> chains.get(pair + " " + ChainKind.ALPHA))
+        .map(chain -> chain.view().head());
+  }
+
+  NodeStatus status(Optional<GenesisPairId> current, List<Condition> conditions) {
     Optional<PublicKey> self = setup.environment().validator().map(Signer::publicKey);
     return new NodeStatus(
         current.map(GenesisPairId::network).orElse(setup.environment().pins().network()),
@@ -155,9 +214,9 @@ final class StatusBoard {
         upgrades,
         offences().size(),
         offences().stream().map(Offence::offender).distinct().sorted().toList(),
-        divergences(current).values().stream().flatMap(Set::stream).distinct().toList(),
+        divergent(current),
         setup.room().freeBytes(),
-        warnings(current),
+        conditions,
         setup.start().seat().status().get());
   }
 
@@ -180,16 +239,17 @@ final class StatusBoard {
         chain.view().headHash(),
         chain.view().head().chain().genesis(),
         self.flatMap(next::role),
-        chain.activity(),
+        chain
+            .activity()
+            .given(
+                chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
         chain.round(),
         chain.view().signedHeight(),
         next.size(),
         next.tolerates(),
         chain.view().head().concluded(),
         chain.liveness(),
-        self.isEmpty() && !setup.follow().follows()
-            ? chain.freshness().inArchive()
-            : chain.freshness());
+        facts.freshness(chain));
   }
 
   private static ConnectedPeer peer(
@@ -204,83 +264,12 @@ final class StatusBoard {
         upgrade.filter(u -> u.isStale(connection)).isPresent());
   }
 
-  /**
-   * Returns, for each open upgrade proposal, the Yes voters that computed other genesis hashes than
-   * the proposal expects.
-   */
-  private Map<Proposal, Set<PublicKey>> divergences(Optional<GenesisPairId> current) {
-    Map<Proposal, Set<PublicKey>> found = new LinkedHashMap<>();
-    for (ChainPair.Advanced chain : chains.values()) {
-      if (current.filter(chain.pair()::equals).isPresent()) {
-        GovernanceState governance = chain.view().head().state().governance();
-        governance
-            .open()
-            .forEach(proposal -> found.put(proposal, Approval.divergent(proposal, governance)));
-      }
-    }
-    return found;
-  }
-
-  /** Returns a warning for each open proposal that can no longer get enough votes. */
-  private List<String> hopeless(GenesisPairId current) {
-    return chains.values().stream()
-        .filter(chain -> chain.pair().equals(current) && chain.kind() == ChainKind.ALPHA)
-        .map(chain -> chain.view().head())
+  /** Returns the Yes voters that computed other genesis hashes than an open proposal expects. */
+  private List<PublicKey> divergent(Optional<GenesisPairId> current) {
+    return alpha(current).map(head -> head.state().governance()).stream()
         .flatMap(
-            head ->
-                head.state().governance().open().stream()
-                    .filter(proposal -> !canStillPass(head, proposal)))
-        .map(proposal -> "proposal " + proposal.id().brief() + " cannot be approved any more")
+            state -> state.open().stream().flatMap(one -> Approval.divergent(one, state).stream()))
+        .distinct()
         .toList();
-  }
-
-  private static boolean canStillPass(ChainHead head, Proposal proposal) {
-    return Tally.canStillPass(
-        proposal,
-        head.state().governance(),
-        head.origin().founders(),
-        head.parameters().freeze(),
-        head.height());
-  }
-
-  private static String divergent(Proposal proposal, PublicKey voter) {
-    return new Address(proposal.terms().sourceNetwork(), voter)
-        + " computed a different genesis for proposal "
-        + proposal.id().brief()
-        + " and is not counted as ready";
-  }
-
-  private List<String> warnings(Optional<GenesisPairId> current) {
-    List<String> warnings = new ArrayList<>(setup.room().warning().stream().toList());
-    shown()
-        .flatMap(UpgradeProgress::blocked)
-        .ifPresent(why -> warnings.add("upgrade blocked: " + why));
-    divergences(current)
-        .forEach(
-            (proposal, voters) ->
-                voters.forEach(voter -> warnings.add(divergent(proposal, voter))));
-    warnings.addAll(aboutProposals);
-    current.map(foreseen::get).ifPresent(warnings::addAll);
-    current.map(this::hopeless).ifPresent(warnings::addAll);
-    for (ChainPair.Advanced chain : chains.values()) {
-      if (chain.activity() == Activity.BELOW_WATERMARK) {
-        warnings.add(
-            "this validator signs nothing on "
-                + chain.kind()
-                + " until the other validators have made block "
-                + chain.withheldHeight()
-                + ", because its watermark was raised; see docs/damage.md");
-      }
-      if (chain.liveness().stalled()) {
-        warnings.add(chain.liveness().warning(chain.pair(), chain.kind(), chain.view().height()));
-      }
-      Committee next = chain.view().head().committee();
-      boolean ours = current.filter(chain.pair()::equals).isPresent();
-      if (ours && !next.isEmpty() && next.tolerates() == 0) {
-        warnings.add(
-            chain.kind() + " is run by " + next.size() + " validators and tolerates no fault");
-      }
-    }
-    return warnings;
   }
 }

@@ -4,8 +4,10 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.Handshake;
 import org.alphadelta.wire.HandshakeMessage;
 import org.alphadelta.wire.HandshakeRejection;
@@ -25,6 +27,7 @@ final class PeerHandshake {
   private final Consumer<Duration> closeAfter;
   private Optional<Handshake> handshake = Optional.empty();
   private Optional<String> failure = Optional.empty();
+  private Optional<String> foreign = Optional.empty();
   private HandshakeState state = new HandshakeState.AwaitsHello();
 
   PeerHandshake(
@@ -67,7 +70,9 @@ final class PeerHandshake {
   /** Reports a failed dial if the socket has closed before the handshake was complete. */
   void closed(String reason) {
     if (other.connection().isEmpty() && origin instanceof ConnectionOrigin.Dialed dialed) {
-      shared.peers().tell(new Peers.DialFailed(dialed.attempt().address(), failure.orElse(reason)));
+      shared
+          .peers()
+          .tell(new Peers.DialFailed(dialed.attempt().address(), failure.orElse(reason), foreign));
     }
   }
 
@@ -83,6 +88,7 @@ final class PeerHandshake {
 
   private void refused(HandshakeRejection rejection) {
     failure = Optional.of("the handshake failed: " + rejection.sentence());
+    foreign = foreign(rejection);
     log.refused(rejection);
     if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
@@ -93,6 +99,28 @@ final class PeerHandshake {
       }
     }
     closeAfter.accept(Peer.GOODBYE_TIME);
+  }
+
+  /** Describes the other network or genesis that a refusal names, without the peer's own words. */
+  private static Optional<String> foreign(HandshakeRejection rejection) {
+    if (!(rejection instanceof HandshakeRejection.RefusedByPeer(var refusal))) {
+      return Optional.empty();
+    }
+    if (refusal.code() == RefusalCode.WRONG_NETWORK) {
+      return Optional.of(
+          Labeled.of(NetworkId.class, refusal.expected())
+              .map(NetworkId::label)
+              .orElse("another network"));
+    }
+    return refusal
+        .held()
+        .map(
+            pair ->
+                pair.network()
+                    + " g"
+                    + pair.generation()
+                    + " with genesis "
+                    + pair.alpha().brief());
   }
 
   private static boolean isOfLaterNetwork(Optional<GenesisPairId> held, Wanted wanted) {

@@ -98,8 +98,11 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    *
    * @param upgrade what the peers have announced about an upgrade of the chains that this node
    *     runs; empty if the node runs no chains yet
+   * @param foreign for each configured peer that has refused this node's network or genesis, what
+   *     it claims to run
    */
-  public record Connections(List<PeerConnection> all, Optional<UpgradeAnnouncements> upgrade) {
+  public record Connections(
+      List<PeerConnection> all, Optional<UpgradeAnnouncements> upgrade, List<String> foreign) {
     public Connections {
       all = List.copyOf(all);
     }
@@ -131,8 +134,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    */
   record MovedToLaterNetwork(ListenAddress address) implements Command {}
 
-  /** A dial has ended before its handshake was complete. {@code reason} is for the operator. */
-  record DialFailed(ListenAddress address, String reason) implements Command {}
+  /**
+   * A dial has ended before its handshake was complete. {@code reason} is for the operator. {@code
+   * foreign} says what the node runs, if it has refused this node's network or genesis.
+   */
+  record DialFailed(ListenAddress address, String reason, Optional<String> foreign)
+      implements Command {}
 
   /** This node has answered its own dial of {@code address}, which resolved to {@code remote}. */
   record ReachedItself(ListenAddress address, SocketAddress remote) implements Command {}
@@ -212,7 +219,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         }
       }
       case Connected ask ->
-          ask.replyTo().tell(new Connections(connections(), served.announcements(connections())));
+          ask.replyTo()
+              .tell(
+                  new Connections(
+                      connections(), served.announcements(connections()), unreachable.foreign()));
       case Established established -> established(established.connection());
       case HungUp left -> hungUp(left.peer());
       case Ended ended -> ended(ended);
@@ -226,8 +236,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           gossip.checked(checked, connections(), now());
       case RefusedWith refused -> refusals.accept(refused.certificates());
       case MovedToLaterNetwork(ListenAddress address) -> book.handedOver(address);
-      case DialFailed(ListenAddress address, String reason) ->
-          unreachable.failed(address, reason, now());
+      case DialFailed(ListenAddress address, String reason, Optional<String> foreign) -> {
+        unreachable.failed(address, reason, now());
+        unreachable.runs(address, foreign);
+      }
       case ReachedItself(ListenAddress address, SocketAddress remote) -> {
         dialing.reachedItself(remote, now());
         if (unreachable.isNewlyOwn(address)) {

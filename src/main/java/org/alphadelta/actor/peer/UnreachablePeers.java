@@ -2,7 +2,9 @@ package org.alphadelta.actor.peer;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,6 +24,7 @@ final class UnreachablePeers {
   private final Map<ListenAddress, Long> failingSinceMillis = new HashMap<>();
   private final Set<ListenAddress> reported = new HashSet<>();
   private final Set<ListenAddress> own = new HashSet<>();
+  private final Map<ListenAddress, String> foreign = new HashMap<>();
 
   /** {@code connected} tests whether this node has a working connection to an address's node. */
   UnreachablePeers(
@@ -46,6 +49,19 @@ final class UnreachablePeers {
     }
   }
 
+  /** Records which other network or genesis a peer has named in the dial that has just failed. */
+  void runs(ListenAddress address, Optional<String> other) {
+    foreign.remove(address);
+    if (failingSinceMillis.containsKey(address)) {
+      other.ifPresent(what -> foreign.put(address, what));
+    }
+  }
+
+  /** Returns what each configured peer of another network or genesis runs. */
+  List<String> foreign() {
+    return foreign.values().stream().sorted().toList();
+  }
+
   /**
    * Records that an address leads to this node, which is no fault: operators give all their nodes
    * the same peer list. Returns whether this is news about a configured peer.
@@ -58,6 +74,7 @@ final class UnreachablePeers {
   void update() {
     for (ListenAddress address : failingSinceMillis.keySet().stream().filter(connected).toList()) {
       failingSinceMillis.remove(address);
+      foreign.remove(address);
       if (reported.remove(address)) {
         log.accept("reached the configured peer " + address);
       }

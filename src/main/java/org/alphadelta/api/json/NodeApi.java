@@ -3,6 +3,7 @@ package org.alphadelta.api.json;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.KeyJson;
@@ -14,6 +15,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.Condition;
 
 /**
  * The JSON records for a node's identity, status, peers, upgrades and health. A field named {@code
@@ -34,6 +36,7 @@ public interface NodeApi {
    *     genesis
    * @param stalePeers the network addresses of the peers that do not know of the scheduled upgrade
    * @param evidence the number of stored proofs of misbehaviour
+   * @param conditions what the operator should know or do, the most urgent first; empty if healthy
    * @param seat says which machine signs; present only if the validator runs on several machines
    */
   record StatusJson(
@@ -53,7 +56,7 @@ public interface NodeApi {
       Optional<UpgradeJson> upgrade,
       int evidence,
       List<Address> offenders,
-      List<String> warnings,
+      List<ConditionJson> conditions,
       @JsonInclude(NON_ABSENT) Optional<SeatJson> seat) {
     /**
      * Returns the status of the node's current Alpha or Delta chain, or empty if the node has not
@@ -169,13 +172,54 @@ public interface NodeApi {
   record LiveJson(boolean live) {}
 
   /**
-   * The response of the health check {@code /readyz}. The individual conditions are listed only if
-   * the request has {@code ?verbose}.
+   * The response of the health check {@code /readyz}. The lists are present only if the request has
+   * {@code ?verbose}. The node is ready if all {@code checks} pass. Not every condition fails one.
    */
   record ReadyJson(
-      boolean ready, @JsonInclude(NON_ABSENT) Optional<List<ConditionJson>> conditions) {}
+      boolean ready,
+      @JsonInclude(NON_ABSENT) Optional<List<CheckJson>> checks,
+      @JsonInclude(NON_ABSENT) Optional<List<ConditionJson>> conditions) {}
 
-  record ConditionJson(String name, boolean ok, String detail) {}
+  record CheckJson(String name, boolean ok, String detail) {}
+
+  record ConditionsJson(List<ConditionJson> conditions) {}
+
+  /**
+   * A state of the node that its operator should know about. The code and the subject identify it.
+   *
+   * @param code a stable name from docs/conditions.md
+   * @param subject a chain ("alpha g0"), a folder on a volume, a proposal id, or "node"
+   * @param severity "critical", "warning" or "info"
+   * @param since when the cause began, in RFC 3339 and UTC
+   * @param page the path of the runbook among adn's documents
+   * @param validators all validators that the condition is about, such as the missing ones
+   */
+  record ConditionJson(
+      String code,
+      String subject,
+      String severity,
+      String since,
+      String sentence,
+      String nextStep,
+      String page,
+      List<NumberJson> numbers,
+      List<Address> validators) {
+    public static ConditionJson of(NetworkId network, Condition condition) {
+      return new ConditionJson(
+          condition.code().label(),
+          condition.subject(),
+          condition.severity().label(),
+          Instant.ofEpochSecond(condition.sinceMillis() / 1000).toString(),
+          condition.sentence(),
+          condition.nextStep(),
+          condition.code().page(),
+          Json.list(condition.numbers(), one -> new NumberJson(one.name(), one.value())),
+          Json.list(condition.validators(), key -> new Address(network, key)));
+    }
+  }
+
+  /** A measurement behind a condition. The name ends with the unit, if there is one. */
+  record NumberJson(String name, @Numeric long value) {}
 
   /** All proofs of misbehaviour that the node has stored. */
   record EvidenceJson(int count, List<KeyJson> offenders, List<OffenceJson> evidence) {}

@@ -9,21 +9,23 @@ import org.alphadelta.actor.node.NodeStatus.ChainProgress;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.NodeApi.ConditionJson;
+import org.alphadelta.api.json.NodeApi.CheckJson;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
 import org.alphadelta.core.chain.ChainKind;
 
-/** Evaluates the conditions that a node must meet to pass the readiness check, {@code /readyz}. */
+/**
+ * Answers {@code /readyz}: whether a load balancer should send clients to this node. Unlike a
+ * condition, a check follows the facts without delay, so that no client gets an outdated answer.
+ */
 final class Health {
   private Health() {}
 
-  /** Returns 200 if every condition holds, and 503 otherwise. */
+  /** Returns 200 if every check passes, and 503 otherwise. */
   static Answer answer(NodeStatus status, boolean journalAnswered, boolean verbose) {
-    List<ConditionJson> conditions =
+    List<CheckJson> checks =
         new ArrayList<>(
             List.of(
-                new ConditionJson(
-                    "genesis", status.genesis().verified(), status.genesis().sentence()),
+                new CheckJson("genesis", status.genesis().verified(), status.genesis().sentence()),
                 ledger(status, ChainKind.ALPHA),
                 ledger(status, ChainKind.DELTA),
                 progress(status, ChainKind.ALPHA),
@@ -31,14 +33,16 @@ final class Health {
                 current(status, ChainKind.ALPHA),
                 current(status, ChainKind.DELTA),
                 upgrade(status),
-                new ConditionJson(
-                    "journal", journalAnswered, journalAnswered ? "ok" : "no response")));
+                new CheckJson("journal", journalAnswered, journalAnswered ? "ok" : "no response")));
     status
         .seat()
-        .ifPresent(
-            seat -> conditions.add(new ConditionJson("seat", seat.inOrder(), seat.sentence())));
-    boolean ready = conditions.stream().allMatch(ConditionJson::ok);
-    ReadyJson json = new ReadyJson(ready, verbose ? Optional.of(conditions) : Optional.empty());
+        .ifPresent(seat -> checks.add(new CheckJson("seat", seat.inOrder(), seat.sentence())));
+    boolean ready = checks.stream().allMatch(CheckJson::ok);
+    ReadyJson json =
+        new ReadyJson(
+            ready,
+            Optional.of(checks).filter(all -> verbose),
+            Optional.of(NodeResponses.conditions(status).conditions()).filter(all -> verbose));
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
   }
 
@@ -49,42 +53,41 @@ final class Health {
         .findFirst();
   }
 
-  private static ConditionJson ledger(NodeStatus status, ChainKind kind) {
+  private static CheckJson ledger(NodeStatus status, ChainKind kind) {
     Optional<ChainProgress> open = chain(status, kind);
-    return new ConditionJson(
+    return new CheckJson(
         "ledger_" + kind.label(),
         open.isPresent(),
         open.map(c -> "open at height " + c.height()).orElse("not open"));
   }
 
-  private static ConditionJson current(NodeStatus status, ChainKind kind) {
+  private static CheckJson current(NodeStatus status, ChainKind kind) {
     Freshness freshness =
         chain(status, kind)
             .map(ChainProgress::freshness)
             .orElse(Freshness.of(Freshness.State.EMPTY));
-    return new ConditionJson(
-        "current_" + kind.label(), freshness.isCurrent(), freshness.sentence());
+    return new CheckJson("current_" + kind.label(), freshness.isCurrent(), freshness.sentence());
   }
 
   /**
-   * Returns the {@code /readyz} condition for one chain. The condition fails if the chain is
-   * stalled. A chain that is idle because no block is due does not count as stalled.
+   * Returns the {@code /readyz} check for one chain. The check fails if the chain is stalled. A
+   * chain that is idle because no block is due does not count as stalled.
    */
-  private static ConditionJson progress(NodeStatus status, ChainKind kind) {
+  private static CheckJson progress(NodeStatus status, ChainKind kind) {
     Optional<ChainProgress> stalled = chain(status, kind).filter(c -> c.liveness().stalled());
-    return new ConditionJson(
+    return new CheckJson(
         "progress_" + kind.label(),
         stalled.isEmpty(),
-        stalled.map(c -> c.liveness().sentence(status.network())).orElse("ok"));
+        stalled.map(c -> "no block for " + c.liveness().idleMillis() / 1000 + " s").orElse("ok"));
   }
 
   /**
-   * Returns the {@code /readyz} condition that fails while an upgrade cannot continue on this node.
-   * The failing health check alerts the operator before the activation height.
+   * Returns the {@code /readyz} check that fails while an upgrade cannot continue on this node. The
+   * failing health check alerts the operator before the activation height.
    */
-  private static ConditionJson upgrade(NodeStatus status) {
+  private static CheckJson upgrade(NodeStatus status) {
     Optional<String> blocked = status.upgrade().flatMap(NodeStatus.UpgradeProgress::blocked);
-    return new ConditionJson(
+    return new CheckJson(
         "upgrade", blocked.isEmpty(), blocked.map(why -> "blocked: " + why).orElse("ok"));
   }
 }

@@ -59,7 +59,9 @@ final class Metrics {
               "Free space on the disk of the node's home directory",
               NodeStatus::diskFreeBytes),
           new PerNode(
-              "adn_warnings", "Number of warnings in the node's status", s -> s.warnings().size()),
+              "adn_warnings",
+              "Number of conditions in the node's status",
+              s -> s.conditions().size()),
           new PerNode(
               "adn_upgrade_blocked",
               "1 if an upgrade is blocked and needs the operator",

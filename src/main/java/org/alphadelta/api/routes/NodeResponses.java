@@ -14,6 +14,8 @@ import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
+import org.alphadelta.api.json.NodeApi.ConditionsJson;
 import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.api.json.NodeApi.IdentityJson;
@@ -77,8 +79,12 @@ final class NodeResponses {
         s.upgrade().map(NodeResponses::upgrade),
         s.evidence(),
         Json.list(s.offenders(), key -> new Address(s.network(), key)),
-        s.warnings(),
+        conditions(s).conditions(),
         s.seat().map(NodeResponses::seat));
+  }
+
+  static ConditionsJson conditions(NodeStatus s) {
+    return new ConditionsJson(Json.list(s.conditions(), one -> ConditionJson.of(s.network(), one)));
   }
 
   private static SeatJson seat(SeatStatus s) {

@@ -9,6 +9,7 @@ import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.json.NodeApi.ConditionsJson;
 import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.api.json.NodeApi.IdentityJson;
 import org.alphadelta.api.json.NodeApi.LiveJson;
@@ -36,6 +37,11 @@ public final class NodeRoutes {
             .named("getVersion", VersionJson.class),
         status("/v1/node/status", "Get the node's status", NodeResponses::status)
             .named("getStatus", StatusJson.class),
+        status(
+                "/v1/node/conditions",
+                "List what is wrong, with next steps",
+                NodeResponses::conditions)
+            .named("listConditions", ConditionsJson.class),
         status("/v1/node/peers", "List the connected peers", NodeResponses::peers)
             .named("listPeers", PeersJson.class),
         Operation.get("/v1/evidence", "List the evidence of validator misbehaviour", this::evidence)
@@ -49,7 +55,7 @@ public final class NodeRoutes {
             .vital(),
         Operation.get("/readyz", "Check that the node is ready to serve clients", this::ready)
             .named("checkReady", ReadyJson.class)
-            .with("verbose", "If true, the response lists each condition.")
+            .with("verbose", "If true, the response lists each check and each condition.")
             .vital(),
         Operation.get("/metrics", "Get metrics in the Prometheus text format", this::metrics)
             .named("getMetrics")

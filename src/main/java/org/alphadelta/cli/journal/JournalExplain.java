@@ -5,14 +5,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.inspect.explain.BlockTimes;
+import org.alphadelta.inspect.explain.ConditionStory;
 import org.alphadelta.inspect.explain.NodeStories;
 import org.alphadelta.inspect.explain.ProposalStory;
 import org.alphadelta.inspect.explain.Story;
@@ -30,13 +34,15 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description =
         "Explain from the journal what happened in an upgrade, to an upgrade proposal, at "
-            + "a block height, when the node joined the network, or when it stopped. Each "
+            + "a block height, when the node joined the network, or when it stopped. 'stall' tells when, how long and why chains stalled, and 'conditions' does so for every condition. Each "
             + "sentence of the output cites the events that it is based on.",
     footer = {
       "  adn journal explain upgrade --home node1",
       "  adn journal explain join --home node1",
       "  adn journal explain height 1200 --home node1",
-      "  adn journal explain stop --home node1"
+      "  adn journal explain stop --home node1",
+      "  adn journal explain stall --home node1",
+      "  adn journal explain conditions disk-low --home node1"
     })
 final class JournalExplain extends JournalVerb {
   /** The topics that can be explained. */
@@ -51,12 +57,16 @@ final class JournalExplain extends JournalVerb {
      * Explains why the node stopped. An event id selects one stop from the journal, and the default
      * is the newest stop.
      */
-    STOP
+    STOP,
+    /** Explains every stall of a chain. */
+    STALL,
+    /** Explains every condition, or those with one code. */
+    CONDITIONS
   }
 
   @Parameters(
       index = "0",
-      paramLabel = "upgrade|proposal|join|height|stop",
+      paramLabel = "upgrade|proposal|join|height|stop|stall|conditions",
       description = "Topic to explain.")
   private Subject subject = Subject.UPGRADE;
 
@@ -68,7 +78,7 @@ final class JournalExplain extends JournalVerb {
           "The item to explain (default: the newest). For 'upgrade' and 'proposal', give "
               + "a proposal id or its prefix. For 'join', give Alpha's genesis hash or its "
               + "prefix. For 'stop', give an event id such as 'node 7'. For 'height', a block "
-              + "height is required.")
+              + "height is required. For 'conditions', give a code (default: all).")
   private List<String> words = new ArrayList<>();
 
   JournalExplain(CliContext context) {
@@ -101,6 +111,9 @@ final class JournalExplain extends JournalVerb {
       case PROPOSAL -> proposal(hash(source), source);
       case JOIN -> NodeStories.join(hash(source), source, codecs());
       case HEIGHT -> NodeStories.height(height(), source, codecs());
+      case STALL ->
+          ConditionStory.of(ConditionCode.CHAIN_STALLED.label()::equals, source, codecs());
+      case CONDITIONS -> ConditionStory.of(code(), source, codecs());
       case STOP ->
           NodeStories.stop(
               id().map(
@@ -126,6 +139,19 @@ final class JournalExplain extends JournalVerb {
 
   private Optional<Hash> hash(RecordSource source) {
     return id().map(text -> TypedIds.subject("ID", text, source, codecs()));
+  }
+
+  private Predicate<String> code() {
+    Optional<String> code = id();
+    if (code.filter(text -> Labeled.of(ConditionCode.class, text).isEmpty()).isPresent()) {
+      throw OperatorError.usage(
+          "'"
+              + code.get()
+              + "' is not a condition. Give one of "
+              + List.of(ConditionCode.values())
+              + ".");
+    }
+    return found -> code.orElse(found).equals(found);
   }
 
   private long height() {

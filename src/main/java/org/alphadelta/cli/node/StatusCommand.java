@@ -2,9 +2,14 @@ package org.alphadelta.cli.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.actor.health.MachineGauges;
+import org.alphadelta.actor.health.MachineRules;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
@@ -15,6 +20,7 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -22,6 +28,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +40,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "status",
-    description = "Show the status of a node: its chains, peers, upgrades and warnings.",
+    description =
+        "Show the status of a node: what is wrong and what to do, its chains, peers and upgrades.",
     footer = {"  adn status --home node1", "  adn status --node http://127.0.0.1:4180 --watch"})
 public final class StatusCommand extends ContextCommand {
 
@@ -82,15 +90,32 @@ public final class StatusCommand extends ContextCommand {
     Optional<GenesisPairId> pair = new ChainPointer(new FileDisk(), HomeFiles.layout(home)).read();
     NetworkId network = pair.map(GenesisPairId::network).orElse(config.network());
     String phase = use.isPresent() ? "starting or offline work" : "stopped";
-    record Report(String home, NetworkId network, String phase, Optional<String> pair) {}
-    Report json = new Report(home.toString(), network, phase, pair.map(GenesisPairId::directory));
+    List<ConditionJson> conditions = disks(home, config, network);
+    record Report(
+        String home,
+        NetworkId network,
+        String phase,
+        Optional<String> pair,
+        List<ConditionJson> conditions) {}
+    List<String> lines = new ArrayList<>(StatusText.conditions(conditions));
+    lines.add("home     " + home);
+    lines.add("network  " + network);
+    lines.add("phase    " + phase);
+    lines.add("chains   " + pair.map(GenesisPairId::toString).orElse("none yet"));
     print(
-        List.of(
-            "home     " + home,
-            "network  " + network,
-            "phase    " + phase,
-            "chains   " + pair.map(GenesisPairId::toString).orElse("none yet")),
-        json);
+        lines,
+        new Report(
+            home.toString(), network, phase, pair.map(GenesisPairId::directory), conditions));
     return ExitCode.DONE;
+  }
+
+  /** Checks the disks of a stopped node, because a full one may be why it has stopped. */
+  private static List<ConditionJson> disks(Home home, NodeConfig config, NetworkId network) {
+    int warnBelowMib = config.settings().get(ConfigKeys.DISK_WARN);
+    long now = InstantSource.system().millis();
+    return MachineGauges.volumes(FreeSpaceCheck.of(HomeFiles.layout(home), warnBelowMib)).stream()
+        .flatMap(volume -> MachineRules.disk(volume, false, now).stream())
+        .map(found -> ConditionJson.of(network, found))
+        .toList();
   }
 }

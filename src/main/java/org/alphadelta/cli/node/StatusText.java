@@ -5,17 +5,20 @@ import java.util.List;
 import java.util.Locale;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.api.json.NodeApi.ScheduledJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
-import org.alphadelta.api.json.NodeApi.UpgradeJson;
 
-/** Formats a node's status as one screen of text. */
+/** Formats a node's status as one screen of text, beginning with what is wrong. */
 final class StatusText {
   private StatusText() {}
 
   static List<String> of(StatusJson status) {
-    List<String> text = new ArrayList<>();
+    List<String> text = new ArrayList<>(conditions(status.conditions()));
+    if (text.isEmpty()) {
+      line(text, "health", "ok, no conditions");
+    }
     String build = status.build() + " build " + status.version();
     line(text, "network", status.network() + " g" + status.generation() + ", " + build);
     line(text, "phase", status.phase());
@@ -30,11 +33,28 @@ final class StatusText {
     status.scheduled().ifPresent(scheduled -> line(text, "scheduled", scheduled(scheduled)));
     status.chains().forEach(chain -> line(text, chain.chain().label(), chain(chain)));
     status.upgrade().ifPresent(up -> line(text, "upgrade", up.step() + ": " + up.sentence()));
-    status.upgrade().flatMap(UpgradeJson::blocked).ifPresent(why -> line(text, "blocked", why));
     if (status.evidence() > 0) {
       line(text, "evidence", status.evidence() + listed(" against ", status.offenders()));
     }
-    status.warnings().forEach(warning -> line(text, "warning", warning));
+    return text;
+  }
+
+  /**
+   * Formats the conditions, followed by an empty line. Neighbours with the same next step, such as
+   * the stalls of both chains, share it.
+   */
+  static List<String> conditions(List<ConditionJson> all) {
+    List<String> text = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      ConditionJson one = all.get(i);
+      line(text, one.severity().toUpperCase(Locale.ROOT), one.code() + ": " + one.sentence());
+      if (i + 1 == all.size() || !all.get(i + 1).nextStep().equals(one.nextStep())) {
+        line(text, "  since", one.since());
+        line(text, "  next", one.nextStep());
+        line(text, "  see", one.page());
+        text.add("");
+      }
+    }
     return text;
   }
 

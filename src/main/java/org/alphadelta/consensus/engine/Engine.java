@@ -16,6 +16,7 @@ import org.alphadelta.consensus.signing.MessageSigner;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
@@ -109,6 +110,14 @@ public final class Engine {
                 height.driver.round().step(),
                 height.is(HeightState.Phase.EXCHANGING),
                 height.decision.isPresent()));
+  }
+
+  /** Returns the validators whose votes the current round lacks; none if no round is running. */
+  public List<PublicKey> awaitedVoters() {
+    return current
+        .filter(height -> !height.isClosed())
+        .flatMap(height -> height.driver.round().round().map(height.driver.votes::awaited))
+        .orElse(List.of());
   }
 
   private List<Effect> stop(String reason) {

@@ -160,6 +160,26 @@ public final class VoteKeeper {
     return count(type, round).of(validator);
   }
 
+  /**
+   * Returns the validators that a round is waiting for: those without a vote in its first step that
+   * lacks a quorum, and without any vote in a later round.
+   */
+  public List<PublicKey> awaited(int round) {
+    VoteType step = quorumAny(VoteType.PREVOTE, round) ? VoteType.PRECOMMIT : VoteType.PREVOTE;
+    if (quorumAny(step, round)) {
+      return List.of();
+    }
+    return weights.keySet().stream()
+        .filter(key -> vote(step, round, key).isEmpty())
+        .filter(key -> rounds.keySet().stream().noneMatch(r -> r > round && hasVoted(key, r)))
+        .toList();
+  }
+
+  private boolean hasVoted(PublicKey validator, int round) {
+    return vote(VoteType.PREVOTE, round, validator).isPresent()
+        || vote(VoteType.PRECOMMIT, round, validator).isPresent();
+  }
+
   /** Returns the counted votes for a value in a round, ordered by validator key. */
   public List<SignedVote> votesFor(VoteType type, int round, Hash value) {
     return count(type, round).forValue(value);

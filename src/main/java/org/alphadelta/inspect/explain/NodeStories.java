@@ -20,12 +20,11 @@ import org.alphadelta.journal.Streams;
 public final class NodeStories {
   private NodeStories() {}
 
-  private interface Reader {
+  interface Reader {
     void take(JournalRecord record, Object event);
   }
 
-  private static void read(
-      RecordSource source, List<String> streams, EventCodecs codecs, Reader reader) {
+  static void read(RecordSource source, List<String> streams, EventCodecs codecs, Reader reader) {
     Timeline.read(
         source,
         source.streams().stream().filter(streams::contains).toList(),

@@ -1,6 +1,8 @@
 package org.alphadelta.inspect.verify;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.JournalRecord;
@@ -11,10 +13,11 @@ import org.alphadelta.journal.NodeEvent.JournalBegan;
  * Checks the order of events in the journal stream {@code node}, which records the node's starts
  * and stops. JournalBegan comes first and only once. The next event after JournalBegan or
  * NodeStopped must be NodeStarted. Two starts in a row are valid, because a killed process records
- * no stop.
+ * no stop. A condition must start before it changes or ends, and must end before it starts again.
  */
 final class NodeCheck implements SemanticCheck {
   private Optional<NodeEvent> before = Optional.empty();
+  private final Set<String> conditions = new HashSet<>();
 
   @Override
   public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
@@ -30,5 +33,16 @@ final class NodeCheck implements SemanticCheck {
       }
       before = Optional.of(next);
     }
+    if (event instanceof NodeEvent.OfCondition next && !isInOrder(next)) {
+      wrong.accept("a condition must start once, before it changes or ends");
+    }
+  }
+
+  private boolean isInOrder(NodeEvent.OfCondition event) {
+    return switch (event) {
+      case NodeEvent.ConditionStarted started -> conditions.add(event.key());
+      case NodeEvent.ConditionChanged changed -> conditions.contains(event.key());
+      case NodeEvent.ConditionEnded ended -> conditions.remove(event.key());
+    };
   }
 }

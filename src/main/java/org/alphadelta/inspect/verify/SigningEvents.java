@@ -72,6 +72,7 @@ final class SigningEvents {
       case NodeEvent.JournalBegan e -> isFirst = e.before().isEmpty();
       case NodeEvent.SeatTaken e -> {}
       case NodeEvent.SeatLost e -> {}
+      case NodeEvent.OfCondition e -> {}
     }
   }
 

@@ -6,11 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +21,7 @@ class ChainMonitorTest {
   private static final Committee TWO = Actors.committee(2, 0);
 
   private final ChainMonitor watch = new ChainMonitor(TIMEOUTS);
+  private List<PublicKey> unvoted = List.of();
 
   @ParameterizedTest(name = "{0} of 4 heard, no block for {1} ms: stalled {2}")
   @CsvSource({
@@ -51,16 +50,14 @@ class ChainMonitorTest {
     assertThat(sample(506_000, 7, FOUR, 0, 1).missing()).isEmpty();
     Liveness later = sample(506_001, 8, FOUR, 0, 1);
     assertThat(later.missing()).hasSize(3).allMatch(m -> m.silentMillis().isEmpty());
-    assertThat(later.sentence(NetworkId.DEVNET))
-        .startsWith("1 of 4")
-        .contains("3 needed", "axdev1", "not seen");
   }
 
   @Test
   void stallEndsWithTheNextBlockAndTheReturnOfAMember() {
     sample(0, 7, FOUR, 0, 4);
-    assertThat(sample(7_000, 7, FOUR, 0, 2).sentence(NetworkId.DEVNET))
-        .contains("no block for 7 s, 2 of 4", "(last seen 7 s ago)");
+    assertThat(sample(7_000, 7, FOUR, 0, 2).missing())
+        .extracting(Liveness.Missing::silentMillis)
+        .containsExactly(Optional.of(7_000L), Optional.of(7_000L));
     assertThat(sample(7_500, 8, FOUR, 0, 3).stalled()).isFalse();
     assertThat(sample(13_600, 8, FOUR, 0, 4).stalled()).isTrue();
   }
@@ -94,19 +91,30 @@ class ChainMonitorTest {
     for (int second = 0; second < 20; second++) {
       Liveness liveness = sample(second * 1_000L, second, FOUR, 0, 0);
       assertThat(liveness.stalled()).isFalse();
-      assertThat(liveness.isWorseThan(Liveness.IDLE)).isFalse();
     }
   }
 
   @Test
-  void aWarningNamesFewOfManyMissingValidators() {
-    List<Liveness.Missing> missing =
-        IntStream.range(0, 99)
-            .mapToObj(i -> new Liveness.Missing(Actors.v(1 + i % 4), Optional.of((long) i)))
-            .toList();
-    assertThat(new Liveness(7_000, true, 100, missing).sentence(NetworkId.DEVNET))
-        .hasSizeLessThan(1_000)
-        .contains(String.valueOf(99 - Liveness.MAX_NAMED));
+  void aStallNamesMembersThatAreOnlineButLetTheRoundWait() {
+    unvoted = FOUR.keys().subList(2, 4);
+    sample(0, 7, FOUR, 0, 4);
+    assertThat(sample(6_000, 7, FOUR, 0, 3).notVoting()).as("not stalled yet").isEmpty();
+    assertThat(sample(6_001, 7, FOUR, 0, 3).notVoting()).containsExactly(FOUR.keys().get(2));
+    assertThat(sample(7_000, 7, FOUR, 1, 3).notVoting()).as("a new round").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AGREEING, true, false, STALLED",
+    "FOLLOWING, true, true, STALLED",
+    "AGREEING, false, true, SYNCING",
+    "FOLLOWING, false, true, SYNCING",
+    "FOLLOWING, false, false, FOLLOWING",
+    "BELOW_WATERMARK, true, false, BELOW_WATERMARK"
+  })
+  void theActivityShowsWhatTheChainDoes(
+      Activity role, boolean stalled, boolean behind, Activity shown) {
+    assertThat(role.given(stalled, behind)).isEqualTo(shown);
   }
 
   private Liveness sample(long millis, long height, Committee committee, int round, int heard) {
@@ -115,18 +123,6 @@ class ChainMonitorTest {
     if (committee.equals(TWO)) {
       speaking = new LinkedHashSet<>(TWO.keys().subList(0, heard));
     }
-    return watch.take(new ChainMonitor.Sample(millis, height, committee, round, speaking));
-  }
-
-  @Test
-  void reportsALaterLossOfQuorumOnce() {
-    Liveness.Missing third = new Liveness.Missing(Actors.v(3), Optional.empty());
-    Liveness.Missing fourth = new Liveness.Missing(Actors.v(4), Optional.empty());
-    Liveness late = new Liveness(7_000, true, 4, List.of(third));
-    Liveness lost = new Liveness(8_000, true, 4, List.of(third, fourth));
-    assertThat(late.isWorseThan(Liveness.IDLE)).isTrue();
-    assertThat(lost.isWorseThan(late)).isTrue();
-    assertThat(lost.isWorseThan(lost)).isFalse();
-    assertThat(late.isWorseThan(lost)).isFalse();
+    return watch.take(new ChainMonitor.Sample(millis, height, committee, round, speaking, unvoted));
   }
 }

@@ -49,12 +49,12 @@ class PairLifecycleTest {
   @Test
   void nonMembersAndObserversOnlySync() {
     assertThat(of(v(9)).next(ChainKind.ALPHA)).isEmpty();
-    assertThat(of(v(9)).activity(ChainKind.ALPHA)).isEqualTo(Activity.SYNCING);
+    assertThat(of(v(9)).activity(ChainKind.ALPHA)).isEqualTo(Activity.FOLLOWING);
     PairLifecycle keyless =
         new PairLifecycle(
             Optional.empty(), Optional.of(chains.alpha), Optional.of(chains.delta), false);
     assertThat(keyless.next(ChainKind.ALPHA)).isEmpty();
-    assertThat(keyless.activity(ChainKind.DELTA)).isEqualTo(Activity.SYNCING);
+    assertThat(keyless.activity(ChainKind.DELTA)).isEqualTo(Activity.FOLLOWING);
   }
 
   @Test

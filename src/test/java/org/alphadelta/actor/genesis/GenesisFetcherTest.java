@@ -182,7 +182,8 @@ class GenesisFetcherTest extends RestartedActorTest {
     FakePeer peer = peer("honest");
     assertThat(peer.hears(AttestationsRequest.class).generation()).isZero();
     GenesisFetcher.Progress four = says(peer, Pairs.attestations(RIGHT, 1, 4));
-    assertThat(four).isEqualTo(new GenesisFetcher.Progress(4, 5, "4 of 5 needed", false));
+    assertThat(four)
+        .isEqualTo(new GenesisFetcher.Progress(4, 5, "4 of 5 needed", false, List.of()));
     timePasses(5);
     peer.hears(AttestationsRequest.class);
     says(peer, Pairs.attestations(RIGHT, 1, 4));
@@ -251,7 +252,7 @@ class GenesisFetcherTest extends RestartedActorTest {
         own.add(new SignedAttestation(said, key.sign(said.signingBytes())));
       }
       assertThat(says(peer("sybil-" + i), own))
-          .isEqualTo(new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false));
+          .isEqualTo(new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false, List.of()));
     }
     FakePeer honest = peer("honest");
     says(honest, Pairs.attestations(RIGHT, 3, 7));

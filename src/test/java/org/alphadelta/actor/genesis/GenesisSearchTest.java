@@ -6,11 +6,14 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
@@ -37,7 +40,7 @@ class GenesisSearchTest {
     attestations.addAll(wrong);
     AttestationTally agreement =
         AttestationTally.of(Pairs.pins(RIGHT)).withAll(attestations, TestChains.VERIFIER);
-    return GenesisProgress.of(agreement.result(), 5);
+    return GenesisProgress.of(agreement.result(), 5, List.of());
   }
 
   @Test
@@ -56,6 +59,24 @@ class GenesisSearchTest {
     search.count(peer, Pairs.attestations(RIGHT, 1, 5), TestChains.VERIFIER);
     search.proceed();
     return sent(heard, GenesisMessage.GenesisChunkRequest.class);
+  }
+
+  @Test
+  void remembersABoundedNumberOfGovernorsOutsideThePinFile(@TempDir Path home) {
+    PeerConnection peer =
+        FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.STRANGER);
+    GenesisSearch search = search(home, Long.MAX_VALUE);
+    search.news(peer, Pairs.attestations(RIGHT, 1, 1));
+    assertThat(search.progress().unpinned()).isEmpty();
+
+    SignedAttestation pinned = Pairs.attestations(RIGHT, 1, 1).getFirst();
+    for (int i = 0; i <= Committee.MAX_MEMBERS; i++) {
+      byte[] key = new byte[32];
+      key[0] = (byte) i;
+      Object other = Records.with(pinned.attestation(), "governor", new PublicKey(Bytes.of(key)));
+      search.news(peer, List.of(Records.with(pinned, "attestation", other)));
+    }
+    assertThat(search.progress().unpinned()).hasSize(Committee.MAX_MEMBERS);
   }
 
   @Test
@@ -84,15 +105,15 @@ class GenesisSearchTest {
   @Test
   void countsTheMostAttestedAnswerWhileMoreIsNeeded() {
     assertThat(after(List.of(), List.of()))
-        .isEqualTo(new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false));
+        .isEqualTo(new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false, List.of()));
     assertThat(after(Pairs.attestations(RIGHT, 1, 3), List.of()))
-        .isEqualTo(new GenesisFetcher.Progress(3, 5, "3 of 5 needed", false));
+        .isEqualTo(new GenesisFetcher.Progress(3, 5, "3 of 5 needed", false, List.of()));
   }
 
   @Test
   void fetchesOnceEnoughAgreeWhateverTheOthersSay() {
     assertThat(after(Pairs.attestations(RIGHT, 1, 5), Pairs.attestations(WRONG, 6, 7)))
-        .isEqualTo(new GenesisFetcher.Progress(5, 5, "5 of 5 needed", true));
+        .isEqualTo(new GenesisFetcher.Progress(5, 5, "5 of 5 needed", true, List.of()));
   }
 
   @Test

@@ -6,6 +6,7 @@ import akka.Done;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.Pairs;
@@ -40,6 +41,38 @@ class NodeJournalTest {
   @Test
   void nothingOfAProcessIsJournaledAfterItsEnd() {
     endsInOrder(2);
+  }
+
+  @Test
+  void theNextRunEndsAConditionThatTheLastRunLeftOpen() {
+    NodeEvent stalled = started("chain-stalled");
+    NodeEvent over = new NodeEvent.ConditionEnded("disk-low", "s", Optional.of(5L));
+    run(List.of(started("disk-low"), stalled, over));
+    List<?> journal = run(List.of(stalled));
+
+    assertThat(journal.stream().filter(NodeEvent.OfCondition.class::isInstance).toList())
+        .isEqualTo(
+            List.of(
+                started("disk-low"),
+                stalled,
+                over,
+                new NodeEvent.ConditionEnded("chain-stalled", "s", Optional.empty()),
+                stalled));
+  }
+
+  private static NodeEvent started(String code) {
+    return new NodeEvent.ConditionStarted(code, "s", 1, "why", List.of(), Optional.empty(), 0);
+  }
+
+  private List<?> run(List<NodeEvent> conditions) {
+    try (ActorSystemRun life = new ActorSystemRun(home)) {
+      TestProbe<Done> ended = life.probe();
+      ActorRef<NodeJournal.Command> journal = life.kit.spawn(NodeJournal.create(setup()));
+      journal.tell(new NodeJournal.Conditions(conditions));
+      journal.tell(new NodeJournal.Ending(0, "told to stop", ended.getRef()));
+      ended.receiveMessage();
+      return life.journal(Streams.NODE);
+    }
   }
 
   private void endsInOrder(int endings) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,19 @@ class UnreachablePeersTest {
       peers.update();
       assertThat(log).hasSize(2 * outages).allMatch(line -> line.contains(PEER.toString()));
     }
+  }
+
+  @Test
+  void remembersTheOtherNetworkOfAConfiguredPeerUntilItIsReached() {
+    ListenAddress gossiped = new ListenAddress("stranger.example", 4130);
+    for (ListenAddress address : List.of(PEER, gossiped)) {
+      peers.failed(address, "refused", 0);
+      peers.runs(address, Optional.of("devnet"));
+    }
+    assertThat(peers.foreign()).containsExactly("devnet");
+    connected = true;
+    peers.update();
+    assertThat(peers.foreign()).isEmpty();
   }
 
   @Test

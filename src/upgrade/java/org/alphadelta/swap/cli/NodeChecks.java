@@ -21,6 +21,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
@@ -34,6 +35,9 @@ final class NodeChecks {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final double MILLIS = 1000.0;
+
+  /** The code of a condition, and of the obstacle that blocks an upgrade for the same reason. */
+  private static final String CLOCK_WRONG = ConditionCode.CLOCK_WRONG.label();
 
   private final NodeHttpClient node;
   private final InstantSource clock;
@@ -115,10 +119,10 @@ final class NodeChecks {
 
   /** Returns the node's own verdict, which rests on the clocks that its peers announce. */
   private Check reportedByNode() {
-    return node.get("/v1/node/status", StatusJson.class).warnings().stream()
-        .filter(warning -> warning.contains("clock-wrong"))
+    return node.get("/v1/node/status", StatusJson.class).conditions().stream()
+        .filter(one -> one.code().equals(CLOCK_WRONG) || one.sentence().contains(CLOCK_WRONG))
         .findFirst()
-        .map(warning -> new Check("clock", Answer.FAILS, warning))
+        .map(one -> new Check("clock", Answer.FAILS, one.sentence()))
         .orElse(
             new Check(
                 "clock",
@@ -131,7 +135,7 @@ final class NodeChecks {
   private static boolean isAlone(StatusJson status) {
     return status
         .chain(ChainKind.ALPHA)
-        .filter(chain -> chain.activity().equals("agreeing") && chain.committeeSize() == 1)
+        .filter(chain -> !chain.role().equals("observer") && chain.committeeSize() == 1)
         .isPresent();
   }
 

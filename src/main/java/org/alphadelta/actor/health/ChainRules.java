@@ -1,0 +1,156 @@
+package org.alphadelta.actor.health;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
+import static org.alphadelta.core.condition.ConditionCode.EVIDENCE_FOUND;
+import static org.alphadelta.core.condition.ConditionCode.NODE_BEHIND;
+import static org.alphadelta.core.condition.ConditionCode.NOT_SIGNING;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.actor.chain.Liveness;
+import org.alphadelta.actor.health.Facts.Chain;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.condition.Condition;
+
+/** The conditions of consensus: stalls, a node that lags or does not sign, and evidence. */
+final class ChainRules {
+  /** A commit certificate needs only a quorum, so a working validator is missing from some. */
+  static final int UNSIGNED_BLOCKS = 20;
+
+  private ChainRules() {}
+
+  static Stream<Condition> evaluate(Facts facts) {
+    return Stream.concat(
+        facts.chains().stream()
+            .flatMap(c -> Stream.of(stalled(facts, c), behind(facts, c), notSigning(facts, c)))
+            .flatMap(Optional::stream),
+        evidence(facts).stream());
+  }
+
+  private static Optional<Condition> stalled(Facts facts, Chain chain) {
+    Liveness now = chain.liveness();
+    if (!now.stalled()) {
+      return Optional.empty();
+    }
+    String sentence =
+        lenientFormat(
+            "%s is stalled at height %s: no block for %s s; %s",
+            chain.name(), chain.height(), now.idleMillis() / 1000, cause(facts, chain));
+    Stream<PublicKey> missing = now.missing().stream().map(Liveness.Missing::validator);
+    return Optional.of(
+        Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
+            .with("height", chain.height())
+            .with("idle_seconds", now.idleMillis() / 1000)
+            .with("online", now.inSight())
+            .with("not_voting", now.notVoting().size())
+            .with("needed", Quorum.agreementNeeded(now.committee()))
+            .with("committee", now.committee())
+            .naming(Stream.concat(missing, now.notVoting().stream()).toList()));
+  }
+
+  private static String cause(Facts facts, Chain chain) {
+    Liveness now = chain.liveness();
+    if (now.inSight() == 0 && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
+      return "this node has not heard from any validator directly, so it may be cut off";
+    }
+    StringBuilder text =
+        new StringBuilder(
+            lenientFormat(
+                "%s of %s validators online, %s needed",
+                now.inSight(), now.committee(), Quorum.agreementNeeded(now.committee())));
+    if (!now.missing().isEmpty()) {
+      text.append("; missing: ")
+          .append(ConditionRules.few(now.missing(), ", ", one -> lastSeen(facts, one)));
+    }
+    if (!now.notVoting().isEmpty()) {
+      text.append("; online but not voting: ")
+          .append(ConditionRules.addresses(facts, now.notVoting()));
+    } else if (chain.round() > 0 && Quorum.agreement(now.inSight(), now.committee())) {
+      text.append("; they have not agreed on a block in ").append(chain.round() + 1);
+      text.append(" rounds");
+    }
+    return text.toString();
+  }
+
+  private static String lastSeen(Facts facts, Liveness.Missing one) {
+    return new Address(facts.network(), one.validator())
+        + one.silentMillis()
+            .map(silent -> " (last seen " + silent / 1000 + " s ago)")
+            .orElse(" (not seen since this node started)");
+  }
+
+  private static Optional<Condition> behind(Facts facts, Chain chain) {
+    if (!chain.current() || chain.liveness().stalled()) {
+      return Optional.empty();
+    }
+    Freshness freshness = chain.freshness();
+    long ageSeconds = Math.max(0, freshness.ageMillis() - chain.clockAheadMillis()) / 1000;
+    String sentence;
+    if (freshness.isBehind(chain.clockAheadMillis())) {
+      sentence = "this node is catching up, and its newest block is " + ageSeconds + " s old";
+    } else if (freshness.state() == Freshness.State.ENDED) {
+      sentence = freshness.sentence();
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Condition.of(
+                NODE_BEHIND,
+                chain.name(),
+                facts.nowMillis(),
+                chain.name() + " is at height " + chain.height() + ": " + sentence)
+            .with("height", chain.height())
+            .with("behind_seconds", ageSeconds));
+  }
+
+  private static Optional<Condition> notSigning(Facts facts, Chain chain) {
+    return chain
+        .signing()
+        .flatMap(
+            own ->
+                whyNotSigning(chain, own)
+                    .map(why -> Condition.of(NOT_SIGNING, chain.name(), facts.nowMillis(), why))
+                    .map(found -> found.with("height", chain.height()))
+                    .map(found -> found.with("signed_height", own.signedHeight())));
+  }
+
+  private static Optional<String> whyNotSigning(Chain chain, Facts.Signing own) {
+    if (chain.height() < own.withheldHeight()) {
+      return Optional.of(
+          lenientFormat(
+              "this validator signs nothing on %s until the other validators have made block %s,"
+                  + " because its watermark was raised",
+              chain.name(), own.withheldHeight()));
+    }
+    long unsigned = chain.height() - Math.max(own.signedHeight(), own.withheldHeight());
+    boolean following =
+        !chain.liveness().stalled() && !chain.freshness().isBehind(chain.clockAheadMillis());
+    return following && unsigned >= UNSIGNED_BLOCKS
+        ? Optional.of(
+            lenientFormat(
+                "this validator's signature is in none of the last %s blocks of %s",
+                unsigned, chain.name()))
+        : Optional.empty();
+  }
+
+  private static Optional<Condition> evidence(Facts facts) {
+    List<PublicKey> offenders = facts.offenders();
+    if (offenders.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean own = facts.self().filter(offenders::contains).isPresent();
+    String sentence =
+        "found conflicting signatures of "
+            + ConditionRules.addresses(facts, offenders)
+            + (own ? "; this validator's key is among them" : "");
+    return Optional.of(
+        Condition.of(EVIDENCE_FOUND, Condition.NODE, facts.nowMillis(), sentence)
+            .with("offenders", offenders.size())
+            .naming(offenders));
+  }
+}

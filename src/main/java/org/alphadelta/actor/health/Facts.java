@@ -1,0 +1,126 @@
+package org.alphadelta.actor.health;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.actor.chain.Liveness;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.Pins;
+
+/**
+ * Everything that the conditions depend on, at one moment.
+ *
+ * @param nowMillis this machine's clock, in milliseconds since 1970
+ * @param self this node's validator, also on a standby machine; empty on an observer
+ * @param search present while the node runs no chain and needs its peers for a genesis
+ * @param offenders the validators against which evidence was found recently
+ * @param seat present on a machine of a clustered validator
+ */
+public record Facts(
+    long nowMillis,
+    NetworkId network,
+    Optional<PublicKey> self,
+    Optional<Search> search,
+    List<Chain> chains,
+    Peers peers,
+    Upgrades upgrades,
+    List<PublicKey> offenders,
+    Machine machine,
+    Optional<Seat> seat) {
+
+  /**
+   * The search for a genesis.
+   *
+   * @param have the number of pinned governors that attest the most attested genesis
+   * @param progress that count as a sentence, with any disagreement among the governors
+   * @param unpinned governors outside the pin file whose attestations peers offer; not verified
+   */
+  public record Search(Pins pins, long have, String progress, List<PublicKey> unpinned) {}
+
+  /**
+   * An open chain.
+   *
+   * @param name the kind and generation, such as "alpha g0"
+   * @param current whether the node answers from this chain, and has not moved on to a later one
+   * @param committee the committee of the next height
+   * @param signing present if this process holds the key of a member of that committee
+   * @param clockAheadMillis this machine's clock minus the clocks that the members announce
+   */
+  public record Chain(
+      String name,
+      boolean current,
+      long height,
+      long round,
+      Committee committee,
+      Liveness liveness,
+      Freshness freshness,
+      Optional<Signing> signing,
+      long clockAheadMillis) {}
+
+  /**
+   * This validator's signatures on a chain.
+   *
+   * @param signedHeight the newest height whose commit certificate has its precommit, or 0
+   * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
+   */
+  public record Signing(long signedHeight, long withheldHeight) {}
+
+  /**
+   * The connections for the current chains, or for the search for a genesis.
+   *
+   * @param validators the validator keys that the connected peers have proven
+   * @param configured the number of configured peers
+   * @param foreign for each configured peer that refuses this node's network, what it runs instead
+   */
+  public record Peers(
+      int connected, Set<PublicKey> validators, int configured, List<String> foreign) {}
+
+  /**
+   * The proposals and upgrades of the current chains.
+   *
+   * @param height the height of Alpha
+   * @param activation the Alpha height of an upgrade that is certain
+   * @param stale whether only other validators know of that upgrade
+   * @param obstacles why this machine could not carry out open proposals
+   * @param blocked why an upgrade that this validator voted for cannot continue
+   */
+  public record Upgrades(
+      long height,
+      List<Proposal> open,
+      Optional<Long> activation,
+      boolean stale,
+      List<String> obstacles,
+      Optional<String> blocked) {}
+
+  /**
+   * An open proposal.
+   *
+   * @param awaitsVote whether this node's validator is in the committee and has not voted
+   * @param divergent the Yes voters that computed other genesis hashes than the proposal expects
+   */
+  public record Proposal(
+      Hash id,
+      long votingEndsHeight,
+      long activationHeight,
+      boolean canStillPass,
+      boolean awaitsVote,
+      List<PublicKey> divergent) {}
+
+  /** The resources of this machine. {@code heap} is in MiB, measured after garbage collection. */
+  public record Machine(List<Volume> volumes, Usage heap, Usage descriptors) {}
+
+  /** A volume with the node's data, named by one folder on it. */
+  public record Volume(String folder, long freeMib, long warnBelowMib) {}
+
+  /** How much of a resource is in use. A {@code limit} of 0 means that it is unknown. */
+  public record Usage(long used, long limit) {
+    public static final Usage UNKNOWN = new Usage(0, 0);
+  }
+
+  /** Whether any machine holds the seat, and why the database does not allow signing. */
+  public record Seat(boolean held, Optional<String> trouble) {}
+}

@@ -1,0 +1,54 @@
+package org.alphadelta.actor.health;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
+import java.util.List;
+import org.alphadelta.actor.health.Facts.Usage;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.Volumes;
+
+/** Measures the resources of this machine and process. */
+public final class MachineGauges {
+  private static final long MIB = 1L << 20;
+
+  private MachineGauges() {}
+
+  public static List<Facts.Volume> volumes(FreeSpaceCheck room) {
+    return room.folders().stream()
+        .map(
+            at -> new Facts.Volume(at.toString(), Volumes.freeBytes(at) / MIB, room.warnBelowMib()))
+        .toList();
+  }
+
+  /**
+   * Returns the MiB of long-lived objects that the last collection has left. Of the heap's pools,
+   * only the one for such objects supports a usage threshold.
+   */
+  public static Usage heap() {
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
+        MemoryUsage now = pool.getUsage();
+        MemoryUsage collected = pool.getCollectionUsage();
+        if (now != null && collected != null && now.getMax() > 0) {
+          return new Usage(Math.min(now.getUsed(), collected.getUsed()) / MIB, now.getMax() / MIB);
+        }
+      }
+    }
+    return Usage.UNKNOWN;
+  }
+
+  public static Usage descriptors() {
+    if (!(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix)) {
+      return Usage.UNKNOWN;
+    }
+    long limit = unix.getMaxFileDescriptorCount();
+    try {
+      return new Usage(unix.getOpenFileDescriptorCount(), limit);
+    } catch (InternalError noneLeft) {
+      return new Usage(limit, limit); // the JVM needs a descriptor to count the others
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package org.alphadelta.actor.health;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.core.condition.ConditionCode.GENESIS_MISSING;
+import static org.alphadelta.core.condition.ConditionCode.NO_COMMITTEE_PEERS;
+import static org.alphadelta.core.condition.ConditionCode.OTHER_GOVERNORS;
+import static org.alphadelta.core.condition.ConditionCode.OTHER_NETWORK;
+import static org.alphadelta.core.condition.ConditionCode.TOO_FEW_PEERS;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.actor.health.Facts.Chain;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.genesis.Pins;
+
+/** The conditions of a node's connections, and of its search for a genesis. */
+final class PeerRules {
+  private PeerRules() {}
+
+  static Stream<Condition> evaluate(Facts facts) {
+    Optional<Condition> search =
+        facts
+            .search()
+            .filter(s -> facts.peers().connected() > 0 && s.have() < s.pins().needed())
+            .map(s -> search(facts, s));
+    return Stream.of(alone(facts), search, withoutQuorum(facts)).flatMap(Optional::stream);
+  }
+
+  /** Returns the committees from which this node expects the next blocks of its current chains. */
+  private static Stream<Committee> awaited(Facts facts) {
+    return facts.chains().stream()
+        .filter(chain -> chain.current() && chain.liveness().committee() > 0)
+        .map(Chain::committee);
+  }
+
+  /**
+   * One peer is enough to follow a chain. A peer of another network counts only if there is no
+   * other, because validators that part in an upgrade keep each other's addresses.
+   */
+  private static Optional<Condition> alone(Facts facts) {
+    Facts.Peers peers = facts.peers();
+    boolean needsPeer =
+        facts.search().isPresent()
+            || awaited(facts).anyMatch(all -> !all.keys().equals(facts.self().stream().toList()));
+    if (peers.connected() > 0 || !needsPeer) {
+      return Optional.empty();
+    }
+    Condition found =
+        peers.foreign().isEmpty()
+            ? Condition.of(TOO_FEW_PEERS, Condition.NODE, facts.nowMillis(), unreached(peers))
+            : Condition.of(OTHER_NETWORK, Condition.NODE, facts.nowMillis(), foreign(facts))
+                .with("foreign", peers.foreign().size());
+    return Optional.of(found.with("configured", peers.configured()));
+  }
+
+  private static String unreached(Facts.Peers peers) {
+    return peers.configured() == 0
+        ? "this node has no peer, and none is configured"
+        : "this node has no peer: it reaches none of the "
+            + peers.configured()
+            + " that are configured, and its log says why";
+  }
+
+  private static String foreign(Facts facts) {
+    List<String> foreign = facts.peers().foreign();
+    return lenientFormat(
+        "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s",
+        facts.network(),
+        foreign.size(),
+        facts.peers().configured(),
+        ConditionRules.few(foreign.stream().distinct().toList(), " or ", text -> text));
+  }
+
+  private static Condition search(Facts facts, Facts.Search search) {
+    Pins pins = search.pins();
+    String pinned =
+        lenientFormat(
+            "no genesis of %s g%s yet: attestations by pinned governors: %s",
+            pins.network(), pins.generation(), search.progress());
+    Condition found =
+        search.unpinned().isEmpty()
+            ? Condition.of(GENESIS_MISSING, Condition.NODE, facts.nowMillis(), pinned)
+            : Condition.of(
+                    OTHER_GOVERNORS,
+                    Condition.NODE,
+                    facts.nowMillis(),
+                    pinned
+                        + "; peers offer a genesis from governors that are not in the pin file: "
+                        + ConditionRules.addresses(facts, search.unpinned()))
+                .with("unpinned", search.unpinned().size());
+    return found
+        .with("have", search.have())
+        .with("needed", pins.needed())
+        .with("pinned", pins.governors().size());
+  }
+
+  private static Optional<Condition> withoutQuorum(Facts facts) {
+    return facts
+        .self()
+        .flatMap(
+            self ->
+                awaited(facts)
+                    .filter(committee -> committee.contains(self))
+                    .flatMap(committee -> withoutQuorum(facts, self, committee).stream())
+                    .findFirst());
+  }
+
+  private static Optional<Condition> withoutQuorum(
+      Facts facts, PublicKey self, Committee committee) {
+    List<PublicKey> absent =
+        committee.keys().stream()
+            .filter(key -> !key.equals(self) && !facts.peers().validators().contains(key))
+            .toList();
+    int connected = committee.size() - 1 - absent.size();
+    long needed = Quorum.agreementNeeded(committee.size()) - 1;
+    if (connected >= needed) {
+      return Optional.empty();
+    }
+    String sentence =
+        lenientFormat(
+            "this validator is connected to %s of the %s others, and needs %s; not connected: %s",
+            connected, committee.size() - 1, needed, ConditionRules.addresses(facts, absent));
+    return Optional.of(
+        Condition.of(NO_COMMITTEE_PEERS, Condition.NODE, facts.nowMillis(), sentence)
+            .with("connected", connected)
+            .with("needed", needed)
+            .naming(absent));
+  }
+}

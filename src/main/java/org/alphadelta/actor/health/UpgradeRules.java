@@ -1,0 +1,91 @@
+package org.alphadelta.actor.health;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static org.alphadelta.core.condition.ConditionCode.GENESIS_DIFFERS;
+import static org.alphadelta.core.condition.ConditionCode.NODE_BEHIND;
+import static org.alphadelta.core.condition.ConditionCode.PREFLIGHT_FAILED;
+import static org.alphadelta.core.condition.ConditionCode.PROPOSAL_OPEN;
+import static org.alphadelta.core.condition.ConditionCode.SWAP_BLOCKED;
+import static org.alphadelta.core.condition.ConditionCode.UPGRADE_SCHEDULED;
+import static org.alphadelta.core.condition.ConditionCode.VOTE_NEEDED;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.actor.health.Facts.Proposal;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+
+/** The conditions of open proposals and of upgrades. */
+final class UpgradeRules {
+  private UpgradeRules() {}
+
+  static Stream<Condition> evaluate(Facts facts) {
+    Facts.Upgrades now = facts.upgrades();
+    List<Condition> found = new ArrayList<>();
+    for (Proposal proposal : now.open()) {
+      found.add(open(facts, proposal));
+      if (!proposal.divergent().isEmpty()) {
+        found.add(divergent(facts, proposal));
+      }
+    }
+    now.activation()
+        .filter(height -> height > now.height())
+        .ifPresent(height -> found.addAll(scheduled(facts, height)));
+    if (!now.obstacles().isEmpty()) {
+      String all = ConditionRules.few(now.obstacles(), "; ", text -> text);
+      found.add(ofNode(facts, PREFLIGHT_FAILED, all).with("obstacles", now.obstacles().size()));
+    }
+    now.blocked()
+        .ifPresent(why -> found.add(ofNode(facts, SWAP_BLOCKED, "the upgrade is blocked: " + why)));
+    return found.stream();
+  }
+
+  private static Condition open(Facts facts, Proposal proposal) {
+    long blocksLeft = Math.max(0, proposal.votingEndsHeight() - facts.upgrades().height());
+    boolean needed = proposal.awaitsVote() && proposal.canStillPass() && blocksLeft > 0;
+    String voting =
+        blocksLeft > 0
+            ? lenientFormat(
+                "voting ends at height %s, in %s blocks", proposal.votingEndsHeight(), blocksLeft)
+            : "voting has ended";
+    String sentence =
+        lenientFormat(
+            "proposal %s for an upgrade at height %s %s; %s",
+            proposal.id().brief(),
+            proposal.activationHeight(),
+            needed ? "waits for this validator's vote" : "is open",
+            proposal.canStillPass() ? voting : "it cannot be approved any more");
+    return Condition.of(
+            needed ? VOTE_NEEDED : PROPOSAL_OPEN, proposal.id().hex(), facts.nowMillis(), sentence)
+        .with("voting_ends_height", proposal.votingEndsHeight())
+        .with("activation_height", proposal.activationHeight())
+        .with("blocks_left", blocksLeft);
+  }
+
+  private static Condition divergent(Facts facts, Proposal proposal) {
+    String sentence =
+        lenientFormat(
+            "%s computed a different genesis for proposal %s, which does not count as ready",
+            ConditionRules.addresses(facts, proposal.divergent()), proposal.id().brief());
+    return Condition.of(GENESIS_DIFFERS, proposal.id().hex(), facts.nowMillis(), sentence)
+        .naming(proposal.divergent());
+  }
+
+  private static List<Condition> scheduled(Facts facts, long activation) {
+    long blocksLeft = activation - facts.upgrades().height();
+    String when = lenientFormat("at height %s, in %s blocks", activation, blocksLeft);
+    Condition scheduled =
+        ofNode(facts, UPGRADE_SCHEDULED, "an upgrade takes effect " + when)
+            .with("activation_height", activation)
+            .with("blocks_left", blocksLeft);
+    String unknown = "other validators announce an upgrade that this node's chain does not show";
+    return facts.upgrades().stale()
+        ? List.of(scheduled, ofNode(facts, NODE_BEHIND, unknown))
+        : List.of(scheduled);
+  }
+
+  private static Condition ofNode(Facts facts, ConditionCode code, String sentence) {
+    return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
+  }
+}

@@ -1,0 +1,109 @@
+package org.alphadelta.actor.node;
+
+import akka.actor.typed.ActorRef;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.health.ConditionTracker;
+import org.alphadelta.actor.health.ConditionTracker.Change;
+import org.alphadelta.actor.health.ConditionTracker.Changed;
+import org.alphadelta.actor.health.ConditionTracker.Ended;
+import org.alphadelta.actor.health.ConditionTracker.Started;
+import org.alphadelta.actor.health.Facts;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.Severity;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the node's conditions, and reports their starts and ends to the log and the journal. */
+final class ConditionWatch {
+  /** How often the root actor evaluates the conditions, besides for each status request. */
+  static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private final ConditionTracker tracker = new ConditionTracker();
+  private final ActorRef<NodeJournal.Command> journal;
+  private final MonotonicClock clock;
+  private final boolean signs;
+
+  /**
+   * The events that wait until the journal can be written. The node or its right to sign ends soon
+   * if that time does not come, and the tracker limits their rate.
+   */
+  private final List<NodeEvent> unwritten = new ArrayList<>();
+
+  ConditionWatch(NodeSetup setup, ActorRef<NodeJournal.Command> journal) {
+    this.journal = journal;
+    this.clock = setup.peers().ticks();
+    this.signs = setup.environment().validator().isPresent();
+  }
+
+  /** Evaluates the facts, and returns the active conditions. */
+  List<Condition> update(Facts facts) {
+    for (Change change : tracker.update(facts, clock.millis())) {
+      log(change);
+      unwritten.add(event(change));
+    }
+    if (!unwritten.isEmpty() && canJournal(facts)) {
+      journal.tell(new NodeJournal.Conditions(List.copyOf(unwritten)));
+      unwritten.clear();
+    }
+    return tracker.active();
+  }
+
+  /**
+   * A failed write stops the node, and a report must not cause that. The journal of the machine
+   * that signs for a clustered validator is in the database.
+   */
+  private boolean canJournal(Facts facts) {
+    return !(signs && facts.seat().flatMap(Facts.Seat::trouble).isPresent())
+        && facts.machine().volumes().stream()
+            .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
+  }
+
+  private static NodeEvent event(Change change) {
+    Condition now = change.condition();
+    String code = now.code().label();
+    return switch (change) {
+      case Started started ->
+          new NodeEvent.ConditionStarted(
+              code,
+              now.subject(),
+              Math.max(0, now.sinceMillis()),
+              now.sentence(),
+              now.validators(),
+              now.number("height"),
+              started.skipped());
+      case Changed changed ->
+          new NodeEvent.ConditionChanged(code, now.subject(), now.sentence(), now.validators());
+      case Ended ended ->
+          new NodeEvent.ConditionEnded(code, now.subject(), Optional.of(ended.lastedMillis()));
+    };
+  }
+
+  private static void log(Change change) {
+    Condition now = change.condition();
+    String line =
+        change instanceof Ended ended
+            ? now.code()
+                + " ("
+                + now.subject()
+                + ") ended after "
+                + ended.lastedMillis() / 1000
+                + " s."
+            : now.code()
+                + ": "
+                + now.sentence()
+                + ". "
+                + now.nextStep()
+                + " See "
+                + now.code().page();
+    if (now.severity() == Severity.INFO) {
+      LoggerFactory.getLogger(ConditionWatch.class).info(line);
+    } else {
+      LoggerFactory.getLogger(ConditionWatch.class).warn(line);
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package org.alphadelta.actor.node;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.alphadelta.actor.chain.ChainPair;
+import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.actor.health.Facts;
+import org.alphadelta.actor.health.MachineGauges;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.governance.Approval;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.Tally;
+import org.alphadelta.ledger.ChainHead;
+
+/** Extracts the {@link Facts} for the conditions from the actors' notifications and the machine. */
+final class NodeFacts {
+  private final NodeSetup setup;
+  private Facts.Usage heap = Facts.Usage.UNKNOWN;
+  private Facts.Usage descriptors = Facts.Usage.UNKNOWN;
+
+  NodeFacts(NodeSetup setup) {
+    this.setup = setup;
+  }
+
+  /** Takes the measurements that are too costly to repeat for each status request. */
+  void measure() {
+    heap = MachineGauges.heap();
+    descriptors = MachineGauges.descriptors();
+  }
+
+  long nowMillis() {
+    return setup.journaling().clock().millis();
+  }
+
+  Facts.Machine machine() {
+    return new Facts.Machine(MachineGauges.volumes(setup.room()), heap, descriptors);
+  }
+
+  Optional<Facts.Seat> seat() {
+    return setup
+        .start()
+        .seat()
+        .status()
+        .get()
+        .map(seat -> new Facts.Seat(seat.holder().isPresent(), seat.trouble()));
+  }
+
+  Facts.Peers peers(Peers.Connections connections, Optional<GenesisPairId> current) {
+    List<PeerConnection> useful =
+        connections.all().stream()
+            .filter(peer -> current.isEmpty() || peer.pair().equals(current))
+            .toList();
+    return new Facts.Peers(
+        (int) useful.stream().map(PeerConnection::nodeKey).distinct().count(),
+        useful.stream().flatMap(peer -> peer.validator().stream()).collect(Collectors.toSet()),
+        setup.peers().peers().size(),
+        connections.foreign());
+  }
+
+  Facts.Chain chain(ChainPair.Advanced chain, Optional<GenesisPairId> current) {
+    Committee next = chain.view().head().committee();
+    return new Facts.Chain(
+        chain.kind() + " g" + chain.pair().generation(),
+        current.filter(chain.pair()::equals).isPresent(),
+        chain.view().height(),
+        chain.round(),
+        next,
+        chain.liveness(),
+        freshness(chain),
+        setup
+            .environment()
+            .validator()
+            .map(Signer::publicKey)
+            .filter(self -> next.contains(self) && chain.liveness().committee() > 0)
+            .map(self -> new Facts.Signing(chain.view().signedHeight(), chain.withheldHeight())),
+        chain.clockAheadMillis());
+  }
+
+  Freshness freshness(ChainPair.Advanced chain) {
+    return setup.environment().validator().isEmpty() && !setup.follow().follows()
+        ? chain.freshness().inArchive()
+        : chain.freshness();
+  }
+
+  List<Facts.Proposal> open(ChainHead alpha) {
+    return alpha.state().governance().open().stream().map(one -> proposal(alpha, one)).toList();
+  }
+
+  private Facts.Proposal proposal(ChainHead alpha, Proposal proposal) {
+    GovernanceState state = alpha.state().governance();
+    return new Facts.Proposal(
+        proposal.id(),
+        proposal.votingEndsHeight(),
+        proposal.terms().activationHeight(),
+        Tally.canStillPass(
+            proposal,
+            state,
+            alpha.origin().founders(),
+            alpha.parameters().freeze(),
+            alpha.height()),
+        setup
+            .follow()
+            .validator()
+            .filter(alpha.committee()::contains)
+            .filter(self -> state.vote(proposal.id(), self).isEmpty())
+            .isPresent(),
+        List.copyOf(Approval.divergent(proposal, state)));
+  }
+}

@@ -1,0 +1,77 @@
+package org.alphadelta.core.condition;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Printable;
+import org.alphadelta.core.PublicKey;
+
+/**
+ * A state of a node that its operator should know about. The code and the subject identify it.
+ *
+ * @param subject what the condition is about: a chain ("alpha g0"), a folder on a volume, a
+ *     proposal id, or {@link #NODE}
+ * @param sinceMillis when the cause began, in milliseconds since 1970 on this machine's clock
+ * @param sentence one line for the operator, without a full stop; its wording may change
+ * @param numbers the measurements behind the sentence
+ * @param validators all validators that the condition is about, such as the missing ones
+ */
+public record Condition(
+    ConditionCode code,
+    String subject,
+    long sinceMillis,
+    String sentence,
+    List<Figure> numbers,
+    List<PublicKey> validators) {
+  /** The subject of a condition that concerns the node as a whole. */
+  public static final String NODE = "node";
+
+  /** The maximum number of validators, or other items, that a sentence lists. */
+  public static final int MAX_NAMED = 5;
+
+  /** A measurement. The name is in snake case and ends with the unit, if there is one. */
+  public record Figure(String name, long value) {}
+
+  public Condition {
+    sentence = Printable.line(sentence);
+    numbers = List.copyOf(numbers);
+    validators = List.copyOf(validators);
+  }
+
+  /** Returns a condition without numbers and validators. */
+  public static Condition of(
+      ConditionCode code, String subject, long sinceMillis, String sentence) {
+    return new Condition(code, subject, sinceMillis, sentence, List.of(), List.of());
+  }
+
+  /** Returns this condition with one more number. */
+  public Condition with(String name, long value) {
+    List<Figure> more = new ArrayList<>(numbers);
+    more.add(new Figure(name, value));
+    return new Condition(code, subject, sinceMillis, sentence, more, validators);
+  }
+
+  /** Returns this condition with these validators. */
+  public Condition naming(Collection<PublicKey> keys) {
+    return new Condition(code, subject, sinceMillis, sentence, numbers, List.copyOf(keys));
+  }
+
+  /** Returns this condition with another beginning. */
+  public Condition since(long millis) {
+    return new Condition(code, subject, millis, sentence, numbers, validators);
+  }
+
+  public Optional<Long> number(String name) {
+    return numbers.stream().filter(one -> one.name().equals(name)).map(Figure::value).findFirst();
+  }
+
+  public Severity severity() {
+    return code.severity();
+  }
+
+  /** Returns what the operator should do first. */
+  public String nextStep() {
+    return code.nextStep().replace(" ID'", " " + subject + "'");
+  }
+}

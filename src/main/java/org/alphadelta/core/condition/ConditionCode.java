@@ -1,0 +1,221 @@
+package org.alphadelta.core.condition;
+
+import static org.alphadelta.core.condition.Severity.CRITICAL;
+import static org.alphadelta.core.condition.Severity.INFO;
+import static org.alphadelta.core.condition.Severity.WARNING;
+
+import java.time.Duration;
+import org.alphadelta.core.Labeled;
+
+/**
+ * The kinds of conditions. A label is stable, because alerts and scripts match it. Within a
+ * severity, causes are declared before their effects, and the status lists them in that order.
+ * docs/conditions.md is generated from this table.
+ */
+public enum ConditionCode implements Labeled {
+  DATABASE_TROUBLE(
+      CRITICAL,
+      3,
+      3,
+      "database",
+      "The database of a clustered validator does not respond, or does not allow signing.",
+      "Run 'adn cluster status', and check the database server."),
+  OTHER_NETWORK(
+      CRITICAL,
+      3,
+      3,
+      "peers",
+      "The node has no peer, and a configured peer says that it runs another network or genesis.",
+      "Check that adn.p2p.peers, adn.network and the pin file belong to the same network."),
+  OTHER_GOVERNORS(
+      CRITICAL,
+      3,
+      0,
+      "peers",
+      "The node has no genesis, and its peers offer one from governors that are not in the pin"
+          + " file.",
+      "Get the network's pin file from a source that you trust, compare it with yours, and"
+          + " restart the node."),
+  SWAP_BLOCKED(
+      CRITICAL,
+      0,
+      0,
+      "blocked-upgrade",
+      "This validator voted Yes, and the upgrade cannot continue on this machine.",
+      "Remove the obstacle, then run 'adn upgrade retry'."),
+  NOT_SIGNING(
+      CRITICAL,
+      5,
+      3,
+      "not-signing",
+      "This validator is in the committee but does not sign: its signature is in none of the last"
+          + " 20 blocks, its watermark was raised, or none of its machines holds the seat.",
+      "Run 'adn signer status', and check this machine's load, clock and peers."),
+  CHAIN_STALLED(
+      CRITICAL,
+      0,
+      2,
+      "stalled-chain",
+      "This node has received no block for three times the expected duration of a height.",
+      "Check this node's peers, then contact the operators of the validators that are named."),
+  EVIDENCE_FOUND(
+      CRITICAL,
+      0,
+      0,
+      "double-signing",
+      "The node has found new proof that a validator signed conflicting messages. The condition"
+          + " ends after a day or with a restart; the evidence stays.",
+      "Read GET /v1/evidence. If the key is yours, stop every copy of the validator now."),
+  DISK_LOW(
+      WARNING,
+      0,
+      2,
+      "full-disk",
+      "A volume with the node's data has less free space than `adn.disk.warn-below-mib`. The"
+          + " condition ends 5 % above that limit.",
+      "Free space on that volume or enlarge it. Never delete files in signing/ or journal/."),
+  HEAP_LOW(
+      WARNING,
+      10,
+      10,
+      "resources",
+      "More than 90 % of the heap is in use after garbage collection. The condition ends at 80 %.",
+      "Restart the node with a larger -Xmx in ADN_JAVA_OPTS."),
+  FILE_DESCRIPTORS_LOW(
+      WARNING,
+      3,
+      10,
+      "resources",
+      "More than 90 % of the process's file descriptors are in use. The condition ends at 80 %.",
+      "Raise the limit (LimitNOFILE in the unit, or 'ulimit -n'), and restart the node."),
+  CLOCK_WRONG(
+      WARNING,
+      5,
+      3,
+      "time",
+      "This machine's clock differs by more than 10 s from the clocks of most connected"
+          + " validators, which are more than a third of the committee.",
+      "Synchronize this machine's clock; 'timedatectl' shows its state."),
+  TOO_FEW_PEERS(
+      WARNING,
+      5,
+      3,
+      "peers",
+      "The node needs a peer for its genesis or its blocks, and has none.",
+      "Check adn.p2p.peers, and that firewalls let the peer port through."),
+  NO_COMMITTEE_PEERS(
+      WARNING,
+      10,
+      3,
+      "firewall",
+      "This validator is connected to too few other validators to form a quorum with them.",
+      "Check that the validators that are named run, and that firewalls let the peer port"
+          + " through."),
+  GENESIS_MISSING(
+      WARNING,
+      10,
+      0,
+      "peers",
+      "The node has peers, but too few of the pinned governors attest the same genesis.",
+      "Check the generation in the pin file, and that the pinned governors have started their"
+          + " nodes."),
+  NODE_BEHIND(
+      WARNING,
+      5,
+      3,
+      "node-behind",
+      "The node lacks the newest blocks of a chain that is not stalled.",
+      "Wait while the height in 'adn status' rises. If it does not, check this node's peers and"
+          + " clock."),
+  PREFLIGHT_FAILED(
+      WARNING,
+      0,
+      0,
+      "blocked-upgrade",
+      "This machine could not carry out an open proposal.",
+      "Remove the obstacle before you vote Yes; 'adn upgrade preflight' repeats the checks."),
+  GENESIS_DIFFERS(
+      WARNING,
+      0,
+      0,
+      "open-proposal",
+      "A Yes voter computed another genesis than an open proposal expects.",
+      "Run 'adn proposal tally ID', and compare versions with the validators that are named."),
+  VOTE_NEEDED(
+      WARNING,
+      0,
+      0,
+      "open-proposal",
+      "A proposal is open and can still pass, and this validator has not voted on it.",
+      "Read it with 'adn proposal show ID', then vote with 'adn proposal vote'."),
+  UPGRADE_SCHEDULED(
+      INFO,
+      0,
+      0,
+      "open-proposal",
+      "An upgrade is certain, and its activation height has not been reached.",
+      "Keep this node running until the upgrade is complete."),
+  PROPOSAL_OPEN(
+      INFO,
+      0,
+      0,
+      "open-proposal",
+      "A proposal is open, and needs no vote from this node.",
+      "Follow it with 'adn proposal tally ID'.");
+
+  private final Severity severity;
+  private final int startSeconds;
+  private final int endSeconds;
+  private final String runbook;
+  private final String meaning;
+  private final String nextStep;
+
+  ConditionCode(
+      Severity severity,
+      int startSeconds,
+      int endSeconds,
+      String runbook,
+      String meaning,
+      String nextStep) {
+    this.severity = severity;
+    this.startSeconds = startSeconds;
+    this.endSeconds = endSeconds;
+    this.runbook = runbook;
+    this.meaning = meaning;
+    this.nextStep = nextStep;
+  }
+
+  public Severity severity() {
+    return severity;
+  }
+
+  /** Returns how long the cause must last without a break before the condition starts. */
+  public Duration startsAfter() {
+    return Duration.ofSeconds(startSeconds);
+  }
+
+  /** Returns how long the cause must be gone before the condition ends. */
+  public Duration endsAfter() {
+    return Duration.ofSeconds(endSeconds);
+  }
+
+  /** Returns the path of the runbook, such as {@code docs/runbooks/full-disk.md}. */
+  public String page() {
+    return "docs/runbooks/" + runbook + ".md";
+  }
+
+  /** Returns when the condition holds, in Markdown. */
+  public String meaning() {
+    return meaning;
+  }
+
+  /** Returns what the operator should do first. "ID" stands for the condition's subject. */
+  public String nextStep() {
+    return nextStep;
+  }
+
+  @Override
+  public String toString() {
+    return label();
+  }
+}

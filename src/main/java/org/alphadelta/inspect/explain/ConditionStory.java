@@ -1,0 +1,138 @@
+package org.alphadelta.inspect.explain;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.core.Durations;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.NodeEvent.ConditionChanged;
+import org.alphadelta.journal.NodeEvent.ConditionEnded;
+import org.alphadelta.journal.NodeEvent.ConditionStarted;
+import org.alphadelta.journal.Streams;
+
+/** Explains the conditions that a node has had: when each began, why, and how long it lasted. */
+public final class ConditionStory {
+  /** The sentences about one condition, from its start to its end. */
+  private static final class Episode {
+    private final JournalRecord first;
+    private final ConditionStarted start;
+    private final List<Story.Sentence> sentences = new ArrayList<>();
+
+    /** The beginning, which for a stall may lie before a restart. */
+    private long sinceMillis;
+
+    private Episode(JournalRecord first, ConditionStarted start) {
+      this.first = first;
+      this.start = start;
+      this.sinceMillis = start.sinceMillis();
+    }
+
+    private void say(String text, JournalRecord record) {
+      sentences.add(new Story.Sentence(text, List.of(record.id())));
+    }
+  }
+
+  private final EventCodecs codecs;
+  private final List<Episode> episodes = new ArrayList<>();
+  private final Map<String, Episode> open = new HashMap<>();
+  private final Map<String, Episode> interrupted = new HashMap<>();
+  private Optional<JournalRecord> stop = Optional.empty();
+
+  /** Says how the previous run ended, and when the current one began. */
+  private String restart = "";
+
+  private ConditionStory(EventCodecs codecs) {
+    this.codecs = codecs;
+  }
+
+  /** Explains each condition whose code passes the test, in the order of their starts. */
+  public static Story of(Predicate<String> code, RecordSource source, EventCodecs codecs) {
+    ConditionStory story = new ConditionStory(codecs);
+    NodeStories.read(source, List.of(Streams.NODE), codecs, story::take);
+    story.open.values().forEach(story::unfinished);
+    return new Story(
+        story.episodes.stream()
+            .filter(episode -> code.test(episode.start.code()))
+            .flatMap(episode -> episode.sentences.stream())
+            .toList());
+  }
+
+  private void take(JournalRecord record, Object event) {
+    switch (event) {
+      case ConditionStarted started -> started(record, started);
+      case ConditionChanged changed ->
+          Optional.ofNullable(open.get(changed.key()))
+              .ifPresent(
+                  one -> one.say("At " + time(record) + ": " + codecs.sentence(record), record));
+      case ConditionEnded ended ->
+          Optional.ofNullable(open.remove(ended.key())).ifPresent(one -> ended(one, record, ended));
+      case NodeEvent.NodeStopped stopped -> stop = Optional.of(record);
+      case NodeEvent.NodeStarted started -> {
+        restart =
+            stop.map(at -> "the node stopped at " + time(at))
+                    .orElse("the node was killed or its machine stopped")
+                + ". It started again at "
+                + time(record);
+        stop = Optional.empty();
+      }
+      default -> {}
+    }
+  }
+
+  private void started(JournalRecord record, ConditionStarted started) {
+    Episode episode = new Episode(record, started);
+    episodes.add(episode);
+    open.put(started.key(), episode);
+    episode.say(
+        "From " + Timeline.time(started.sinceMillis()) + ": " + codecs.sentence(record), record);
+    Episode before = interrupted.remove(started.key());
+    if (before != null
+        && started.height().isPresent()
+        && started.height().equals(before.start.height())) {
+      episode.sinceMillis = before.sinceMillis;
+      episode.say(
+          "The height is the same as before the restart, so it has lasted since "
+              + Timeline.time(before.sinceMillis)
+              + ".",
+          before.first);
+    }
+  }
+
+  private void ended(Episode episode, JournalRecord record, ConditionEnded ended) {
+    if (ended.lastedMillis().isEmpty()) {
+      interrupted.put(ended.key(), episode);
+      episode.say("It had not ended when " + restart + ".", record);
+      return;
+    }
+    long end = episode.start.sinceMillis() + ended.lastedMillis().get();
+    episode.say(
+        lenientFormat(
+            "It ended at %s, after %s.",
+            Timeline.time(end), Durations.text(end - episode.sinceMillis)),
+        record);
+  }
+
+  private void unfinished(Episode episode) {
+    episode.say(
+        stop.map(
+                at ->
+                    lenientFormat(
+                        "It had lasted %s when the node stopped at %s.",
+                        Durations.text(at.timeMillis() - episode.sinceMillis), time(at)))
+            .orElse("The journal records no end: it still lasts, or the node was killed."),
+        stop.orElse(episode.first));
+  }
+
+  private static String time(JournalRecord record) {
+    return Timeline.time(record.timeMillis());
+  }
+}

@@ -1,0 +1,121 @@
+package org.alphadelta.actor.health;
+
+import static org.alphadelta.Records.with;
+import static org.alphadelta.actor.health.SampleFacts.ALPHA;
+import static org.alphadelta.actor.health.SampleFacts.HEALTHY;
+import static org.alphadelta.actor.health.SampleFacts.NO_PEERS;
+import static org.alphadelta.actor.health.SampleFacts.chain;
+import static org.alphadelta.core.condition.ConditionCode.CHAIN_STALLED;
+import static org.alphadelta.core.condition.ConditionCode.CLOCK_WRONG;
+import static org.alphadelta.core.condition.ConditionCode.NODE_BEHIND;
+import static org.alphadelta.core.condition.ConditionCode.NOT_SIGNING;
+import static org.alphadelta.core.condition.ConditionCode.PROPOSAL_OPEN;
+import static org.alphadelta.core.condition.ConditionCode.UPGRADE_SCHEDULED;
+import static org.alphadelta.core.condition.ConditionCode.VOTE_NEEDED;
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.Actors;
+import org.junit.jupiter.api.Test;
+
+class ConditionRulesTest {
+  private static final Freshness OLD = new Freshness(Freshness.State.OLD, 60_000);
+
+  private static List<Condition> found(Facts facts) {
+    return ConditionRules.evaluate(facts, (code, subject) -> false);
+  }
+
+  private static List<ConditionCode> codes(Facts facts) {
+    return found(facts).stream().map(Condition::code).toList();
+  }
+
+  @Test
+  void healthyNodesOfEveryKindHaveNoCondition() {
+    Facts observer = with(chain("signing", Optional.empty()), "self", Optional.empty());
+    Facts sole = with(chain("committee", Actors.committee(1, 0)), "peers", NO_PEERS);
+    assertThat(codes(HEALTHY)).isEmpty();
+    assertThat(codes(with(observer, "peers", new Facts.Peers(1, Set.of(), 1, List.of()))))
+        .isEmpty();
+    assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0))))).isEmpty();
+    assertThat(codes(with(HEALTHY, "peers", with(HEALTHY.peers(), "foreign", List.of("devnet")))))
+        .as("one peer stayed behind in an upgrade")
+        .isEmpty();
+  }
+
+  @Test
+  void aStallNamesMissingValidatorsAndThoseThatDoNotVote() {
+    Condition stall = found(SampleFacts.stalled(List.of(v(4)), List.of(v(2)))).getFirst();
+    assertThat(stall.validators()).containsExactly(v(4), v(2));
+    assertThat(stall.sentence()).contains(address(4), address(2)).doesNotContain(address(3));
+    assertThat(stall.sinceMillis()).isEqualTo(SampleFacts.NOW - 9_000);
+    assertThat(stall.number("height")).contains(100L);
+  }
+
+  @Test
+  void aSentenceNamesFewOfManyValidators() {
+    Condition stall =
+        found(SampleFacts.stalled(Collections.nCopies(99, v(4)), List.of())).getFirst();
+    assertThat(stall.sentence()).hasSizeLessThan(1_000);
+    assertThat(stall.validators()).hasSize(99);
+  }
+
+  @Test
+  void anOldBlockIsBlamedOnOneCause() {
+    Facts.Chain old = with(ALPHA, "freshness", OLD);
+    Facts.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
+    assertThat(codes(with(stalled, "freshness", OLD))).containsExactly(CHAIN_STALLED);
+    assertThat(codes(with(old, "clockAheadMillis", 60_000L))).containsExactly(CLOCK_WRONG);
+    assertThat(codes(with(old, "signing", Optional.of(new Facts.Signing(1, 0)))))
+        .containsExactly(NODE_BEHIND);
+    assertThat(codes(with(old, "current", false))).isEmpty();
+  }
+
+  @Test
+  void aRaisedWatermarkOrAVacantSeatMeansNotSigning() {
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(99, 101)))))
+        .containsExactly(NOT_SIGNING);
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 100))))).isEmpty();
+    assertThat(codes(SampleFacts.seat(false, Optional.empty()))).containsExactly(NOT_SIGNING);
+  }
+
+  @Test
+  void aVoteIsNeededOnlyWhileItCanCount() {
+    assertThat(codes(SampleFacts.proposal("votingEndsHeight", 101L))).containsExactly(VOTE_NEEDED);
+    assertThat(codes(SampleFacts.proposal("votingEndsHeight", 100L)))
+        .containsExactly(PROPOSAL_OPEN);
+    assertThat(codes(SampleFacts.proposal("canStillPass", false))).containsExactly(PROPOSAL_OPEN);
+    assertThat(found(SampleFacts.causing(VOTE_NEEDED)).getFirst().nextStep())
+        .contains(SampleFacts.UNVOTED.id().hex());
+  }
+
+  @Test
+  void anUpgradeIsScheduledUntilItsHeight() {
+    Facts scheduled = SampleFacts.causing(UPGRADE_SCHEDULED);
+    assertThat(codes(SampleFacts.upgrades("activation", Optional.of(100L)))).isEmpty();
+    assertThat(codes(with(scheduled, "upgrades", with(scheduled.upgrades(), "stale", true))))
+        .containsExactly(NODE_BEHIND, UPGRADE_SCHEDULED);
+  }
+
+  @Test
+  void thisProcessCanBeMeasured() {
+    assertThat(MachineGauges.heap().limit()).isPositive();
+    assertThat(MachineGauges.descriptors().used()).isPositive();
+  }
+
+  private static List<ConditionCode> codes(Facts.Chain chain) {
+    return codes(with(HEALTHY, "chains", List.of(chain)));
+  }
+
+  private static String address(int validator) {
+    return new Address(HEALTHY.network(), v(validator)).toString();
+  }
+}

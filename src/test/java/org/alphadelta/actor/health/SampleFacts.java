@@ -1,0 +1,122 @@
+package org.alphadelta.actor.health;
+
+import static org.alphadelta.Records.with;
+import static org.alphadelta.governance.Actors.v;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.actor.chain.Liveness;
+import org.alphadelta.actor.health.Facts.Usage;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.Actors;
+
+/** The facts of validator 1 of four: healthy, or with the cause of one condition. */
+final class SampleFacts {
+  static final long NOW = 1_000_000;
+
+  static final Facts.Chain ALPHA =
+      new Facts.Chain(
+          "alpha g0",
+          true,
+          100,
+          0,
+          Actors.committee(4, 0),
+          new Liveness(400, false, 4, List.of(), List.of()),
+          Freshness.of(Freshness.State.CURRENT),
+          Optional.of(new Facts.Signing(100, 0)),
+          0);
+
+  static final Facts HEALTHY =
+      new Facts(
+          NOW,
+          NetworkId.TESTNET,
+          Optional.of(v(1)),
+          Optional.empty(),
+          List.of(ALPHA),
+          new Facts.Peers(3, Set.of(v(2), v(3), v(4)), 3, List.of()),
+          new Facts.Upgrades(100, List.of(), Optional.empty(), false, List.of(), Optional.empty()),
+          List.of(),
+          new Facts.Machine(
+              List.of(new Facts.Volume("/data", 1_000, 1_000)),
+              new Usage(90, 100),
+              new Usage(90, 100)),
+          Optional.of(new Facts.Seat(true, Optional.empty())));
+
+  static final Facts.Proposal UNVOTED =
+      new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of());
+
+  static final Facts.Peers NO_PEERS = new Facts.Peers(0, Set.of(), 3, List.of());
+
+  private SampleFacts() {}
+
+  /** Returns facts that cause this condition. Only a proposal's conditions come with another. */
+  static Facts causing(ConditionCode code) {
+    return switch (code) {
+      case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
+      case OTHER_NETWORK ->
+          with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
+      case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));
+      case SWAP_BLOCKED -> upgrades("blocked", Optional.of("disk-failed"));
+      case NOT_SIGNING -> chain("signing", Optional.of(new Facts.Signing(80, 0)));
+      case CHAIN_STALLED -> stalled(List.of(v(3), v(4)), List.of());
+      case EVIDENCE_FOUND -> with(HEALTHY, "offenders", List.of(v(2)));
+      case DISK_LOW -> disk(999);
+      case HEAP_LOW -> machine("heap", new Usage(91, 100));
+      case FILE_DESCRIPTORS_LOW -> machine("descriptors", new Usage(91, 100));
+      case CLOCK_WRONG -> chain("clockAheadMillis", -10_001L);
+      case TOO_FEW_PEERS -> with(with(HEALTHY, "self", Optional.empty()), "peers", NO_PEERS);
+      case NO_COMMITTEE_PEERS ->
+          with(HEALTHY, "peers", with(HEALTHY.peers(), "validators", Set.of(v(2), v(9))));
+      case GENESIS_MISSING -> joiner(List.of());
+      case NODE_BEHIND -> chain("freshness", new Freshness(Freshness.State.OLD, 60_000));
+      case PREFLIGHT_FAILED -> upgrades("obstacles", List.of("heap-too-small"));
+      case GENESIS_DIFFERS -> proposal("divergent", List.of(v(2)));
+      case VOTE_NEEDED -> upgrades("open", List.of(UNVOTED));
+      case UPGRADE_SCHEDULED -> upgrades("activation", Optional.of(101L));
+      case PROPOSAL_OPEN -> proposal("awaitsVote", false);
+    };
+  }
+
+  static Facts stalled(List<PublicKey> missing, List<PublicKey> notVoting) {
+    List<Liveness.Missing> silent =
+        missing.stream().map(key -> new Liveness.Missing(key, Optional.of(7_000L))).toList();
+    return chain("liveness", new Liveness(9_000, true, 4, silent, notVoting));
+  }
+
+  static Facts seat(boolean held, Optional<String> trouble) {
+    return with(HEALTHY, "seat", Optional.of(new Facts.Seat(held, trouble)));
+  }
+
+  static Facts disk(long freeMib) {
+    return machine("volumes", List.of(new Facts.Volume("/data", freeMib, 1_000)));
+  }
+
+  static Facts chain(String component, Object value) {
+    return with(HEALTHY, "chains", List.of(with(ALPHA, component, value)));
+  }
+
+  static Facts machine(String component, Object value) {
+    return with(HEALTHY, "machine", with(HEALTHY.machine(), component, value));
+  }
+
+  static Facts proposal(String component, Object value) {
+    return upgrades("open", List.of(with(UNVOTED, component, value)));
+  }
+
+  static Facts upgrades(String component, Object value) {
+    return with(HEALTHY, "upgrades", with(HEALTHY.upgrades(), component, value));
+  }
+
+  private static Facts joiner(List<PublicKey> unpinned) {
+    Pins pins = new Pins(NetworkId.TESTNET, 0, new TreeSet<>(List.of(v(1), v(2), v(3))));
+    Facts.Search search = new Facts.Search(pins, 0, "0 of 3 needed", unpinned);
+    return with(with(HEALTHY, "chains", List.of()), "search", Optional.of(search));
+  }
+}

@@ -1,0 +1,57 @@
+package org.alphadelta.cli;
+
+import org.alphadelta.core.condition.ConditionCode;
+
+/** Generates docs/conditions.md. */
+final class ConditionsPage {
+  private static final String INTRODUCTION =
+      """
+      # Conditions
+
+      A condition is a state of a node that its operator should know about. A healthy node has none. This page lists every
+      condition. It is generated from the code.
+
+      The node evaluates all conditions once a second, and shows the result in these places:
+
+      | where | what |
+      |---|---|
+      | `adn status` | the active conditions with their next steps, the most urgent first |
+      | `GET /v1/node/conditions`, `/v1/node/status`, `/readyz?verbose` | the same as JSON, with numbers and validators ([REST API](rest.md)) |
+      | `/metrics` | the gauge `adn_condition`, which is 1 for each active code |
+      | the log | a line at the start, with the next step, and a line at the end |
+      | the journal | an event at the start and at the end; `adn journal explain stall` and `adn journal explain conditions` tell them in sentences |
+
+      Act on a `critical` condition now, and on a `warning` before it does harm. An `info` is no fault. Permanent facts, such as a
+      committee that tolerates no fault, are not conditions; the status shows them in its other lines.
+
+      A condition has a subject: a chain, a folder on a volume, a proposal id, or the whole node. It starts when its cause has lasted
+      for the time in the column "starts", and ends when the cause has been gone for the time in the column "ends". A restart ends all
+      conditions; those whose cause is still there start again. For a stopped node, `adn status --home` still checks the disks.
+
+      The log and the journal take 20 starts of one code at once, and then one every five minutes. A start beyond that limit is
+      recorded late, or only counted if the condition ends first. The status and the metrics are never limited. The journal gets no
+      event while its disk is full or its database is unusable.
+
+      | code | severity | when | starts | ends | next step |
+      |---|---|---|---|---|---|
+      """;
+
+  private ConditionsPage() {}
+
+  static String text() {
+    StringBuilder page = new StringBuilder(INTRODUCTION);
+    for (ConditionCode code : ConditionCode.values()) {
+      page.append(
+          "| `%s` | %s | %s | %s s | %s s | %s [Runbook](%s) |\n"
+              .formatted(
+                  code,
+                  code.severity(),
+                  code.meaning(),
+                  code.startsAfter().toSeconds(),
+                  code.endsAfter().toSeconds(),
+                  code.nextStep().replaceAll("(?<![a-z])'([^']+)'", "`$1`"),
+                  code.page().substring("docs/".length())));
+    }
+    return page.toString();
+  }
+}
