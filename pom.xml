@@ -54,7 +54,7 @@
       Test tiers, chosen by JUnit tags (see CONTRIBUTING.md). `mvn test` runs untagged *Test classes. `mvn verify` adds those
       tagged slow, and the process tests (*IT) tagged mission. .ci/run adds the other process tests, .ci/full those tagged full.
     -->
-    <adn.test.excluded>slow, full</adn.test.excluded>
+    <adn.test.excluded>slow, campaign, full</adn.test.excluded>
     <adn.test.parallel>true</adn.test.parallel>
     <adn.test.slow.skip>${maven.test.skip}</adn.test.slow.skip>
     <adn.it.tags>mission &amp; !full</adn.it.tags>
@@ -852,6 +852,19 @@
               <!-- These check many signatures and run long enough for the optimizing compiler to pay off. -->
               <argLine>@{adn.test.agent} ${adn.test.jvm} ${adn.test.heap}</argLine>
               <skip>${adn.test.slow.skip}</skip>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Simulations and exhaustive searches, which take up to a minute each: @Tag("campaign"). .ci/run calls this execution. -->
+            <id>campaigns</id>
+            <phase>none</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>campaign</groups>
+              <excludedGroups>full</excludedGroups>
+              <argLine>${adn.test.jvm} ${adn.test.heap}</argLine>
             </configuration>
           </execution>
           <execution>

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Delivers the upgrade's messages in every order, twice, or not at all. The upgrade must still
  * finish, because each sender repeats its state later.
  */
-@Tag("slow")
+@Tag("campaign")
 class EveryOrderTest {
   private static final Path HOME = Path.of("/home/v");
 

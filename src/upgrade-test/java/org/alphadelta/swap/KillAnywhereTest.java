@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Kills the process at every point of an upgrade. The next process must reach the same result, and
  * the source chain's files must be unchanged.
  */
-@Tag("slow")
+@Tag("campaign")
 class KillAnywhereTest {
   private static final Path HOME = Path.of("/home/v");
   private static final long SEED = 20_260_728L;

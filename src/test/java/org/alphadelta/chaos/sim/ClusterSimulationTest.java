@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simulates clustered validators whose machines share one database. */
-@Tag("slow")
+@Tag("campaign")
 class ClusterSimulationTest {
   private static Campaign.Result run(int seeds, boolean split) {
     return new Campaign(

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Tests the event log that {@code adn chaos simulate --log} writes. */
-@Tag("slow")
+@Tag("campaign")
 class EventLogTest {
   @TempDir Path directory;
 

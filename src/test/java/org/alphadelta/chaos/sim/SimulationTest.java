@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
 /** Tests the simulator and runs a sample of seeds. {@code adn chaos simulate} runs more. */
-@Tag("slow")
+@Tag("campaign")
 @Isolated("sets the locale and the time zone of the JVM")
 class SimulationTest {
   private static final int SEEDS = Integer.getInteger("chaos.seeds", 10);
