@@ -70,8 +70,9 @@ final class ClusteredNode {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /**
-   * After a move, the former holder waits this long before it starts to follow. Its handshakes
-   * would otherwise compete with those of the new holder, which has only one pause to connect.
+   * After a handoff, the former holder waits this long before it follows or exits. Its handshakes,
+   * or its restart on a shared host, would otherwise compete with the new holder, which has only
+   * one pause to connect.
    */
   private static final Duration NEW_HOLDER_FIRST = Duration.ofSeconds(2);
 
@@ -312,7 +313,7 @@ final class ClusteredNode {
       say("this machine has given up the seat");
       change.set(
           Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up")));
-      if (end.isEmpty() && !stopping) {
+      if (end.isEmpty() && !SeatHandoff.ANY.equals(successor.get())) {
         Uninterruptibles.sleepUninterruptibly(NEW_HOLDER_FIRST);
       }
       return end;

@@ -150,7 +150,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * one.
    */
   public MemberHeights nextHeights() {
-    heights = new MemberHeights(clock);
+    heights = heights.next();
     return heights;
   }
 

@@ -25,6 +25,7 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.Timeout;
+import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -116,8 +117,14 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   /**
    * The actors that consensus needs for blocks. The ledger builds, validates and stores blocks, and
    * the mempool supplies their transactions.
+   *
+   * @param heights tells since when a machine that has just taken a cluster's seat has had the
+   *     newest block
    */
-  record Blocks(ActorRef<ChainLedger.Command> ledger, ActorRef<Mempool.Command> mempool) {}
+  record Blocks(
+      ActorRef<ChainLedger.Command> ledger,
+      ActorRef<Mempool.Command> mempool,
+      MemberHeights heights) {}
 
   /**
    * The maximum number of untrusted peers that receive this node's consensus messages. The peers
@@ -281,7 +288,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
           timers.startSingleTimer(
               schedule.timeout(),
               new Elapsed(schedule.timeout()),
-              Duration.ofMillis(schedule.millis()));
+              Duration.ofMillis(remainingMillis(schedule)));
       case Effect.BuildBlock build ->
           blocks.mempool().tell(new Mempool.Gather(build.height(), build.round(), gathered));
       case Effect.ValidateBlock judge ->
@@ -303,6 +310,19 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
           getContext().getLog().warn("refused to sign: {}", refused.reason().sentence());
       case Effect.SafetyStop stop -> pair.tell(new SafetyStop(kind, stop.reason()));
     }
+  }
+
+  /**
+   * The pause before a height counts from the moment at which this process had the previous block.
+   * A machine that takes over signing has already waited for part of it as a standby.
+   */
+  private long remainingMillis(Effect.Schedule schedule) {
+    Timeout timeout = schedule.timeout();
+    long waited =
+        timeout.kind() == TimeoutKind.PAUSE
+            ? blocks.heights().inheritedMillis(engine.chain(), timeout.height() - 1)
+            : 0;
+    return Math.max(0, schedule.millis() - waited);
   }
 
   private void refused(Effect.PeerRefused refused) {

@@ -74,8 +74,31 @@ public final class MemberHeights {
   private final Map<ChainId, ChainHeights> chains = new LinkedHashMap<>();
   private long alphaIntervalMillis;
 
+  /** The newest block of each chain that the previous node of this process stored, and when. */
+  private final Map<ChainId, Announced> inherited = new HashMap<>();
+
   public MemberHeights(MonotonicClock clock) {
     this.clock = clock;
+  }
+
+  /**
+   * Returns the tracker for the next node of this process. It keeps no announcement, and knows only
+   * since when the process has had its newest blocks.
+   */
+  public synchronized MemberHeights next() {
+    MemberHeights next = new MemberHeights(clock);
+    chains.forEach(
+        (id, chain) -> next.inherited.put(id, new Announced(chain.stored, chain.storedMillis)));
+    return next;
+  }
+
+  /**
+   * Returns how many milliseconds ago the previous node of this process stored the block at {@code
+   * height}, or 0 if that was not its newest block.
+   */
+  synchronized long inheritedMillis(ChainId id, long height) {
+    Announced block = inherited.get(id);
+    return block != null && block.height() == height ? clock.millis() - block.atMillis() : 0;
   }
 
   /**

@@ -197,7 +197,8 @@ record OpenChain(
               Mempool.create(environment, emptyBlockInterval),
               "mempool",
               kind,
-              "adn-agreement-dispatcher"));
+              "adn-agreement-dispatcher"),
+          environment.settings().heights());
     }
 
     private PeerSide peerSide(ChainHead head, LevelBlockStore store, Consensus.Blocks blocks) {

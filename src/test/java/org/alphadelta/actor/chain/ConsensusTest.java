@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.actor.ActorSystemRun;
@@ -58,18 +61,21 @@ class ConsensusTest extends ActorSystemTest {
   @BeforeEach
   void begin() throws Exception {
     life = new ActorSystemRun(home);
+    spawn(home, Timeouts.STANDARD, new MemberHeights(() -> 0));
+  }
+
+  private void spawn(Path folder, Timeouts timeouts, MemberHeights heights) throws Exception {
     ledger = life.probe();
     mempool = life.probe();
     pair = life.probe();
     FileDisk disk = new FileDisk();
-    HomeLayout layout = new HomeLayout(home);
+    HomeLayout layout = new HomeLayout(folder);
     KeyPair self = Actors.pair(1);
-    FileSignState signState = Pairs.signState(home, PAIR.id().chain(ChainKind.ALPHA));
+    FileSignState signState = Pairs.signState(folder, PAIR.id().chain(ChainKind.ALPHA));
     signState.ensure();
     Engine engine =
         new Engine(
-            new EngineConfig(
-                PAIR.id().chain(ChainKind.ALPHA), Timeouts.STANDARD, Proposers.ROTATING),
+            new EngineConfig(PAIR.id().chain(ChainKind.ALPHA), timeouts, Proposers.ROTATING),
             new Engine.Storage(
                 FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA)),
                 signState),
@@ -79,7 +85,9 @@ class ConsensusTest extends ActorSystemTest {
     consensus =
         life.kit.spawn(
             Consensus.create(
-                engine, new Consensus.Blocks(ledger.getRef(), mempool.getRef()), pair.getRef()));
+                engine,
+                new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
+                pair.getRef()));
   }
 
   @Test
@@ -104,6 +112,21 @@ class ConsensusTest extends ActorSystemTest {
     assertThat(
             Stream.generate(member::next).filter(Peer.Handled.class::isInstance).limit(3).toList())
         .hasSize(3);
+  }
+
+  @Test
+  void thePauseIncludesTheTimeForWhichAStandbyHadTheBlock() throws Exception {
+    Duration pause = Duration.ofMinutes(30);
+    AtomicLong nanos = new AtomicLong();
+    MemberHeights standby = new MemberHeights(nanos::get);
+    standby.stored(PAIR.id().chain(ChainKind.ALPHA), FOUR, 6);
+    nanos.addAndGet(pause.toNanos());
+    var timeouts = new Timeouts(2 * pause.toMillis(), 500, 500, 2_000, 500, pause.toMillis());
+    spawn(home.resolve("holder"), timeouts, standby.next());
+
+    consensus.tell(new Consensus.Start(7, Actors.committee(1, 0)));
+
+    assertThat(mempool.expectMessageClass(Mempool.Gather.class).height()).isEqualTo(7);
   }
 
   @Test

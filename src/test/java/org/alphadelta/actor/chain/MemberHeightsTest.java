@@ -42,6 +42,19 @@ class MemberHeightsTest {
     heights.heard(CHAIN, KEYS.get(member), height);
   }
 
+  /** Time counted for any other block would shorten the minimum block interval. */
+  @Test
+  void theNextNodeInheritsTheAgeOfTheNewestBlockOnly() {
+    heights.stored(CHAIN, COMMITTEE, 10);
+    nanos += 700_000_000;
+    MemberHeights next = heights.next();
+
+    assertThat(next.inheritedMillis(CHAIN, 10)).isEqualTo(700);
+    assertThat(next.inheritedMillis(CHAIN, 11)).isZero();
+    assertThat(next.inheritedMillis(DELTA, 10)).isZero();
+    assertThat(next.next().inheritedMillis(CHAIN, 10)).isZero();
+  }
+
   /** Two of four is not enough, because one validator may lie and the other may be behind. */
   @Test
   void moreThanTwoThirdsHaveToAnswer() {
