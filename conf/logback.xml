@@ -5,15 +5,13 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
 
-  <!-- Escapes control characters in messages and exceptions, because they may contain text from peers. -->
-  <conversionRule conversionWord="line" class="org.alphadelta.app.LogLine"/>
+  <!-- It escapes text from peers, limits repeats and never blocks. The setting adn.log.format chooses text or JSON. -->
+  <appender name="stderr" class="org.alphadelta.log.LogAppender"/>
 
-  <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
-    <target>System.err</target>
-    <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %line%n</pattern>
-    </encoder>
-  </appender>
+  <!-- Each code of docs/log-codes.md has a logger below "adn". These are written whatever ADN_LOG is. -->
+  <logger name="adn.node.listening" level="INFO"/>
+  <logger name="adn.node.stopped" level="INFO"/>
+  <logger name="adn.seat" level="INFO"/>
 
   <logger name="akka" level="WARN"/>
   <!-- It logs thousands of lines a second when file descriptors run out. The node logs that once a minute instead. -->

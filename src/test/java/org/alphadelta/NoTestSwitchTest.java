@@ -29,7 +29,8 @@ class NoTestSwitchTest {
 
   /** Akka and Logback instantiate these classes from their configuration. */
   private static final List<String> MADE_BY_REFLECTION =
-      List.of("ClusterTls", "Configurator", "DatabaseLease", "GovernorSnapshotStore", "LogLine");
+      List.of(
+          "ClusterTls", "Configurator", "DatabaseLease", "GovernorSnapshotStore", "LogAppender");
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */
   private static final List<String> MADE_TO_BE_EXTENDED =

@@ -67,6 +67,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
                     journaling.anchor().accept(new LinkChain(first.stream(), 1, first.link()));
                   }
                   durable(after);
+                  linked.forEach(next -> journaling.listener().accept(next.record()));
                   then.accept(after.state());
                 });
   }

@@ -3,6 +3,7 @@ package org.alphadelta.actor;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.LinkChain;
 
 /**
@@ -13,15 +14,22 @@ import org.alphadelta.journal.LinkChain;
  * @param anchor receives the hash of an actor's newest journal record once that record is durable.
  *     It saves the hash outside the journal, so that a shortened or rewritten journal can be
  *     detected.
+ * @param listener receives each new record once it is durable, but no replayed record
  */
 public record Journaling(
     EventCodecs codecs,
     InstantSource clock,
     Consumer<LinkChain> anchor,
     Causes causes,
-    StreamStates states) {
+    StreamStates states,
+    Consumer<JournalRecord> listener) {
   public Journaling(
       EventCodecs codecs, InstantSource clock, Consumer<LinkChain> anchor, StreamStates states) {
-    this(codecs, clock, anchor, new Causes(), states);
+    this(codecs, clock, anchor, new Causes(), states, record -> {});
+  }
+
+  /** Returns a copy that also passes each new record to {@code more}. */
+  public Journaling telling(Consumer<JournalRecord> more) {
+    return new Journaling(codecs, clock, anchor, causes, states, listener.andThen(more));
   }
 }

@@ -49,13 +49,13 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.ledger.SharedBlocks;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.AnchorFile;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs one machine of a validator that runs on several machines. Only the machine that holds the
@@ -121,7 +121,7 @@ final class ClusteredNode {
             context);
     this.database = new Database(ClusterSettings.of(config));
     MembershipSettings finding = ClusterSettings.membership(config.settings());
-    PortCheck.requireFree(config, context.shell()::say);
+    PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
     KeyPair clusterKey = ClusterKey.read(config);
     MachinePoller.Identity identity =
         new MachinePoller.Identity(
@@ -129,8 +129,8 @@ final class ClusteredNode {
             keys.validator().orElseThrow().publicKey(),
             clusterKey.publicKey());
     database.requireUsable(home, identity);
-    this.machines = new MachinePoller(database, home, identity, this::say);
-    LoggerFactory.getILoggerFactory(); // initialize logging before two actor systems race to do so
+    this.machines = new MachinePoller(database, home, identity, LogCode::log);
+
     this.membership =
         new Membership(
             finding,
@@ -138,15 +138,13 @@ final class ClusteredNode {
                 AdnSerialization.ofMessages(),
                 new ClusterTls.Identity(NodeTls.of(clusterKey), clusterKey.publicKey())),
             machines,
-            route,
-            this::say);
+            route);
     this.candidate =
         new SeatCandidate(
             NodeStorage.local(disk, home),
             database,
             machines,
-            keys.validator().orElseThrow().publicKey(),
-            this::say);
+            keys.validator().orElseThrow().publicKey());
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
   }
 
@@ -207,7 +205,7 @@ final class ClusteredNode {
       ConsensusWarmUp.run(
           pins.network(), home.follower().records().resolve("rehearsal"), context.shell().random());
     } catch (IOException e) {
-      say(
+      LogCode.CLUSTER_WARM_UP_FAILED.log(
           "the consensus warm-up failed, so this machine's first vote may be slow: "
               + e.getMessage());
     } finally {
@@ -226,8 +224,7 @@ final class ClusteredNode {
         }
       }
       if (end.isPresent()) {
-        end.filter(why -> why.exitCode() != ExitCode.DONE).ifPresent(why -> say(why.line()));
-        return end.get().exitCode();
+        return NodeProcess.exit(end.get());
       }
     }
   }
@@ -294,7 +291,7 @@ final class ClusteredNode {
       shared.putFollowedAside(keys.validator().orElseThrow().publicKey());
       List<String> recovered =
           StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());
-      say("this machine holds the seat at epoch " + seat.seat().epoch());
+      LogCode.SEAT_TAKEN.log("this machine holds the seat at epoch " + seat.seat().epoch());
       MemberHeights heights = machines.nextHeights();
       NodeIncarnation incarnation = new NodeIncarnation(validator(taken, heights));
       AtomicReference<String> successor = new AtomicReference<>(SeatHandoff.ANY);
@@ -310,7 +307,7 @@ final class ClusteredNode {
       end.ifPresent(why -> requireHeld(seat, why));
       machines.nextHeights(); // the stopped node's heights would make this machine look ready
       seat.giveUpTo(Objects.requireNonNull(successor.get()));
-      say("this machine has given up the seat");
+      LogCode.SEAT_GIVEN_UP.log("this machine has given up the seat");
       change.set(
           Optional.of(new NodeEvent.SeatLost(database.machine(), seat.seat().epoch(), "given up")));
       if (end.isEmpty() && !SeatHandoff.ANY.equals(successor.get())) {
@@ -346,7 +343,7 @@ final class ClusteredNode {
 
   private void lost(long epoch, String why) {
     if (machines.lost(why)) {
-      say(
+      LogCode.SEAT_LOST.log(
           "this machine has lost the seat ("
               + why
               + ") and now follows the chains without signing");
@@ -400,9 +397,5 @@ final class ClusteredNode {
         Thread.sleep(POLL_INTERVAL);
       }
     }
-  }
-
-  private void say(String what) {
-    context.shell().say("adn: " + what);
   }
 }

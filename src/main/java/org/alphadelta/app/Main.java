@@ -24,7 +24,10 @@ public final class Main {
 
   public static void main(String[] args) {
     Dial.disableNameCache();
-    System.exit(run(Shell.ofProcess(), args));
+    Shell shell = Shell.ofProcess();
+    boolean isNode = args.length > 0 && args[0].equals("start");
+    System.exit(
+        isNode ? ProcessLog.run(node(context(shell), new FileDisk()), args) : run(shell, args));
   }
 
   /** Runs one command and returns its exit code. */

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.alphadelta.actor.AnchorWriter;
+import org.alphadelta.actor.JournalLog;
 import org.alphadelta.actor.Journaling;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.ProposalBudget;
@@ -43,6 +44,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -52,6 +54,7 @@ import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
@@ -159,16 +162,22 @@ final class NodeProcess {
    *     crash
    */
   int run(List<String> recovered) throws IOException {
-    Node.Stop why = runToEnd(recovered);
-    if (why.exitCode() != ExitCode.DONE) {
-      say(why.line());
-    }
-    return why.exitCode();
+    return exit(runToEnd(recovered));
   }
 
   /**
-   * Runs the node like {@link #run}, but returns the reason for stopping instead of printing it.
+   * Returns the exit code of a node that was told to stop.
+   *
+   * @throws OperatorError with the code and the reason of any other stop
    */
+  static int exit(Node.Stop why) {
+    if (why.exitCode() != ExitCode.DONE) {
+      throw new OperatorError(why.exitCode(), why.line());
+    }
+    return ExitCode.DONE;
+  }
+
+  /** Runs the node like {@link #run}, but returns the reason for stopping. */
   Node.Stop runToEnd(List<String> recovered) throws IOException {
     Optional<String> smallHeap = settings.heapShare().problem();
     if (smallHeap.isPresent()) {
@@ -184,6 +193,8 @@ final class NodeProcess {
     } catch (OperatorError e) {
       return new Node.Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
+    ProcessLog.starting(
+        context.build(), config, nodeKey.publicKey(), self.map(key -> new Address(network, key)));
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     chooseEngine().prepare(home.journal());
     NodeTls tls = NodeTls.of(nodeKey);
@@ -202,7 +213,8 @@ final class NodeProcess {
       return unopened(system, unopened(e));
     }
     Thread.ofPlatform().daemon().name("table-check").start(this::checkTables);
-    try (HeapWatchdog watch = HeapWatchdog.start(this::say)) {
+    try (HeapWatchdog watch =
+        HeapWatchdog.start(line -> ProcessLog.halting(HeapWatchdog.EXIT_CODE, line))) {
       Node.Stop why = fullOr(shutdown.await());
       end(system);
       return why;
@@ -217,7 +229,7 @@ final class NodeProcess {
         .filter(clock.instant()::isAfter)
         .ifPresent(
             expiry ->
-                say(
+                LogCode.HTTP_CERTIFICATE_EXPIRED.log(
                     RestKeys.TLS_CERTIFICATE_FILE.key()
                         + ": the certificate expired at "
                         + expiry
@@ -231,7 +243,7 @@ final class NodeProcess {
     if (!config.journalNative()) {
       System.setProperty(LevelEngine.PROPERTY, "off");
     } else if (LevelEngine.current() == LevelEngine.JAVA) {
-      say(
+      LogCode.STORAGE_JAVA_ENGINE.log(
           "using the Java implementation of LevelDB, because the native library cannot be loaded. "
               + "If "
               + home.temporary()
@@ -270,10 +282,6 @@ final class NodeProcess {
         : why;
   }
 
-  private void say(String what) {
-    context.shell().say("adn: " + what);
-  }
-
   /**
    * Stops a node that could not open its ports, and returns the reason for stopping. That is {@code
    * why}, unless a shutdown had already begun for another reason.
@@ -310,20 +318,7 @@ final class NodeProcess {
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown)
             .open(system, node, storage.others().commands().apply(node), restSettings);
-    context
-        .shell()
-        .say(
-            "adn "
-                + context.build().version()
-                + " ("
-                + context.build().kind()
-                + ") "
-                + network
-                + ", p2p "
-                + peers.listen()
-                + ", rest "
-                + config.rest().scheme()
-                + rest);
+    ProcessLog.listening(network, peers.listen(), config.rest().scheme() + rest);
   }
 
   /**
@@ -349,7 +344,7 @@ final class NodeProcess {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | IOException e) {
-      say("the node did not shut down cleanly: " + e);
+      LogCode.NODE_UNCLEAN_STOP.log("the node did not shut down cleanly: " + e);
     }
   }
 
@@ -361,7 +356,9 @@ final class NodeProcess {
             new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())::warning);
     NodeEnvironment environment =
         new NodeEnvironment(disk, home, verifier, validator, pins).with(budget);
-    Journaling journaling = new Journaling(context.codecs(), clock, anchor, states);
+    Journaling journaling =
+        new Journaling(context.codecs(), clock, anchor, states)
+            .telling(new JournalLog(context.codecs(), () -> network));
     return new NodeSetup(
         environment,
         new FollowRule(config.follow() == NodeConfig.Follow.SUCCESSION, self, context::runs),

@@ -50,6 +50,10 @@ final class NodeShutdown {
         "reason-to-end",
         () -> {
           begin(reasonOf(phases));
+          // After a signal, the process ends with these phases. Other stops are logged on exit.
+          if (await().exitCode() == ExitCode.DONE) {
+            ProcessLog.ended(ExitCode.DONE, await().reason());
+          }
           return CompletableFuture.completedFuture(Done.getInstance());
         });
     // If the guardian actor stops, the system terminates without running these phases.

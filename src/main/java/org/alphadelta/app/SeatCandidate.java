@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.cluster.Database;
@@ -21,6 +20,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -60,7 +60,6 @@ final class SeatCandidate {
   private final Database database;
   private final MachinePoller machines;
   private final PublicKey validator;
-  private final Consumer<String> say;
 
   private final MonotonicClock clock = MonotonicClock.system();
 
@@ -72,18 +71,12 @@ final class SeatCandidate {
    */
   record Taken(HeldSeat seat, SharedHome shared, String reason) {}
 
-  SeatCandidate(
-      NodeStorage local,
-      Database database,
-      MachinePoller machines,
-      PublicKey validator,
-      Consumer<String> say) {
+  SeatCandidate(NodeStorage local, Database database, MachinePoller machines, PublicKey validator) {
     this.home = local.home();
     this.disk = local.disk();
     this.database = database;
     this.machines = machines;
     this.validator = validator;
-    this.say = say;
   }
 
   /**
@@ -111,7 +104,7 @@ final class SeatCandidate {
           case SeatWatch.Remind remind -> {
             try (HeldSeat seat = database.take(validator, remind.look())) {
               share(seat).remind();
-              say.accept(
+              LogCode.SEAT_SIGNATURES_CHECKED.log(
                   "compared the database with the signatures of this machine ("
                       + remind.doubt()
                       + ")");
@@ -128,7 +121,7 @@ final class SeatCandidate {
       } catch (SQLException | SeatLost | DiskFailure | IOException e) {
         String line = "could not take the seat: " + e.getMessage();
         if (!line.equals(said)) {
-          say.accept(line);
+          LogCode.SEAT_NOT_TAKEN.log(line);
         }
         said = line;
       }
@@ -152,7 +145,7 @@ final class SeatCandidate {
     if (last.isPresent()) {
       try (HeldSeat seat = database.take(validator, poll)) {
         share(seat).forbid(validator, last.get());
-        say.accept(
+        LogCode.SEAT_SIGNATURES_CHECKED.log(
             "signing resumes above heights "
                 + last.get().values()
                 + ", because the validator may already have signed up to them");
@@ -179,7 +172,7 @@ final class SeatCandidate {
         Thread.sleep(CATCH_UP);
         if (poll % MAX_CATCH_UP_POLLS == 0) {
           seat.giveUp();
-          say.accept(
+          LogCode.SEAT_GIVEN_UP.log(
               "this machine has given up the seat: it lacks a genesis or blocks that the "
                   + "previous holder had");
           Thread.sleep(OTHERS_FIRST);

@@ -20,6 +20,7 @@ import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
@@ -33,6 +34,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
+import org.alphadelta.log.LogAppender;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -78,9 +81,11 @@ final class StartCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
+    LogAppender.use(
+        ConfigLoader.peek(new Home(home.path()), shell().environment(), ConfigKeys.LOG_FORMAT));
     LateFiles.requireHome(new Home(home.path()));
     HomeLayout layout = HomeFiles.layout(home.existing());
-    LateFiles.awaitUnlocked(layout, shell()::say);
+    LateFiles.awaitUnlocked(layout, LogCode.NODE_WAITING::log);
     try {
       return archive ? serve() : start();
     } catch (StoreDamage damage) {
@@ -119,7 +124,7 @@ final class StartCommand extends AdnCommand {
       HomeFiles.requireBuildRuns(
           handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)),
           context.build());
-      PortCheck.requireFree(config, shell()::say);
+      PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.nodeKey(config);
       Optional<KeyPair> validator =
           config.role() == NodeRole.VALIDATOR
@@ -167,10 +172,9 @@ final class StartCommand extends AdnCommand {
             new Database(ClusterSettings.of(config)),
             HomeFiles.validatorKey(config).publicKey())
         .back();
-    shell()
-        .say(
-            "adn: the validator now runs on this machine alone. To cluster it again, run "
-                + "'adn cluster init' with a new database.");
+    LogCode.CLUSTER_LEFT.log(
+        "the validator now runs on this machine alone. To cluster it again, run "
+            + "'adn cluster init' with a new database.");
   }
 
   private int startClustered(NodeConfig config, Pins pins)
@@ -226,7 +230,7 @@ final class StartCommand extends AdnCommand {
       Optional<GenesisPairId> served = takeover.archived();
       served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context.build()));
       List<String> recovered = check(layout);
-      PortCheck.requireFree(config, shell()::say);
+      PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       Pins proven = served.map(pair -> takeover.pins(pinned, pair)).orElse(pinned);
       Optional<GenesisPairId> earlier =
           takeover
@@ -256,7 +260,7 @@ final class StartCommand extends AdnCommand {
 
   private List<String> check(HomeLayout layout) {
     List<String> recovered = StartCheck.run(disk, layout);
-    recovered.forEach(line -> shell().say("adn: " + line));
+    recovered.forEach(LogCode.STORAGE_RECOVERED::log);
     return recovered;
   }
 

@@ -30,7 +30,7 @@ record StartupWait(MonotonicClock clock, Consumer<String> say) {
     if (ready.getAsBoolean()) {
       return;
     }
-    say.accept("note: " + obstacle + ". Waiting up to " + LIMIT.toSeconds() + " s.");
+    say.accept(obstacle + ". Waiting up to " + LIMIT.toSeconds() + " s.");
     long start = clock.millis();
     while (!ready.getAsBoolean() && clock.millis() - start < LIMIT.toMillis()) {
       LockSupport.parkNanos(POLL.toNanos());

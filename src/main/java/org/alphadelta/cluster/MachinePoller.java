@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.alphadelta.actor.chain.MemberHeights;
 import org.alphadelta.actor.machine.MachinePort;
 import org.alphadelta.actor.machine.MachineView;
@@ -19,6 +19,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -84,7 +85,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private final Identity identity;
   private final HomeLayout home;
   private final SeatWatch watch;
-  private final Consumer<String> log;
+  private final BiConsumer<LogCode, String> log;
   private final String process = UUID.randomUUID().toString();
   private final MonotonicClock clock = MonotonicClock.system();
   private final Thread thread;
@@ -118,12 +119,14 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * becomes impossible, and another when it is possible again.
    */
   public MachinePoller(
-      Database database, HomeLayout home, Identity identity, Consumer<String> log) {
+      Database database, HomeLayout home, Identity identity, BiConsumer<LogCode, String> log) {
     this.database = database;
     this.name = database.machine();
     this.identity = identity;
     this.home = home;
-    this.watch = new SeatWatch(name, new FileDisk(), home, clock, log);
+    this.watch =
+        new SeatWatch(
+            name, new FileDisk(), home, clock, line -> log.accept(LogCode.CLUSTER_DATABASE, line));
     this.log = log;
     this.named = clock.millis();
     this.status =
@@ -357,11 +360,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     if (now.trouble().isPresent()) {
       troubledAt = clock.millis();
       if (logged.size() < MAX_REASONS && logged.add(now.trouble().get())) {
-        log.accept("cannot sign: " + now.trouble().get());
+        log.accept(LogCode.CLUSTER_DATABASE, "cannot sign: " + now.trouble().get());
       }
     } else if (!logged.isEmpty() && clock.millis() - troubledAt > SETTLING.toMillis()) {
       logged.clear();
-      log.accept("the database is usable again");
+      log.accept(LogCode.CLUSTER_DATABASE, "the database is usable again");
     }
     status = now;
   }
@@ -423,9 +426,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     try {
       database.offer(epoch, machine);
       log.accept(
+          LogCode.SEAT_MOVED,
           "moved the seat to machine " + machine + ", which is connected to far more validators");
     } catch (SQLException | OperatorError e) {
-      log.accept("could not move the seat: " + e.getMessage());
+      log.accept(LogCode.SEAT_NOT_MOVED, "could not move the seat: " + e.getMessage());
     }
   }
 

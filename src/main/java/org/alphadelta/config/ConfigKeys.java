@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.genesis.HeapShortage;
+import org.alphadelta.log.LogFormat;
 
 /**
  * The configuration keys that all builds share. A build passes any additional keys to {@link
@@ -218,6 +219,13 @@ public final class ConfigKeys {
               + "state. At start-up, the node replays only the events after the last "
               + "snapshot. 0 disables snapshots.");
 
+  public static final Setting<LogFormat> LOG_FORMAT =
+      Setting.of(
+          "adn.log.format",
+          "text",
+          labelled(LogFormat.values(), LogFormat::label),
+          "Form of the log on standard error: lines of text, or one JSON object per line.");
+
   /** All keys, in the order of the reference configuration file. */
   public static final List<Setting<?>> ALL =
       List.of(
@@ -273,7 +281,8 @@ public final class ConfigKeys {
           DISK_WARN,
           PROPOSAL_MIB,
           JOURNAL_NATIVE,
-          JOURNAL_SNAPSHOT_EVENTS);
+          JOURNAL_SNAPSHOT_EVENTS,
+          LOG_FORMAT);
 
   private ConfigKeys() {}
 

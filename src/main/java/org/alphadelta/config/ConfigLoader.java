@@ -75,6 +75,23 @@ public final class ConfigLoader {
     return loader.config(home, raw, Map.of(), Map.of());
   }
 
+  /**
+   * Returns one setting even if the rest of the configuration is wrong, or its default if the
+   * setting itself is wrong. {@link #load} reports the problems.
+   *
+   * @throws java.util.NoSuchElementException if the setting has no default
+   */
+  public static <T> T peek(Home home, Map<String, String> environment, Setting<T> setting) {
+    ConfigLoader loader = new ConfigLoader(List.of());
+    Map<String, Raw> raw = new TreeMap<>();
+    loader.fromFile(home.configFile(), raw);
+    loader.fromEnvironment(environment, raw);
+    return Optional.ofNullable(raw.get(setting.key()))
+        .flatMap(given -> setting.format().read(given.value()))
+        .or(() -> setting.standard().flatMap(text -> setting.format().read(standard(text).value())))
+        .orElseThrow();
+  }
+
   private NodeConfig config(
       Home home, Map<String, Raw> raw, Map<String, String> options, Map<String, String> environment)
       throws ConfigException {

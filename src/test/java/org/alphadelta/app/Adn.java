@@ -29,7 +29,9 @@ final class Adn {
   /** The exit code and output of a finished command. */
   record Outcome(int exitCode, String out, String err) {
     List<String> complaints() {
-      return err.lines().filter(line -> line.startsWith("adn: ")).toList();
+      return err.lines()
+          .filter(line -> line.startsWith("adn: ") || line.contains(" node.failed "))
+          .toList();
     }
   }
 
@@ -115,7 +117,8 @@ final class Adn {
   /** A node process that runs until it is closed. Its output is appended to a log file. */
   static final class RunningNode implements AutoCloseable {
     private static final Pattern READY =
-        Pattern.compile("^adn .*, p2p \\S+:(\\d+), rest (https?://\\S+)$", Pattern.MULTILINE);
+        Pattern.compile(
+            " node\\.listening .*, p2p \\S+:(\\d+), rest (https?://\\S+)$", Pattern.MULTILINE);
 
     private final Process process;
     private final Path log;

@@ -181,7 +181,7 @@ class DamageTableIT {
         Damage.TWO_BITS.to(file, 60, file);
         node = sole.start();
         assertThat(blockOne(sole, node)).isEqualTo(before);
-        assertThat(node.log()).contains("adn: " + file, "kept in");
+        assertThat(node.log()).contains(" storage.recovered " + file, "kept in");
         sole.stop();
       }
       Files.delete(Kind.ATTESTATION.in(sole.home()).orElseThrow());
@@ -294,7 +294,7 @@ class DamageTableIT {
       assertThat(node.exitCode()).as(node.log()).isEqualTo(SAFETY_STOP);
       return false;
     } catch (IllegalStateException ended) {
-      assertThat(ended).hasMessageContaining("adn: safety stop: ");
+      assertThat(ended).hasMessageContaining(" node.failed safety stop: ");
       return false;
     }
   }

@@ -83,7 +83,7 @@ class JournalStartIT {
       long before = Files.size(log(home));
       Files.write(log(home), unfinished, StandardOpenOption.APPEND);
       String said = runs(home);
-      assertThat(said.lines().filter(line -> line.startsWith("adn: ")))
+      assertThat(said.lines().filter(line -> line.contains(" storage.recovered ")))
           .singleElement()
           .asString()
           .contains("at byte " + before, "incomplete write", "kept in");

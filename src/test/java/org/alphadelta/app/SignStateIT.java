@@ -225,7 +225,8 @@ class SignStateIT {
         .doesNotContain("adn_warnings 0.0");
     Path ballast = disk.resolve("ballast");
     await().atMost(PATIENCE).until(() -> fillAndLook(ballast, node), alive -> !alive);
-    assertThat(node.log()).contains("adn: the disk of " + there + " is full", "MiB free, expected");
+    assertThat(node.log())
+        .contains(" node.failed the disk of " + there + " is full", "MiB free, expected");
     assertThat(node.log()).contains("the disk of " + there + " is filling up");
     assertThat(node.exitCode()).as(node.log()).isEqualTo(NO_ROOM);
     running.remove(node);

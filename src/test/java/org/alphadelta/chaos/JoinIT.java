@@ -205,7 +205,7 @@ class JoinIT {
     assertThat(joiner.awaitEnd(PATIENCE)).isEqualTo(2);
     Matcher advice =
         Pattern.compile(
-                "adn: java heap: found 1\\d\\d MB, expected at least \\d+ MB for a genesis of 15"
+                " node.failed java heap: found 1\\d\\d MB, expected at least \\d+ MB for a genesis of 15"
                     + " MB; start with ADN_JAVA_OPTS=(-Xmx\\d+m)")
             .matcher(joiner.said());
     assertThat(advice.find()).as(joiner.said()).isTrue();

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.log.LogCode;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -76,6 +77,34 @@ class ReferencePagesTest {
   @Test
   void conditionsPageListsEveryCondition() throws Exception {
     same("conditions.md", ConditionsPage.text());
+  }
+
+  @Test
+  void logCodesPageListsEveryCode() throws Exception {
+    StringBuilder page =
+        new StringBuilder(
+            """
+            # Log codes
+
+            This page lists the code of every line that a node logs. It is generated from the code.
+            [Reading the log](reading-the-log.md) explains the lines. Match on codes, because the wording of a message may change.
+
+            The limit is the number of lines with that code that are written in a minute. Further lines are counted.
+            Where the limit says "different", a line that repeats an earlier one is also counted.
+            """);
+    String area = "";
+    for (LogCode code : LogCode.values()) {
+      if (!code.area().equals(area)) {
+        area = code.area();
+        page.append("\n## " + area + "\n\n| code | level | limit | meaning |\n|---|---|---|---|\n");
+      }
+      int limit = code.limit().linesPerMinute();
+      String different = code.limit().showsRepeats() || limit == 1 ? "" : " different";
+      page.append(
+          "| `%s` | %s | %s | %s |\n"
+              .formatted(code.code(), code.level(), limit + different, code.meaning()));
+    }
+    same("log-codes.md", page.toString());
   }
 
   @Test

@@ -116,7 +116,7 @@ final class Machine {
         database,
         home,
         new MachinePoller.Identity(PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR),
-        log);
+        (code, line) -> log.accept(line));
   }
 
   HomeLayout home() {

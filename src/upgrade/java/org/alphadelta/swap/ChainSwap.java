@@ -27,6 +27,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.Linked;
+import org.alphadelta.log.LogCode;
 
 /**
  * The actor that carries out an upgrade, which moves this validator from its current chains to new
@@ -76,7 +77,6 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       SwapWork work,
       Journaling journaling) {
     super(start(), journaling);
-    context.setLoggerName(ChainSwap.class);
     this.context = context;
     this.timers = timers;
     this.node = node;
@@ -118,15 +118,6 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   }
 
   private void act(ChainSwapState state, List<ChainSwapEvent> events) {
-    for (ChainSwapEvent event : events) {
-      if (event instanceof ChainSwapEvent.Blocked blocked) {
-        context.getLog().warn("upgrade blocked: {}", blocked.obstacle().sentence());
-      } else {
-        context
-            .getLog()
-            .info("upgrade {}: {}", event.proposal().brief(), event.getClass().getSimpleName());
-      }
-    }
     work.after(state, events).forEach(node::tell);
     proceed(state, events);
   }
@@ -155,7 +146,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   }
 
   private void warn(Foreseen found) {
-    found.obstacles().forEach(context.getLog()::warn);
+    found.obstacles().forEach(LogCode.UPGRADE_OBSTACLE::log);
     node.tell(found);
   }
 
@@ -175,6 +166,6 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   }
 
   private void refused(Rejection rejection) {
-    context.getLog().warn("activation refused: {}", rejection.sentence());
+    LogCode.UPGRADE_REFUSED.log("activation refused: {}", rejection.sentence());
   }
 }

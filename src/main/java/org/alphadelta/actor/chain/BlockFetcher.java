@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
@@ -23,6 +22,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SyncRule;
 import org.alphadelta.ledger.sync.BlockSync;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -77,7 +77,6 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final ActorRef<ChainLedger.Taken> taken;
   private final BlockSync<PeerConnection> sync;
   private final MemberHeights heights;
-  private final RateLimitedLog lacking;
   private ChainHead head;
   private long announcedMillis;
 
@@ -108,14 +107,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       ActorRef<ChainLedger.Command> ledger,
       ActorRef<Consensus.EvidenceFound> evidence) {
     super(context);
-    context.setLoggerName(BlockFetcher.class);
     this.verifier = environment.node().verifier();
     this.clock = environment.monotonic();
     this.self = environment.self();
     this.wallClock = environment.clock();
     this.head = head;
     this.announcedMillis = clock.millis();
-    this.lacking = new RateLimitedLog(clock);
     this.ledger = ledger;
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
@@ -249,15 +246,13 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    * peer has pruned the block or has started from a later snapshot.
    */
   private void warnMissingBlock(PeerConnection peer) {
-    if (peer.peerClass() != PeerClass.STRANGER && lacking.isDue()) {
-      getContext()
-          .getLog()
-          .warn(
-              "{} does not keep block {} of {}; if no peer does, see 'Too far behind' in"
-                  + " docs/run-a-validator.md",
-              peer.address(),
-              head.nextHeight(),
-              head.chain());
+    if (peer.peerClass() != PeerClass.STRANGER) {
+      LogCode.CHAIN_BLOCK_MISSING.log(
+          "{} does not keep block {} of {}; if no peer does, see 'Too far behind' in"
+              + " docs/run-a-validator.md",
+          peer.address(),
+          head.nextHeight(),
+          head.chain());
     }
   }
 

@@ -35,6 +35,7 @@ import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.log.LogCode;
 
 /**
  * Owns one chain's blocks and state. It builds and validates blocks for consensus, and executes and
@@ -161,7 +162,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       StoredChain chain,
       ActorRef<Notification> pair) {
     super(context);
-    context.setLoggerName(ChainLedger.class);
     this.verifier = environment.node().verifier();
     this.clock = environment.clock();
     this.genesis = chain.genesis();
@@ -252,9 +252,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
                       built.block().hash(),
                       built.block().canonical()));
       case BuiltBlock.BeforeGate gate ->
-          getContext()
-              .getLog()
-              .info("{} waits for alpha height {}", head.chain(), gate.alphaHeight());
+          LogCode.CHAIN_WAITING.log(
+              "{} waits for alpha height {}", head.chain(), gate.alphaHeight());
       case BuiltBlock.Refused refused ->
           warn("cannot build a block: " + refused.rejection().sentence());
     }
@@ -320,7 +319,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   private void warn(String what) {
-    getContext().getLog().warn("{} at height {}: {}", head.chain(), head.nextHeight(), what);
+    LogCode.CHAIN_BLOCK_FAILED.log("{} at height {}: {}", head.chain(), head.nextHeight(), what);
   }
 
   private ChainKind kind() {

@@ -301,6 +301,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       driveConsensus(ChainKind.DELTA);
     }
     monitor.advanced(advanced.kind());
+    reports.included(advanced.kind(), advanced.included().size());
     if (advanced.kind() == ChainKind.ALPHA
         && views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {
       progress(ChainKind.DELTA); // this block may have made Delta's first block due
@@ -353,19 +354,17 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         .get(kind)
         .ifPresent(
             view -> {
-              links
-                  .node()
-                  .tell(
-                      new Advanced(
-                          pair.id(),
-                          kind,
-                          view,
-                          monitor.round(kind),
-                          watermarks.activity(lifecycle().activity(kind), view.head()),
-                          watermarks.withheldHeight(view.head().chain()),
-                          monitor.liveness(kind),
-                          monitor.freshness(view, lifecycle().awaited(kind)),
-                          monitor.clockAheadMillis()));
+              reports.position(
+                  new Advanced(
+                      pair.id(),
+                      kind,
+                      view,
+                      monitor.round(kind),
+                      watermarks.activity(lifecycle().activity(kind), view.head()),
+                      watermarks.withheldHeight(view.head().chain()),
+                      monitor.liveness(kind),
+                      monitor.freshness(view, lifecycle().awaited(kind)), monitor.clockAheadMillis()),
+                  environment.monotonic().millis());
               reports.progress(kind, view, closed);
             });
   }

@@ -30,6 +30,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -162,7 +163,6 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       Blocks blocks,
       ActorRef<Notification> pair) {
     super(context);
-    context.setLoggerName(Consensus.class);
     this.kind = engine.chain().kind();
     this.engine = engine;
     this.blocks = blocks;
@@ -221,14 +221,12 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
         .refusal()
         .ifPresent(
             reason ->
-                getContext()
-                    .getLog()
-                    .warn(
-                        "{} at height {}: rejected the proposed block {}: {}",
-                        kind,
-                        validated.height(),
-                        validated.id().brief(),
-                        reason.sentence()));
+                LogCode.CHAIN_BLOCK_REJECTED.log(
+                    "{} at height {}: rejected the proposed block {}: {}",
+                    kind,
+                    validated.height(),
+                    validated.id().brief(),
+                    reason.sentence()));
     run(new EngineInput.ValueValidated(validated.height(), validated.id(), validated.refusal()));
   }
 
@@ -307,7 +305,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));
       case Effect.PeerRefused refused -> refused(refused);
       case Effect.SigningRefused refused ->
-          getContext().getLog().warn("refused to sign: {}", refused.reason().sentence());
+          LogCode.CHAIN_SIGNING_REFUSED.log("refused to sign: {}", refused.reason().sentence());
       case Effect.SafetyStop stop -> pair.tell(new SafetyStop(kind, stop.reason()));
     }
   }

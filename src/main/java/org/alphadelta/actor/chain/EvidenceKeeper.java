@@ -24,7 +24,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
-import org.slf4j.Logger;
 
 /**
  * Verifies and journals evidence of misbehaviour on Alpha or on Delta. Each offence is stored once,
@@ -81,7 +80,6 @@ public final class EvidenceKeeper
     }
   }
 
-  private final Logger log;
   private final ChainKind kind;
   private final ActorRef<Notification> node;
   private final SignatureVerifier verifier;
@@ -99,21 +97,16 @@ public final class EvidenceKeeper
       ActorRef<Notification> node,
       SignatureVerifier verifier,
       Journaling journaling) {
-    return Behaviors.setup(
-        context -> {
-          context.setLoggerName(EvidenceKeeper.class);
-          return new EvidenceKeeper(context.getLog(), kind, node, verifier, journaling);
-        });
+    return Behaviors.setup(context -> new EvidenceKeeper(kind, node, verifier, journaling));
   }
 
   private EvidenceKeeper(
-      Logger log,
       ChainKind kind,
       ActorRef<Notification> node,
       SignatureVerifier verifier,
       Journaling journaling) {
     super(start(kind), journaling);
-    this.log = log;
+
     this.kind = kind;
     this.node = node;
     this.verifier = verifier;
@@ -127,17 +120,7 @@ public final class EvidenceKeeper
           journal.state().wants(found, retired)
                   && chain.kind() == kind
                   && found.proves(chain, verifier)
-              ? persist(
-                  journal,
-                  List.of(new Offence(Optional.of(chain), found)),
-                  after -> {
-                    log.warn(
-                        "evidence journaled: validator {} misbehaved at height {} of {}",
-                        found.offender(),
-                        found.height(),
-                        chain);
-                    tell(after);
-                  })
+              ? persist(journal, List.of(new Offence(Optional.of(chain), found)), this::tell)
               : Effect().none();
     };
   }

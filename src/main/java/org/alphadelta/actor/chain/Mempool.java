@@ -31,6 +31,7 @@ import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.ledger.pool.TransactionTracker;
+import org.alphadelta.log.LogCode;
 
 /**
  * Holds one chain's pending transactions, signs this validator's own transactions, and decides when
@@ -220,7 +221,6 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       ChainEnvironment environment,
       Duration emptyBlockInterval) {
     super(context);
-    context.setLoggerName(Mempool.class);
     this.environment = environment;
     this.self = environment.node().validator();
     this.clock = environment.monotonic();
@@ -432,7 +432,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                         environment,
                         advanced.state(),
                         advanced.next(),
-                        getContext().getLog()::warn)));
+                        LogCode.STORAGE_MEMPOOL_DAMAGED::log)));
     over |= advanced.next().committee().isEmpty();
     int included = advanced.included().size();
     int left = pool.orElseThrow().size();

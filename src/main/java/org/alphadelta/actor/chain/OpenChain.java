@@ -34,14 +34,13 @@ import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainStart;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Destination;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A running chain: its block store and its actors. */
 record OpenChain(
@@ -177,10 +176,14 @@ record OpenChain(
     }
 
     private void pruneBacklog(LevelBlockStore store, ChainId chain) {
-      Logger log = LoggerFactory.getLogger(OpenChain.class);
+
       store.pruneBacklog(
-          () -> log.info("{} has deleted its old blocks and freed their disk space", chain),
-          failure -> log.warn("{} stopped deleting old blocks: {}", chain, failure.getMessage()));
+          () ->
+              LogCode.STORAGE_PRUNED.log(
+                  "{} has deleted its old blocks and freed their disk space", chain),
+          failure ->
+              LogCode.STORAGE_PRUNING_FAILED.log(
+                  "{} stopped deleting old blocks: {}", chain, failure.getMessage()));
     }
 
     private Consensus.Blocks blocks(StoredChain chain) {
@@ -251,7 +254,7 @@ record OpenChain(
       Path path = environment.node().home().consensusLog(pair.id(), kind);
       try {
         FileConsensusLog log = FileConsensusLog.open(environment.node().disk(), path);
-        log.torn().ifPresent(torn -> parent.getLog().warn(torn.sentence()));
+        log.torn().ifPresent(torn -> LogCode.STORAGE_RECOVERED.log(torn.sentence()));
         return log;
       } catch (IOException e) {
         throw new UncheckedIOException("Cannot read the consensus log " + path, e);

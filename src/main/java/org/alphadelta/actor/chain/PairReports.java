@@ -1,9 +1,13 @@
 package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.GovernanceSnapshots;
 
 /**
@@ -22,6 +26,7 @@ final class PairReports {
   private final PairLinks links;
   private final ActorRef<Submission> submissions;
   private final GovernanceSnapshots snapshots;
+  private final Map<ChainKind, ChainSummary> summaries = new EnumMap<>(ChainKind.class);
   private int polls;
 
   /**
@@ -71,6 +76,21 @@ final class PairReports {
   /** Reports how far the local clock is ahead of another validator's clock. */
   void clock(long aheadMillis) {
     tell(new UpgradeProtocol.ClockCompared(pair, aheadMillis));
+  }
+
+  /** Counts the transactions of a new block for the next summary in the log. */
+  void included(ChainKind kind, int transactions) {
+    Optional.ofNullable(summaries.get(kind)).ifPresent(summary -> summary.included(transactions));
+  }
+
+  /** Tells the node a chain's position, and logs the chain's summary if it is due. */
+  void position(ChainPair.Advanced now, long nowMillis) {
+    links.node().tell(now);
+    ChainHead head = now.view().head();
+    summaries
+        .computeIfAbsent(now.kind(), kind -> new ChainSummary(nowMillis, head.height()))
+        .update(nowMillis, head.height(), now.round(), now.activity())
+        .ifPresent(minute -> minute.log(head.chain(), now.activity(), head.committee().size()));
   }
 
   private void tell(UpgradeProtocol.Command command) {

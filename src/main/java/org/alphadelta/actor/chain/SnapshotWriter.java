@@ -20,6 +20,7 @@ import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FreeSpaceCheck;
@@ -87,7 +88,6 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private SnapshotWriter(
       ActorContext<Command> context, GenesisPairId pair, ChainEnvironment environment) {
     super(context);
-    context.setLoggerName(SnapshotWriter.class);
     this.pair = pair;
     this.every = environment.settings().retention().snapshots();
     this.prunes = environment.settings().retention().blocks() > 0;
@@ -147,16 +147,11 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
             write(delta.state());
             files.offer(pair, snapshot);
           });
-      getContext()
-          .getLog()
-          .info("snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
+      LogCode.STORAGE_SNAPSHOT_WRITTEN.log(
+          "snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
     } catch (IllegalArgumentException | StoreDamage unfinished) {
-      getContext()
-          .getLog()
-          .warn(
-              "skipped the snapshot at alpha height {}: {}",
-              alpha.height(),
-              unfinished.getMessage());
+      LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
+          "skipped the snapshot at alpha height {}: {}", alpha.height(), unfinished.getMessage());
       files.giveUp(
           pair,
           Stream.of(alpha, delta)

@@ -28,6 +28,7 @@ import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.genesis.ChunkFiles;
 import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.wire.Destination;
@@ -149,7 +150,7 @@ final class GenesisBootstrap {
       case GenesisAcceptance.Usable(GenesisCandidate candidate) -> accept(journal, candidate);
       case GenesisAcceptance.Missing(String why) -> Step.run(() -> fetch(why));
       case GenesisAcceptance.Damaged(String reason, String sentence) -> {
-        context.getLog().warn(sentence);
+        LogCode.GENESIS_CACHE_DAMAGED.log(sentence);
         yield new Step(
             journal.quarantine(succession.joined().pins(), reason),
             after -> fetch("the cache was damaged"));
@@ -240,7 +241,10 @@ final class GenesisBootstrap {
         search.count(from, checked.result().valid(), environment.verifier());
     heard.stream()
         .flatMap(h -> h.rejection().stream())
-        .forEach(r -> context.getLog().debug("ignoring an attestation: {}", r.sentence()));
+        .forEach(
+            r ->
+                LogCode.GENESIS_ATTESTATION_IGNORED.log(
+                    "ignoring an attestation: {}", r.sentence()));
     links.node().tell(search.progress());
     List<DoubleAttestation> evidence = heard.stream().flatMap(h -> h.evidence().stream()).toList();
     GenesisSearch.Found found =
@@ -252,11 +256,7 @@ final class GenesisBootstrap {
     if (journal.decide(new GenesisCommand.Accuse(found))
             instanceof GenesisCommand.Decision.Decided(List<GenesisEvent> events)
         && !events.isEmpty()) {
-      context
-          .getLog()
-          .warn(
-              "evidence journaled: {} governor(s) attested two different genesis pairs",
-              events.size());
+
       return new Step(events, this::accused);
     }
     return Step.NONE;
@@ -270,7 +270,7 @@ final class GenesisBootstrap {
   private Step found(GenesisState journal, GenesisSearch.Found found) {
     switch (found) {
       case GenesisSearch.Nothing nothing -> {}
-      case GenesisSearch.WrongChunk wrong -> context.getLog().warn(wrong.sentence());
+      case GenesisSearch.WrongChunk wrong -> LogCode.PEER_BAD_DATA.log(wrong.sentence());
       case GenesisSearch.NoRoom(HeapShortage shortage) -> links.node().tell(new TooLarge(shortage));
       case GenesisSearch.Contradicted(String reason) -> links.node().tell(new Contradicted(reason));
       case GenesisSearch.Whole whole -> {

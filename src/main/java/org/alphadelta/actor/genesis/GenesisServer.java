@@ -16,14 +16,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.DiskFailure;
@@ -78,7 +77,6 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   private final SnapshotFiles snapshots;
   private final StateFiles state;
   private final Map<PeerConnection, Deque<Service>> services = new LinkedHashMap<>();
-  private final RateLimitedLog unreadable = new RateLimitedLog(MonotonicClock.system());
   private Offer offer = new Offer(Map.of(), List.of(), List.of());
 
   static Behavior<Command> create(NodeEnvironment environment) {
@@ -87,7 +85,6 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
 
   private GenesisServer(ActorContext<Command> context, NodeEnvironment environment) {
     super(context);
-    context.setLoggerName(GenesisServer.class);
     this.parameters = new ParameterStore(environment.disk(), environment.home());
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
     this.state = snapshots.trees();
@@ -197,13 +194,8 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     try {
       return content.get().orElse(Bytes.EMPTY);
     } catch (DiskFailure failure) {
-      if (unreadable.isDue()) {
-        getContext()
-            .getLog()
-            .warn(
-                "cannot serve a peer's request: {} (logged at most once a minute)",
-                failure.getMessage());
-      }
+
+      LogCode.STORAGE_READ_FAILED.log("cannot serve a peer's request: {}", failure.getMessage());
       return Bytes.EMPTY;
     }
   }

@@ -19,7 +19,6 @@ import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
@@ -27,7 +26,6 @@ import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.DoubleAttestation;
@@ -35,6 +33,7 @@ import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
@@ -170,7 +169,6 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final AttestationPool pool;
   private final GenesisGossip gossip;
   private final SignatureChecks checks;
-  private final RateLimitedLog refusal = new RateLimitedLog(MonotonicClock.system());
   private final ActorRef<GenesisServer.Command> server;
   private final ActorRef<StateFetcher.Command> fetcher;
 
@@ -192,7 +190,6 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       ActorRef<Peers.Command> peers,
       ActorRef<Notification> node) {
     super(context);
-    context.setLoggerName(GenesisStore.class);
     this.peers = peers;
     this.node = node;
     this.checks = environment.checks();
@@ -354,13 +351,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       if (failure.isOfSync()) {
         throw failure;
       }
-      if (refusal.isDue()) {
-        getContext()
-            .getLog()
-            .warn(
-                "{}; the write will be retried (logged at most once a minute)",
-                failure.getMessage());
-      }
+
+      LogCode.STORAGE_WRITE_FAILED.log("{}; the write will be retried", failure.getMessage());
     }
   }
 
@@ -406,12 +398,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     certificateFollowers.forEach(to -> to.tell(new CertificatesHeld(held)));
     List<Path> evidence = certificates.evidence();
     if (!evidence.isEmpty()) {
-      getContext()
-          .getLog()
-          .warn(
-              "keys of a generation before the pinned one have signed contradicting upgrade"
-                  + " certificates; ignored and kept as evidence: {}",
-              evidence);
+      LogCode.GENESIS_OLD_CONTRADICTION.log(
+          "keys of a generation before the pinned one have signed contradicting upgrade"
+              + " certificates; ignored and kept as evidence: {}",
+          evidence);
     }
     certificates.contradiction().ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
   }

@@ -20,16 +20,15 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.DiskFailure;
@@ -116,7 +115,6 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final SnapshotFiles snapshots;
   private final StateFiles files;
   private final TimerScheduler<Command> timers;
-  private final RateLimitedLog diskLog = new RateLimitedLog(MonotonicClock.system());
   private final Map<Hash, AccountsDownload> downloads = new LinkedHashMap<>();
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
   private final Set<PublicKey> badPeers = new LinkedHashSet<>();
@@ -149,7 +147,6 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private StateFetcher(
       ActorContext<Command> context, TimerScheduler<Command> timers, NodeEnvironment environment) {
     super(context);
-    context.setLoggerName(StateFetcher.class);
     this.timers = timers;
     this.environment = environment;
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
@@ -284,13 +281,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     downloads.clear();
     scheduleDue = true;
     timers.startSingleTimer(new RetryDue(), RETRY_DELAY);
-    if (diskLog.isDue()) {
-      getContext()
-          .getLog()
-          .warn(
-              "{}; the download will be retried (logged at most once a minute)",
-              failure.getMessage());
-    }
+
+    LogCode.STORAGE_WRITE_FAILED.log("{}; the download will be retried", failure.getMessage());
   }
 
   /** Returns the peers that a download may ask: none while the disk is too full for its budget. */
@@ -350,13 +342,11 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void disconnect(PeerConnection from, Rejection why) {
-    getContext()
-        .getLog()
-        .warn(
-            "{} ({}) sent invalid data and will not be asked again: {}",
-            from.address(),
-            from.nodeKey().brief(),
-            why.sentence());
+    LogCode.PEER_BAD_DATA.log(
+        "{} ({}) sent invalid data and will not be asked again: {}",
+        from.address(),
+        from.nodeKey().brief(),
+        why.sentence());
     badPeers.add(from.nodeKey());
     closed(from);
     from.close(GoodbyeReason.MISBEHAVED, why.sentence());

@@ -24,9 +24,9 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.GenesisRebuild;
-import org.slf4j.Logger;
 
 /**
  * Derives the journal events that the {@link Governor} produces without an operator's command. The
@@ -40,7 +40,6 @@ import org.slf4j.Logger;
 final class FollowUpEvents {
   private final Optional<PublicKey> self;
   private final GenesisRebuild rebuild;
-  private final Logger log;
 
   private final NodeEnvironment environment;
 
@@ -50,11 +49,10 @@ final class FollowUpEvents {
   /** The open proposals whose files have been lost. They are retried when a file arrives. */
   private final Set<Hash> incomplete = new HashSet<>();
 
-  FollowUpEvents(NodeEnvironment environment, Logger log) {
+  FollowUpEvents(NodeEnvironment environment) {
     this.environment = environment;
     this.self = environment.validator().map(Signer::publicKey);
     this.rebuild = new GenesisRebuild(environment.disk(), environment.home());
-    this.log = log;
   }
 
   /** Allows another attempt to build a proposal's genesis, because one of its files has arrived. */
@@ -160,7 +158,8 @@ final class FollowUpEvents {
 
   private void refuse(Proposal proposal, Rejection why) {
     refused.put(proposal.id(), why);
-    log.warn("cannot build the genesis of proposal {}: {}", proposal.id().brief(), why.sentence());
+    LogCode.GOVERNANCE_GENESIS_FAILED.log(
+        "cannot build the genesis of proposal {}: {}", proposal.id().brief(), why.sentence());
   }
 
   /** Returns the command that records a rebuilt genesis, if it can be built now. */

@@ -143,7 +143,6 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       Journaling journaling,
       Links links) {
     super(context, journaling);
-    context.setLoggerName(Governor.class);
     this.timers = timers;
     this.selfRef = context.getSelf();
     this.links = links;
@@ -160,7 +159,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
                       case GenesisStore.Obstacles found -> new Obstructed(found.byProposal());
                     }));
     this.environment = environment;
-    this.followUps = new FollowUpEvents(environment, context.getLog());
+    this.followUps = new FollowUpEvents(environment);
   }
 
   @Override

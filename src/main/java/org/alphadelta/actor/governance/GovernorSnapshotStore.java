@@ -18,12 +18,11 @@ import org.alphadelta.journal.GovernorSnapshot;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.ListFile;
 import org.alphadelta.store.disk.StoreDamage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
@@ -35,7 +34,6 @@ import scala.jdk.javaapi.FutureConverters;
  * If the journal lacks that record, the snapshot is deleted and all events are replayed.
  */
 public final class GovernorSnapshotStore extends SnapshotStore {
-  private static final Logger LOG = LoggerFactory.getLogger(GovernorSnapshotStore.class);
 
   private final ActorSystem system = context().system();
   private final ListFile file;
@@ -85,7 +83,8 @@ public final class GovernorSnapshotStore extends SnapshotStore {
   }
 
   private <T> Optional<T> dropped(String why) {
-    LOG.warn("deleting the snapshot {} and replaying all events: {}", file.path(), why);
+    LogCode.STORAGE_JOURNAL_SNAPSHOT.log(
+        "deleting the snapshot {} and replaying all events: {}", file.path(), why);
     file.disk().delete(file.path());
     return Optional.empty();
   }
@@ -95,7 +94,7 @@ public final class GovernorSnapshotStore extends SnapshotStore {
     try {
       file.replace(((GovernorSnapshot) snapshot).encode());
     } catch (DiskFailure failure) {
-      LOG.warn(
+      LogCode.STORAGE_JOURNAL_SNAPSHOT.log(
           "cannot write a journal snapshot, so the next start will replay more events: {}",
           failure.getMessage());
     }

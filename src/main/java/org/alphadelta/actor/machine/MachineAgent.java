@@ -24,6 +24,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -78,7 +79,6 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
       HolderRoute route,
       MembershipHealth health) {
     super(context);
-    context.setLoggerName(MachineAgent.class);
     this.machine = machine;
     this.route = route;
     this.health = health;
@@ -119,7 +119,7 @@ public final class MachineAgent extends AbstractOnMessageBehavior<MachineAgent.C
   private void heard(Roster roster) {
     if (!coordinating.equals(roster.coordinator())) {
       coordinating = roster.coordinator();
-      getContext().getLog().info("the machines are coordinated by {}", coordinating);
+      LogCode.CLUSTER_COORDINATOR.log("the machines are coordinated by {}", coordinating);
     }
     health.heard(roster.reports().stream().map(this::address).collect(Collectors.toSet()));
     machine.compare(roster.reports().stream().map(SeatCoordinator.Report::view).toList());

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -52,7 +52,7 @@ public final class Membership implements AutoCloseable {
   private final MembershipSettings settings;
   private final MachinePort machine;
   private final HolderRoute route;
-  private final Consumer<String> log;
+
   private final ActorSystemSetup setup;
   private final Thread thread;
   private List<ListenAddress> asked = List.of();
@@ -62,15 +62,11 @@ public final class Membership implements AutoCloseable {
    * setup} must contain the serializers and a {@link ClusterTls.Identity}.
    */
   public Membership(
-      MembershipSettings settings,
-      ActorSystemSetup setup,
-      MachinePort machine,
-      HolderRoute route,
-      Consumer<String> log) {
+      MembershipSettings settings, ActorSystemSetup setup, MachinePort machine, HolderRoute route) {
     this.settings = settings;
     this.machine = machine;
     this.route = route;
-    this.log = log;
+
     this.setup = setup.and(new DatabaseLease.Access(machine));
     this.thread = Thread.ofPlatform().daemon().name("membership").start(this::run);
   }
@@ -80,9 +76,10 @@ public final class Membership implements AutoCloseable {
       while (true) {
         try {
           runActorSystem();
-          log.accept("this machine has dropped out of its cluster and joins it again");
+          LogCode.CLUSTER_MEMBERSHIP.log(
+              "this machine has dropped out of its cluster and joins it again");
         } catch (RuntimeException | ExecutionException e) {
-          log.accept("cannot join the other machines: " + e.getMessage());
+          LogCode.CLUSTER_MEMBERSHIP.log("cannot join the other machines: " + e.getMessage());
           Thread.sleep(AFTER_FAILURE);
         }
       }
@@ -180,7 +177,7 @@ public final class Membership implements AutoCloseable {
     String name = machine.view().name();
     Lease lease = LeaseProvider.get(system).getLease("trial of " + name, "adn-lease", name);
     if (!lease.acquire().toCompletableFuture().get()) {
-      log.accept(
+      LogCode.CLUSTER_MEMBERSHIP.log(
           "the database does not grant a test lease; if the two machines lose contact, "
               + "both will leave the cluster");
     }

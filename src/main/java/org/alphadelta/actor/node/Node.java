@@ -19,7 +19,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.alphadelta.actor.LocalMessage;
-import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
@@ -32,9 +31,9 @@ import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.DiskFailure;
 import scala.concurrent.ExecutionContextExecutor;
 
@@ -140,7 +139,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final PairLauncher launcher;
   private final DeferredUpgradeCommands deferred = new DeferredUpgradeCommands();
   private final ActorRef<GenesisStore.Stored> fetched;
-  private final RateLimitedLog retiredFaults = new RateLimitedLog(MonotonicClock.system());
+  private String loggedProgress = "";
   private boolean failed;
 
   public static Behavior<Command> create(NodeSetup setup) {
@@ -154,7 +153,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private Node(ActorContext<Command> context, NodeSetup setup) {
     super(context);
-    context.setLoggerName(Node.class);
     this.setup = setup;
 
     // Without this watch, the actors would wait 30 s for a journal that could not be opened.
@@ -191,7 +189,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   }
 
   private Behavior<Command> failed(Stop why) {
-    getContext().getLog().error("stopping: {}", why.reason());
+    LogCode.NODE_ACTOR_FAILED.log("stopping: {}", why.reason());
     failed = true;
     setup.stop().accept(why);
     return this;
@@ -314,8 +312,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private void onFetcher(GenesisFetcher.Notification notification) {
     switch (notification) {
       case GenesisFetcher.NeedsPeers needs ->
-          getContext().getLog().info("fetching the genesis from peers: {}", needs.why());
-      case GenesisFetcher.Progress progress -> board.genesis(progress);
+          LogCode.GENESIS_FETCHING.log("fetching the genesis from peers: {}", needs.why());
+      case GenesisFetcher.Progress progress -> fetching(progress);
       case GenesisFetcher.Verified now -> verified(now);
       case GenesisFetcher.Followed(GenesisFetcher.Verified later) -> verified(later);
       case GenesisFetcher.Searched over -> launcher.snapshotSearched();
@@ -324,6 +322,17 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
           setup.stop().accept(new Stop(ExitCode.USAGE, large.shortage().sentence()));
       case GenesisFetcher.Contradicted contradicted ->
           setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, contradicted.reason()));
+    }
+  }
+
+  private void fetching(GenesisFetcher.Progress progress) {
+    board.genesis(progress);
+    if (!progress.sentence().equals(loggedProgress)) {
+      loggedProgress = progress.sentence();
+      LogCode.GENESIS_PROGRESS
+          .with("attestations", progress.have())
+          .with("needed", progress.needed())
+          .log("genesis: {}", loggedProgress);
     }
   }
 
@@ -361,8 +370,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     Pins pins = setup.environment().pins();
     if (!pins.retires(unsafe.pair()) || pairs.current().filter(unsafe.pair()::equals).isPresent()) {
       setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, reason));
-    } else if (retiredFaults.isDue()) {
-      getContext().getLog().warn("ignoring a fault of chains before the pinned ones: {}", reason);
+    } else {
+      LogCode.CHAIN_OLD_FAULT.log("ignoring a fault of chains before the pinned ones: {}", reason);
     }
   }
 }

@@ -19,6 +19,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileTree;
@@ -133,8 +134,8 @@ final class PairLauncher {
     GenesisPairId id = later.pair().id();
     ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
     if (pairs.current().filter(id::isLaterThan).isPresent()) {
-      node.getLog()
-          .info("switching to {}, which upgrade certificates prove to be the successor", id);
+      LogCode.GENESIS_FOLLOWED.log(
+          "switching to {}, which upgrade certificates prove to be the successor", id);
       directory.ensure(later.pair());
       new ChainPointer(environment.disk(), environment.home()).pointAt(id);
       run(id);

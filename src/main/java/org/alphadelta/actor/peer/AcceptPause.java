@@ -4,10 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import org.alphadelta.actor.RateLimitedLog;
-import org.alphadelta.core.MonotonicClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.alphadelta.log.LogCode;
 
 /**
  * Pauses accepting connections while the process is short of file descriptors. The remaining
@@ -65,14 +62,11 @@ final class AcceptPause {
 
   private static final int MIN_RESERVED = 32;
   private static final Duration BACKOFF = Duration.ofMillis(200);
-  private static final Logger LOG = LoggerFactory.getLogger(AcceptPause.class);
 
   private final Descriptors descriptors;
-  private final RateLimitedLog warning;
 
-  AcceptPause(Descriptors descriptors, MonotonicClock clock) {
+  AcceptPause(Descriptors descriptors) {
     this.descriptors = descriptors;
-    this.warning = new RateLimitedLog(clock);
   }
 
   /**
@@ -94,9 +88,8 @@ final class AcceptPause {
   }
 
   private void backOff(String why) throws InterruptedException {
-    if (warning.isDue()) {
-      LOG.warn("the peer port has paused accepting connections: {}", why);
-    }
+
+    LogCode.PEER_ACCEPT_PAUSED.log("the peer port has paused accepting connections: {}", why);
     Thread.sleep(BACKOFF);
   }
 }

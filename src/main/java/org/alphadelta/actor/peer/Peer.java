@@ -133,7 +133,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     this.peers = shared.peers();
     ActorRef<Command> self = context.getSelf();
     this.other = new RemotePeer(connection.origin(), self);
-    this.log = new ConnectionLog(context::getLog, other);
+    this.log = new ConnectionLog(other);
     this.reader =
         new PeerReader(
             other,

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.actor.RateLimitedLog;
-import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
 
@@ -30,7 +29,6 @@ final class PeerConnector {
   private final PeerBudgets budgets;
   private final Handshakes<PeerPort.Accepted, ActorRef<Peer.Command>> handshakes;
   private final Bans bans = new Bans();
-  private final RateLimitedLog banned = new RateLimitedLog(MonotonicClock.system());
 
   /** The number of live {@link Peer} actors, including those in a handshake or closing. */
   private int alive;
@@ -131,14 +129,9 @@ final class PeerConnector {
 
   void ban(ConnectionOrigin origin) {
     bans.add(origin.account(), now());
-    if (banned.isDue()) {
-      context
-          .getLog()
-          .warn(
-              "{} is banned for a minute: it sent too many TLS records without data (logged "
-                  + "at most once a minute)",
-              origin.address());
-    }
+
+    LogCode.PEER_BANNED.log(
+        "{} is banned for a minute: it sent too many TLS records without data", origin.address());
   }
 
   void dial(Dialing.Attempt attempt, Dialing dialing) {

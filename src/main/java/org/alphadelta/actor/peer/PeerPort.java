@@ -47,7 +47,7 @@ public final class PeerPort {
   public static void bind(
       ActorSystem<?> system, PeerSettings settings, ActorRef<Peers.Command> peers)
       throws IOException {
-    AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess(), settings.ticks());
+    AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess());
     PeerPort port =
         open(settings.listen(), accepted -> peers.tell(new Peers.Incoming(accepted)), pause);
     try {

@@ -20,6 +20,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
@@ -183,7 +184,6 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       PeerSettings settings,
       NodeEnvironment environment) {
     super(context);
-    context.setLoggerName(Peers.class);
     this.settings = settings;
     this.served = new ServedPairs(environment.pins().network());
     this.book = new AddressBook(settings, environment, served, now());
@@ -194,8 +194,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.connector = new PeerConnector(context, settings, environment, served, hosts);
     this.stale = new StaleNodes(settings.nodeKey());
     this.unreachable =
-        new UnreachablePeers(
-            settings.peers().keySet(), this::isReached, line -> context.getLog().warn("{}", line));
+        new UnreachablePeers(settings.peers().keySet(), this::isReached, LogCode::log);
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
     timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
@@ -243,7 +242,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case ReachedItself(ListenAddress address, SocketAddress remote) -> {
         dialing.reachedItself(remote, now());
         if (unreachable.isNewlyOwn(address)) {
-          getContext().getLog().info("the configured peer {} is this node itself", address);
+          LogCode.PEER_SELF.log("the configured peer {} is this node itself", address);
         }
       }
       case Ban(ConnectionOrigin origin) -> connector.ban(origin);
@@ -257,7 +256,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         gossip.renew(connections(), now());
         served
             .announcements(connections())
-            .ifPresent(u -> stale.newWarnings(u, now()).forEach(getContext().getLog()::warn));
+            .ifPresent(u -> stale.newWarnings(u, now()).forEach(LogCode.PEER_OUTDATED::log));
         plan.exhausted(connections.values(), now())
             .forEach(
                 peer ->

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -20,7 +21,7 @@ final class UnreachablePeers {
 
   private final Set<ListenAddress> configured;
   private final Predicate<ListenAddress> connected;
-  private final Consumer<String> log;
+  private final BiConsumer<LogCode, String> log;
   private final Map<ListenAddress, Long> failingSinceMillis = new HashMap<>();
   private final Set<ListenAddress> reported = new HashSet<>();
   private final Set<ListenAddress> own = new HashSet<>();
@@ -28,7 +29,9 @@ final class UnreachablePeers {
 
   /** {@code connected} tests whether this node has a working connection to an address's node. */
   UnreachablePeers(
-      Set<ListenAddress> configured, Predicate<ListenAddress> connected, Consumer<String> log) {
+      Set<ListenAddress> configured,
+      Predicate<ListenAddress> connected,
+      BiConsumer<LogCode, String> log) {
     this.configured = configured;
     this.connected = connected;
     this.log = log;
@@ -41,6 +44,7 @@ final class UnreachablePeers {
     long since = failingSinceMillis.computeIfAbsent(address, first -> nowMillis);
     if (nowMillis - since >= PATIENCE_MILLIS && reported.add(address)) {
       log.accept(
+          LogCode.PEER_UNREACHABLE,
           "cannot reach the configured peer "
               + address
               + " (adn.p2p.peers): "
@@ -76,7 +80,7 @@ final class UnreachablePeers {
       failingSinceMillis.remove(address);
       foreign.remove(address);
       if (reported.remove(address)) {
-        log.accept("reached the configured peer " + address);
+        log.accept(LogCode.PEER_REACHED, "reached the configured peer " + address);
       }
     }
   }

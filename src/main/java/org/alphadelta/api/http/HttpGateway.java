@@ -14,8 +14,7 @@ import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.config.RestKeys;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.alphadelta.log.LogCode;
 
 /**
  * Passes HTTP requests to a route table. Only a few requests are processed at a time and the rest
@@ -33,7 +32,6 @@ public final class HttpGateway {
   /** A whole 503 response, for a connection that is closed to make room. */
   static final Bytes BUSY_RESPONSE = withoutJetty(busy());
 
-  private static final Logger LOG = LoggerFactory.getLogger(HttpGateway.class);
   private static final int MOST_SERVED = 4;
   private static final int QUEUE_SECONDS = 10;
 
@@ -102,7 +100,7 @@ public final class HttpGateway {
   void reportUntrustedProxy(InetAddress peer) {
     if ((peer.isLoopbackAddress() || peer.isSiteLocalAddress())
         && !hasReportedProxy.getAndSet(true)) {
-      LOG.warn(
+      LogCode.HTTP_UNTRUSTED_PROXY.log(
           "{} relays HTTP requests but is not a trusted proxy, so all its clients share the limits of one."
               + " If it is your proxy, add it to {}.",
           peer.getHostAddress(),

@@ -10,26 +10,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.alphadelta.actor.RateLimitedLog;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.StoreDamage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The routes of one HTTP port. It finds the first operation that matches a request, and turns
  * failures into problem details.
  */
 public final class RouteTable {
-  private static final Logger LOG = LoggerFactory.getLogger(RouteTable.class);
 
   /** A request that takes longer than this fails with the code {@code node-silent}. */
   private static final long ANSWER_SECONDS = 10;
 
   private final List<Operation> operations;
   private final List<List<String>> templates;
-  private final RateLimitedLog failed = new RateLimitedLog(MonotonicClock.system());
 
   public RouteTable(List<Operation> operations) {
     this.operations = List.copyOf(operations);
@@ -122,13 +117,9 @@ public final class RouteTable {
               "The node's copy of this data is damaged. Ask another node.")
           .answer();
     }
-    if (failed.isDue()) {
-      LOG.warn(
-          "Request {} /{} failed. Such failures are logged at most once a minute.",
-          call.method(),
-          String.join("/", call.segments()),
-          cause);
-    }
+
+    LogCode.HTTP_REQUEST_FAILED.log(
+        "the request {} /{} has failed", call.method(), String.join("/", call.segments()), cause);
     if (cause instanceof JournalDamage) {
       return Problem.of(Status.UNEXPECTED, JournalDamage.CODE, String.valueOf(cause.getMessage()))
           .withHint("Stop the node and run 'adn journal verify'.")

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.api.http.ConnectionEviction.Slot;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.log.LogCode;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
@@ -25,8 +25,6 @@ import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Accepts every new connection, and closes an existing one when the connection limit is reached.
@@ -34,7 +32,6 @@ import org.slf4j.LoggerFactory;
  * others.
  */
 final class SlotConnector extends ServerConnector {
-  private static final Logger LOGGER = LoggerFactory.getLogger(SlotConnector.class);
   private static final int BACKLOG = 512;
   private static final int MAX_TLS_SESSIONS = 1024;
 
@@ -52,7 +49,6 @@ final class SlotConnector extends ServerConnector {
   final Deadlines deadlines;
   final boolean hasTls;
   private final MonotonicClock clock = MonotonicClock.system();
-  private final RateLimitedLog acceptFailures = new RateLimitedLog(clock);
   private final Semaphore admitted = new Semaphore(0);
 
   /**
@@ -187,13 +183,11 @@ final class SlotConnector extends ServerConnector {
     }
     ConnectionEviction.waitingSince(slots(), clock.nanos() - GRACE.toNanos())
         .ifPresent(ClientConnection::abort);
-    if (acceptFailures.isDue()) {
-      LOGGER.warn(
-          "HTTP port {} cannot accept connections: {}. Check the open file limit (ulimit -n)."
-              + " This is logged at most once a minute.",
-          getLocalPort(),
-          failure.getMessage());
-    }
+
+    LogCode.HTTP_ACCEPT_FAILED.log(
+        "HTTP port {} cannot accept connections: {}. Check the open file limit (ulimit -n).",
+        getLocalPort(),
+        failure.getMessage());
     try {
       Thread.sleep(BACKOFF);
       return true;

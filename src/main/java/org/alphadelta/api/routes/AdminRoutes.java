@@ -24,6 +24,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.log.LogLevels;
 import org.alphadelta.wire.Limits;
 
 /**
@@ -74,7 +75,10 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                         "List a stream's records as canonical bytes, for verification",
                         this::records))
                 .named("listRecords", RecordsJson.class));
-    return Stream.concat(routes.stream(), Stream.of(OpenApi.adminEndpoint(routes))).toList();
+    List<Operation> all =
+        Stream.concat(routes.stream(), new LogRoutes(LogLevels.ofProcess()).endpoints().stream())
+            .toList();
+    return Stream.concat(all.stream(), Stream.of(OpenApi.adminEndpoint(all))).toList();
   }
 
   private static Operation post(

@@ -21,6 +21,7 @@ import org.alphadelta.cli.journal.JournalCommand;
 import org.alphadelta.cli.node.ConfigCommand;
 import org.alphadelta.cli.node.InitCommand;
 import org.alphadelta.cli.node.KeysCommand;
+import org.alphadelta.cli.node.LogCommand;
 import org.alphadelta.cli.node.ProofCommand;
 import org.alphadelta.cli.node.SignerCommand;
 import org.alphadelta.cli.node.StatusCommand;
@@ -92,6 +93,7 @@ public final class Commands {
     all.put("init", () -> new InitCommand(context));
     all.put("status", () -> new StatusCommand(context));
     all.put("version", () -> new VersionCommand(context.shell(), context.build()));
+    all.put("log", () -> LogCommand.tree(context));
     all.put("config", () -> ConfigCommand.tree(context));
     all.put("keys", () -> KeysCommand.tree(context));
     all.put("genesis", () -> GenesisCommandGroup.tree(context));

@@ -70,8 +70,7 @@ class MembershipTest {
                 AdnSerialization.ofMessages(),
                 new ClusterTls.Identity(NodeTls.of(own), own.publicKey())),
             started,
-            new HolderRoute(),
-            line -> {}));
+            new HolderRoute()));
     return started;
   }
 

@@ -6,6 +6,8 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.log.LogLimit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class AcceptPauseTest {
   private final ActorTestKit kit = ActorTestKit.create("pause");
   private final AtomicLong open = new AtomicLong(100);
-  private final AtomicLong nanos = new AtomicLong();
+
   private final AcceptPause pause =
       new AcceptPause(
           new AcceptPause.Descriptors() {
@@ -27,8 +29,7 @@ class AcceptPauseTest {
             public long most() {
               return 1_000;
             }
-          },
-          nanos::get);
+          });
 
   @AfterEach
   void end() {
@@ -42,10 +43,11 @@ class AcceptPauseTest {
 
     List<Boolean> allowed =
         LoggingTestKit.warn("900 of 1000 file descriptors")
-            .withOccurrences(1)
+            .withOccurrences(2)
             .expect(kit.system(), () -> List.of(allowsNext(), allowsNext()));
 
     assertThat(allowed).containsOnly(false);
+    assertThat(LogCode.PEER_ACCEPT_PAUSED.limit()).isEqualTo(LogLimit.ONCE);
     open.set(800);
     assertThat(allowsNext()).isTrue();
   }

@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
+import org.alphadelta.log.LogAppender;
+import org.alphadelta.log.LogCode;
 
 /**
  * A process with a peer port. It uses up all file descriptors when it reads a byte from standard
@@ -21,7 +22,8 @@ final class FewDescriptors {
     loadClasses();
     try (ListeningNode node = new ListeningNode(Path.of(args[0]), ListeningNode.Patience.USUAL)) {
       // Log once, so that the logging classes are loaded while descriptors are available.
-      LoggerFactory.getLogger(FewDescriptors.class).warn("ready");
+      LogCode.LIBRARY_OUTPUT.log("ready");
+      LogAppender.flush();
       say("port " + node.port);
       System.in.read();
       List<InputStream> taken = takeAll();

@@ -8,7 +8,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.wire.ListenAddress;
 import org.junit.jupiter.api.Tag;
@@ -21,8 +20,7 @@ class PeerPortTest {
   /** A clustered machine stops its node but keeps its process, so the connection would leak. */
   @Test
   void aConnectionThatComesAsThePortEndsIsClosed() throws IOException {
-    AcceptPause pause =
-        new AcceptPause(AcceptPause.Descriptors.ofProcess(), MonotonicClock.system());
+    AcceptPause pause = new AcceptPause(AcceptPause.Descriptors.ofProcess());
     int port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
     for (int round = 0; round < 500; round++) {
       PeerPort open = PeerPort.open(new ListenAddress(HERE, port), accepted -> {}, pause);

@@ -16,7 +16,7 @@ class UnreachablePeersTest {
   private final List<String> log = new ArrayList<>();
   private boolean connected;
   private final UnreachablePeers peers =
-      new UnreachablePeers(Set.of(PEER), address -> connected, log::add);
+      new UnreachablePeers(Set.of(PEER), address -> connected, (code, line) -> log.add(line));
 
   private void failsForLong(ListenAddress address) {
     for (int i = 0; i < 5; i++) {

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.LoggerFactory;
+import org.alphadelta.log.LogAppender;
+import org.alphadelta.log.LogCode;
 
 /**
  * A process with an HTTP port. It uses up all remaining file descriptors when it reads a byte from
@@ -35,7 +36,8 @@ public final class FewDescriptors {
                 new ConnectionEviction(20, 20))
             .serve();
     // Load the logging classes now. Loading from a class directory needs a file descriptor.
-    LoggerFactory.getLogger(FewDescriptors.class).warn("ready");
+    LogCode.LIBRARY_OUTPUT.log("ready");
+    LogAppender.flush();
     say("port " + server.port());
     System.in.read();
     // Wait until no connection is left whose descriptor the port could reuse.

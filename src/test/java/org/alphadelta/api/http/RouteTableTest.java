@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.LoggingTestKit;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.alphadelta.actor.RateLimitedLog;
 import org.alphadelta.api.FakeNode;
 import org.alphadelta.api.RestServer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.log.LogLimit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,8 +73,9 @@ class RouteTableTest {
     ActorTestKit kit = ActorTestKit.create("log");
     try {
       Answer last =
-          LoggingTestKit.warn("once a minute")
-              .withOccurrences(1)
+          LoggingTestKit.warn("/failing")
+              .withLoggerName("adn.http.request-failed")
+              .withOccurrences(100)
               .expect(
                   kit.system(),
                   () ->
@@ -84,20 +84,9 @@ class RouteTableTest {
                           .reduce((one, other) -> other)
                           .orElseThrow());
       assertThat(last.status()).isEqualTo(Status.UNEXPECTED);
+      assertThat(LogCode.HTTP_REQUEST_FAILED.limit()).isEqualTo(LogLimit.ONCE);
     } finally {
       kit.shutdownTestKit();
     }
-  }
-
-  @Test
-  void aRateLimitedLogLineIsDueAgainAfterAMinute() {
-    AtomicLong nanos = new AtomicLong(7);
-    RateLimitedLog line = new RateLimitedLog(nanos::get);
-    assertThat(line.isDue()).isTrue();
-    assertThat(line.isDue()).isFalse();
-    nanos.addAndGet(Duration.ofSeconds(59).toNanos());
-    assertThat(line.isDue()).isFalse();
-    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-    assertThat(line.isDue()).isTrue();
   }
 }

@@ -1,0 +1,59 @@
+package org.alphadelta.api.routes;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.LogApi.LogLevelJson;
+import org.alphadelta.api.json.LogApi.LogLevelsJson;
+import org.alphadelta.log.LogLevels;
+
+/**
+ * The admin routes that read and change log levels. They need no actor, so they work on a stuck
+ * node.
+ */
+record LogRoutes(LogLevels levels) {
+  private static final String PATH = "/v1/admin/log/levels";
+  private static final Operation.Body SMALL = new Operation.Body(List.of(Answer.JSON), 1024);
+
+  List<Operation> endpoints() {
+    return List.of(
+        Operation.get(
+                PATH,
+                "List the log levels",
+                call -> CompletableFuture.completedFuture(Answer.ok(all())))
+            .named("listLogLevels", LogLevelsJson.class),
+        Operation.post(PATH, "Set a log level until the node's process exits", SMALL, this::set)
+            .named("setLogLevel", LogLevelsJson.class)
+            .accepting(LogLevelJson.class));
+  }
+
+  private CompletionStage<Answer> set(Call call) {
+    return CompletableFuture.completedFuture(set(call.json(LogLevelJson.class)));
+  }
+
+  private Answer set(LogLevelJson wanted) {
+    if (!LogLevels.LEVELS.contains(wanted.level())) {
+      return Problem.malformed(
+              "level", wanted.level(), "one of " + String.join(", ", LogLevels.LEVELS))
+          .answer();
+    }
+    return levels.set(wanted.logger(), wanted.level())
+        ? Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(all()))
+        : Problem.malformed(
+                "logger",
+                wanted.logger(),
+                "adn, an area or a code of docs/log-codes.md, or a library's logger")
+            .answer();
+  }
+
+  private LogLevelsJson all() {
+    return new LogLevelsJson(
+        Json.list(levels.all().entrySet(), at -> new LogLevelJson(at.getKey(), at.getValue())));
+  }
+}

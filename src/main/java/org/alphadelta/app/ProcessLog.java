@@ -1,0 +1,99 @@
+package org.alphadelta.app;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.cli.Failures;
+import org.alphadelta.config.BuildInfo;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.log.CapturedOutput;
+import org.alphadelta.log.LogAppender;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.wire.ListenAddress;
+import picocli.CommandLine;
+
+/** Logs the start and the end of a node's process. */
+final class ProcessLog {
+  private ProcessLog() {}
+
+  /**
+   * Runs {@code adn start} as the only command of this process, and returns its exit code. All
+   * output becomes log lines, including the reason why a start is refused.
+   */
+  static int run(CommandLine start, String... args) {
+    start.setExecutionExceptionHandler((failure, failed, parsed) -> report(failure));
+    CapturedOutput.install();
+    AtomicBoolean isOver = new AtomicBoolean();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> signalled(isOver.get()), "log-signal"));
+    int exitCode = start.execute(args);
+    isOver.set(true);
+    return exitCode;
+  }
+
+  private static void signalled(boolean isOver) {
+    if (!isOver) {
+      LogCode.NODE_STOPPING.log("stopping, because the process was told to end");
+      LogAppender.flush();
+    }
+  }
+
+  private static int report(Exception failure) {
+    OperatorError told = Failures.told(failure);
+    if (told.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
+      LogCode.NODE_FAILED.with("exit_code", told.exitCode()).log("{}", told.getMessage(), failure);
+    } else {
+      told.lines().forEach(line -> ended(told.exitCode(), line));
+    }
+    return told.exitCode();
+  }
+
+  /** {@code validator} is the validator that the node belongs to, even if it does not sign. */
+  static void starting(
+      BuildInfo build, NodeConfig config, PublicKey nodeKey, Optional<Address> validator) {
+    LogCode.NODE_STARTING
+        .with("version", build.version())
+        .with("build", build.kind())
+        .with("network", config.network())
+        .with("role", config.role().label())
+        .with("validator", validator.map(Address::toString).orElse(""))
+        .with("node_key", nodeKey.hex())
+        .with("home", config.home().root())
+        .with("pid", ProcessHandle.current().pid())
+        .log(
+            "adn {} ({} build) starts on {} as {}{}, with node key {} and home {}",
+            build.version(),
+            build.kind(),
+            config.network(),
+            config.role().label(),
+            validator.map(address -> " " + address).orElse(""),
+            nodeKey.brief(),
+            config.home().root());
+  }
+
+  static void listening(NetworkId network, ListenAddress p2p, String rest) {
+    LogCode.NODE_LISTENING
+        .with("network", network)
+        .with("p2p", p2p)
+        .with("rest", rest)
+        .log("listening on {}, p2p {}, rest {}", network, p2p, rest);
+  }
+
+  /** Logs why the node has ended, after any pending counts. */
+  static void ended(int exitCode, String reason) {
+    LogAppender.reportCounts();
+    boolean isPlanned = exitCode == ExitCode.DONE || exitCode == ExitCode.OTHER_BUILD;
+    (isPlanned ? LogCode.NODE_STOPPED : LogCode.NODE_FAILED)
+        .with("exit_code", exitCode)
+        .log(isPlanned ? "stopped: {}" : "{}", reason);
+  }
+
+  /** Logs why the process is about to halt, and waits briefly until the line is written. */
+  static void halting(int exitCode, String reason) {
+    ended(exitCode, reason);
+    LogAppender.flush();
+  }
+}

@@ -1,0 +1,96 @@
+package org.alphadelta.cli.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.LogApi.LogLevelJson;
+import org.alphadelta.api.json.LogApi.LogLevelsJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.log.LogLevels;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn log}: controls the log of a running node on this machine. */
+@Command(
+    name = "log",
+    description = "Control the log of a running node.",
+    footer = "  adn log level peer debug --home node1")
+public final class LogCommand extends CommandGroup {
+  private LogCommand() {}
+
+  public static CommandLine tree(CliContext context) {
+    return new CommandLine(new LogCommand()).addSubcommand(new Level(context));
+  }
+
+  @Command(
+      name = "level",
+      description = {
+        "Show the log levels, or change one.",
+        "A change lasts until the node's process exits."
+      },
+      footer = {
+        "  adn log level --home node1",
+        "  adn log level debug --home node1",
+        "  adn log level peer.stranger-connected off --home node1"
+      })
+  static final class Level extends ContextCommand {
+    private static final String PATH = "/v1/admin/log/levels";
+
+    @Mixin private final HomeOption home = new HomeOption();
+
+    @Parameters(
+        arity = "0..2",
+        paramLabel = "[[LOGGER] LEVEL]",
+        hideParamSyntax = true,
+        description = {
+          "LOGGER is adn (default: all of the node's own lines), an area such as peer, a code such as peer.slow, or a library's logger such as akka.",
+          "LEVEL is debug, info, warn, error, off, or inherit to follow the parent logger."
+        })
+    private List<String> words = new ArrayList<>();
+
+    Level(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws IOException {
+      JsonNode answer = words.isEmpty() ? admin().get(PATH) : change();
+      List<LogLevelJson> levels = Json.read(answer, LogLevelsJson.class).levels();
+      print(
+          Json.list(
+              levels, one -> String.format(Locale.ROOT, "%-5s  %s", one.level(), one.logger())),
+          answer);
+      return ExitCode.DONE;
+    }
+
+    private JsonNode change() throws IOException {
+      String level = words.getLast().toLowerCase(Locale.ROOT);
+      if (!LogLevels.LEVELS.contains(level)) {
+        throw OperatorError.usage(
+            "'"
+                + words.getLast()
+                + "' is not a log level. Use one of "
+                + String.join(", ", LogLevels.LEVELS)
+                + ".");
+      }
+      String logger = words.size() == 2 ? words.getFirst() : LogLevels.NODE;
+      return admin().post(PATH, new LogLevelJson(logger, level));
+    }
+
+    private NodeHttpClient admin() throws IOException {
+      return AdminFile.node(home.existing());
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package org.alphadelta.log;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.core.MonotonicClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the lines of the node and of its libraries to standard error. {@code conf/logback.xml}
+ * installs it. A line passes {@link LogThrottle}, {@link LogFormat} and {@link LogQueue}.
+ */
+public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
+  private static final String NAME = "stderr";
+  private static final Duration TICK = Duration.ofSeconds(1);
+
+  /** How long an exiting process waits for a blocked stream. */
+  private static final Duration EXIT_PATIENCE = Duration.ofSeconds(2);
+
+  // The zone is loaded now, because its file cannot be opened once descriptors have run out.
+  private final ZoneId zone = ZoneId.systemDefault();
+  private final LogThrottle throttle = new LogThrottle(MonotonicClock.system());
+  private final LogQueue queue =
+      new LogQueue(new FileOutputStream(FileDescriptor.err), this::lossReport);
+  private volatile LogFormat format = LogFormat.TEXT;
+  private volatile boolean isExiting;
+  private volatile boolean isBlocked;
+
+  /** Sets the form of all further lines of this process. */
+  public static void use(LogFormat format) {
+    installed().ifPresent(appender -> appender.format = format);
+  }
+
+  /** Writes the pending counts and lines, before the process ends without its shutdown hooks. */
+  public static void flush() {
+    installed().ifPresent(LogAppender::drain);
+  }
+
+  /** Logs the counts of suppressed lines now, instead of at the end of their minute. */
+  public static void reportCounts() {
+    installed().ifPresent(LogAppender::addCounts);
+  }
+
+  /** Returns empty if the operator's logback.xml uses other appenders. */
+  private static Optional<LogAppender> installed() {
+    return LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers
+            && loggers.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(NAME)
+                instanceof LogAppender appender
+        ? Optional.of(appender)
+        : Optional.empty();
+  }
+
+  @Override
+  public void start() {
+    super.start();
+    Thread.ofPlatform().daemon().name("log").start(this::write);
+    try {
+      Runtime.getRuntime().addShutdownHook(new Thread(this::exit, "log-exit"));
+    } catch (IllegalStateException alreadyExiting) {
+      isExiting = true;
+    }
+  }
+
+  @Override
+  protected void append(ILoggingEvent event) {
+    LogEntry entry = LogEntry.of(event);
+    synchronized (throttle) {
+      if (throttle.admits(entry)) {
+        add(entry);
+      }
+    }
+    if (isExiting) {
+      awaitWritten(); // the process ends as soon as the last shutdown hook returns
+    }
+  }
+
+  private void add(LogEntry entry) {
+    queue.add(format.render(entry, zone));
+  }
+
+  private void write() {
+    try {
+      while (true) {
+        queue.writeNext(TICK);
+        synchronized (throttle) {
+          throttle.endExpired(Instant.now()).forEach(this::add);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void exit() {
+    isExiting = true;
+    drain();
+  }
+
+  private void drain() {
+    addCounts();
+    awaitWritten();
+  }
+
+  private void addCounts() {
+    synchronized (throttle) {
+      throttle.endAll(Instant.now()).forEach(this::add);
+    }
+  }
+
+  private void awaitWritten() {
+    try {
+      if (!isBlocked && !queue.awaitEmpty(EXIT_PATIENCE)) {
+        isBlocked = true;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private String lossReport(long count) {
+    LogCode code = LogCode.LOG_LINES_LOST;
+    String message = count + " lines were lost, because standard error was blocked or full";
+    return format.render(
+        new LogEntry(
+            Instant.now(), code.level().name(), code, message, Map.of("lost", count), List.of()),
+        zone);
+  }
+}

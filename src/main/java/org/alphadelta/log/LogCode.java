@@ -1,0 +1,233 @@
+package org.alphadelta.log;
+
+import static org.alphadelta.log.LogLimit.ALL;
+import static org.alphadelta.log.LogLimit.FEW;
+import static org.alphadelta.log.LogLimit.MANY;
+import static org.alphadelta.log.LogLimit.ONCE;
+import static org.alphadelta.log.LogLimit.VARIED;
+import static org.slf4j.event.Level.DEBUG;
+import static org.slf4j.event.Level.ERROR;
+import static org.slf4j.event.Level.INFO;
+import static org.slf4j.event.Level.WARN;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * The kinds of lines that a node logs, and the only way to log one:
+ *
+ * <pre>
+ * LogCode.PEER_SELF.with("address", address).log("the configured peer {} is this node", address);
+ * </pre>
+ *
+ * <p>Operators match on the codes, so renaming a constant changes the public interface. {@code
+ * docs/log-codes.md} is generated from this table. The end of a problem has the level of its start,
+ * so that a log that shows one also shows the other.
+ */
+public enum LogCode {
+  // The process
+  NODE_STARTING(
+      INFO, ALL, "The node is starting. Gives the version, build, network, role and home."),
+  NODE_JOURNAL_BEGAN(INFO, ALL, "The node has created a new journal."),
+  NODE_STARTED(INFO, ALL, "The journal is replayed. Tells how the previous run ended."),
+  NODE_LISTENING(INFO, ALL, "The ports are open. Gives their addresses."),
+  NODE_WAITING(WARN, FEW, "The start waits briefly for a port or for the home's lock."),
+  NODE_STOPPING(INFO, ALL, "The process has received a signal to stop."),
+  NODE_STOPPED(INFO, ALL, "The node has stopped as planned. Gives the reason."),
+  NODE_FAILED(ERROR, ALL, "The node cannot start or go on, and exits. Follow the line's advice."),
+  NODE_UNCLEAN_STOP(WARN, FEW, "The shutdown did not finish. The next start recovers."),
+  NODE_ACTOR_FAILED(DEBUG, MANY, "An actor has failed, so the node stops."),
+  NODE_THREAD_FAILED(ERROR, FEW, "A thread has ended with an exception. Report it as a bug."),
+  NODE_SIGN_STATE_CREATED(INFO, ALL, "The validator's key may now sign on a chain."),
+  NODE_SIGN_STATE_RAISED(INFO, ALL, "The operator has barred the key up to a height."),
+  NODE_SIGN_STATE_ENDED(INFO, ALL, "The key will never sign on a chain again."),
+
+  // Conditions
+  CONDITION_STARTED(WARN, MANY, "A condition has begun. Gives the next step."),
+  CONDITION_CHANGED(WARN, MANY, "A condition now concerns more validators."),
+  CONDITION_ENDED(WARN, MANY, "A condition has ended."),
+
+  // Chains
+  CHAIN_SUMMARY(INFO, MANY, "What a chain did in the last minute."),
+  CHAIN_WAITING(INFO, FEW, "Delta waits for an Alpha height before its first block."),
+  CHAIN_BLOCK_REJECTED(WARN, FEW, "A validator has proposed an invalid block."),
+  CHAIN_BLOCK_FAILED(WARN, FEW, "The ledger cannot build or apply a block."),
+  CHAIN_BLOCK_MISSING(WARN, ONCE, "A peer no longer has a block that this node needs."),
+  CHAIN_SIGNING_REFUSED(WARN, FEW, "The signer has refused a message that could conflict."),
+  CHAIN_OLD_FAULT(WARN, ONCE, "A chain before the pinned one has a fault, which is ignored."),
+  EVIDENCE_FOUND(WARN, MANY, "A validator has misbehaved. See `adn journal events`."),
+
+  // Peers
+  PEER_CONNECTED(INFO, MANY, "A validator or a configured peer has connected."),
+  PEER_DISCONNECTED(INFO, MANY, "Such a peer has gone. Gives the reason."),
+  PEER_STRANGER_CONNECTED(INFO, FEW, "Any other peer has connected."),
+  PEER_STRANGER_DISCONNECTED(INFO, FEW, "Such a peer has gone. Gives the reason."),
+  PEER_UNREACHABLE(WARN, MANY, "A configured peer cannot be reached. Check its address."),
+  PEER_REACHED(WARN, MANY, "An unreachable configured peer is connected again."),
+  PEER_SELF(INFO, FEW, "A configured peer is this node itself, which is harmless."),
+  PEER_OUTDATED(WARN, FEW, "This node or a peer has not seen a scheduled upgrade."),
+  PEER_CLOSING(INFO, FEW, "The node closes a connection to a known peer. Gives details."),
+  PEER_SLOW(WARN, FEW, "A known peer reads too slowly, and is disconnected."),
+  PEER_BACKLOG(WARN, ONCE, "The node is slow to handle the messages of a closed connection."),
+  PEER_BANNED(WARN, ONCE, "An address is banned for a minute for abusing TLS."),
+  PEER_BAD_DATA(WARN, FEW, "A peer has sent invalid genesis or state data."),
+  PEER_ACCEPT_PAUSED(WARN, ONCE, "The peer port accepts no connections. Check `ulimit -n`."),
+  PEER_DETAIL(DEBUG, VARIED, "A handshake has failed, or a connection has ended."),
+
+  // Joining a network
+  GENESIS_FETCHING(INFO, FEW, "The node has no genesis, and asks its peers."),
+  GENESIS_PROGRESS(INFO, FEW, "How many attestations or chunks the node has collected."),
+  GENESIS_ATTESTATION_IGNORED(DEBUG, VARIED, "A peer's attestation does not count."),
+  GENESIS_IMPORTED(INFO, ALL, "The node uses the genesis that the operator imported."),
+  GENESIS_ACCEPTED(INFO, ALL, "Enough pinned governors have attested the genesis."),
+  GENESIS_ATTESTED(INFO, ALL, "This governor has attested a genesis."),
+  GENESIS_FOLLOWED(INFO, ALL, "The node follows upgrade certificates to newer chains."),
+  GENESIS_ATTESTED_TWICE(WARN, MANY, "A governor has attested two different genesis pairs."),
+  GENESIS_CACHE_DAMAGED(WARN, FEW, "The cached genesis is damaged, and is fetched again."),
+  GENESIS_CACHE_QUARANTINED(INFO, ALL, "A cached genesis was moved to quarantine."),
+  GENESIS_OLD_CONTRADICTION(WARN, ONCE, "Retired keys have signed contradicting certificates."),
+
+  // Governance
+  GOVERNANCE_PROPOSAL_RECORDED(INFO, ALL, "A block holds a new upgrade proposal."),
+  GOVERNANCE_PARAMETERS_PINNED(INFO, ALL, "A proposal's parameter file is verified and stored."),
+  GOVERNANCE_GENESIS_REBUILT(INFO, ALL, "The node has rebuilt a proposal's genesis."),
+  GOVERNANCE_GENESIS_FAILED(WARN, FEW, "A proposal's genesis cannot be built, so Yes is refused."),
+  GOVERNANCE_VOTE_CAST(INFO, ALL, "This validator has voted."),
+  GOVERNANCE_VOTE_RECORDED(INFO, ALL, "A block holds a validator's vote."),
+  GOVERNANCE_TALLY_RECORDED(INFO, ALL, "A proposal's tally has changed."),
+  GOVERNANCE_READINESS_ATTESTED(INFO, ALL, "This validator has attested that it is ready."),
+  GOVERNANCE_READINESS_RECORDED(INFO, ALL, "A block holds a validator's readiness."),
+  GOVERNANCE_STATUS_RECORDED(INFO, ALL, "A proposal's status has changed."),
+  GOVERNANCE_PROPOSAL_APPROVED(INFO, ALL, "A proposal is approved."),
+  GOVERNANCE_PROPOSAL_CLOSED(INFO, ALL, "A proposal has ended without approval. Gives its status."),
+
+  // Upgrades
+  UPGRADE_PREFLIGHTED(INFO, ALL, "The trial run of an upgrade has passed."),
+  UPGRADE_OBSTACLE(WARN, FEW, "Something would block an upgrade. Remove it before activation."),
+  UPGRADE_ACTIVATED(INFO, ALL, "The upgrade has taken effect. The validator leaves the old Alpha."),
+  UPGRADE_ALPHA_GENESIS_VERIFIED(INFO, ALL, "The new Alpha genesis matches the proposal."),
+  UPGRADE_ALPHA_STARTED(INFO, ALL, "The new Alpha runs."),
+  UPGRADE_ALPHA_STABLE(INFO, ALL, "The new Alpha has enough blocks for Delta to start."),
+  UPGRADE_DELTA_GENESIS_VERIFIED(INFO, ALL, "The new Delta genesis matches the proposal."),
+  UPGRADE_DELTA_STARTED(INFO, ALL, "The new Delta runs."),
+  UPGRADE_SOURCE_CLOSED(INFO, ALL, "The old Delta has made its last block for this validator."),
+  UPGRADE_COMPLETED(INFO, ALL, "The upgrade is complete."),
+  UPGRADE_HANDED_OVER(INFO, ALL, "Another build of adn must run the new chains."),
+  UPGRADE_BLOCKED(WARN, ALL, "The upgrade cannot go on. Gives the obstacle."),
+  UPGRADE_RESUMED(WARN, ALL, "A blocked upgrade goes on."),
+  UPGRADE_DROPPED(INFO, ALL, "The node no longer prepares for a proposal."),
+  UPGRADE_REFUSED(WARN, FEW, "An activation has failed its checks."),
+
+  // Storage
+  STORAGE_RECOVERED(WARN, MANY, "The start has removed a write that a crash left incomplete."),
+  STORAGE_JAVA_ENGINE(WARN, FEW, "LevelDB's native library cannot be loaded."),
+  STORAGE_READ_FAILED(WARN, ONCE, "Data that a peer asked for cannot be read. Check the disk."),
+  STORAGE_WRITE_FAILED(WARN, ONCE, "A write has failed, and will be retried. Check the disk."),
+  STORAGE_MEMPOOL_DAMAGED(WARN, FEW, "Saved pending transactions cannot be read."),
+  STORAGE_PRUNED(INFO, FEW, "A chain has deleted its old blocks."),
+  STORAGE_PRUNING_FAILED(WARN, FEW, "Old blocks cannot be deleted. Check the disk."),
+  STORAGE_SNAPSHOT_WRITTEN(INFO, FEW, "A snapshot of both chains is ready for joining nodes."),
+  STORAGE_SNAPSHOT_SKIPPED(WARN, FEW, "A snapshot of the chains cannot be written."),
+  STORAGE_JOURNAL_SNAPSHOT(WARN, FEW, "A journal snapshot is unusable. Starts take longer."),
+
+  // HTTP
+  HTTP_REQUEST_FAILED(WARN, ONCE, "A request has failed inside the node."),
+  HTTP_ACCEPT_FAILED(WARN, ONCE, "An HTTP port accepts no connections. Check `ulimit -n`."),
+  HTTP_UNTRUSTED_PROXY(WARN, ONCE, "A proxy that is not configured as trusted relays requests."),
+  HTTP_CERTIFICATE_EXPIRED(WARN, FEW, "The public port's certificate has expired. Renew it."),
+
+  // Clustered validators
+  SEAT_TAKEN(INFO, MANY, "This machine holds the seat, and signs."),
+  SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),
+  SEAT_LOST(WARN, MANY, "This machine has lost the seat. Gives the reason."),
+  SEAT_NOT_TAKEN(WARN, MANY, "This machine has tried to take the seat, and failed."),
+  SEAT_MOVED(INFO, MANY, "This machine has moved the seat to a better connected one."),
+  SEAT_NOT_MOVED(WARN, FEW, "Such a move has failed."),
+  SEAT_SIGNATURES_CHECKED(WARN, MANY, "The database may have lost signatures, and was corrected."),
+  CLUSTER_COORDINATOR(INFO, MANY, "Another machine now coordinates the machines."),
+  CLUSTER_MEMBERSHIP(WARN, MANY, "This machine has trouble joining the other machines."),
+  CLUSTER_DATABASE(WARN, MANY, "The database has failed, recovered or changed its timeline."),
+  CLUSTER_LEFT(WARN, FEW, "After a handover, the validator runs on this machine alone."),
+  CLUSTER_WARM_UP_FAILED(WARN, FEW, "This machine's first vote may be slow."),
+
+  // The log itself
+  LOG_LEVEL_CHANGED(WARN, MANY, "The operator has changed a log level."),
+  LOG_LINES_LOST(WARN, ALL, "Standard error was blocked or full. Gives the number of lost lines."),
+  LIBRARY_MESSAGE(
+      WARN, VARIED, "A library's line, at its own level. Begins with the logger's name."),
+  LIBRARY_OUTPUT(WARN, VARIED, "Text that a library has printed to standard output or error.");
+
+  /**
+   * The parent of the node's own loggers. Each code has a logger, such as {@code adn.peer.slow}.
+   */
+  static final String ROOT = "adn";
+
+  private static final Map<String, LogCode> BY_LOGGER =
+      Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(c -> c.logger, c -> c));
+
+  private final Level level;
+  private final LogLimit limit;
+  private final String meaning;
+  private final String code;
+  private final String logger;
+
+  LogCode(Level level, LogLimit limit, String meaning) {
+    this.level = level;
+    this.limit = limit;
+    this.meaning = meaning;
+    this.code = name().toLowerCase(Locale.ROOT).replaceFirst("_", ".").replace('_', '-');
+    this.logger = ROOT + "." + code;
+  }
+
+  /** Returns the constant for a code such as {@code peer.slow}, if there is one. */
+  public static Optional<LogCode> of(String code) {
+    return Optional.ofNullable(BY_LOGGER.get(ROOT + "." + code));
+  }
+
+  static LogCode ofLogger(String name) {
+    return BY_LOGGER.getOrDefault(name, LIBRARY_MESSAGE);
+  }
+
+  /** Returns the stable code: an area, a dot and a name, such as {@code peer.bad-data}. */
+  public String code() {
+    return code;
+  }
+
+  /** Returns the part of the code before the dot. */
+  public String area() {
+    return code.substring(0, code.indexOf('.'));
+  }
+
+  public Level level() {
+    return level;
+  }
+
+  public LogLimit limit() {
+    return limit;
+  }
+
+  public String meaning() {
+    return meaning;
+  }
+
+  /** Begins a line with a field. See {@link LogLine#with}. */
+  public LogLine with(String field, Object value) {
+    return line().with(field, value);
+  }
+
+  /** Logs a line without fields. See {@link LogLine#log}. */
+  public void log(String format, @Nullable Object... arguments) {
+    line().log(format, arguments);
+  }
+
+  /** Begins a line. */
+  public LogLine line() {
+    return new LogLine(LoggerFactory.getLogger(logger), level);
+  }
+}

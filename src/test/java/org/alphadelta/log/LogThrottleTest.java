@@ -1,0 +1,67 @@
+package org.alphadelta.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LogThrottleTest {
+  private long nanos = -5;
+  private final LogThrottle throttle = new LogThrottle(() -> nanos);
+
+  @Test
+  void repeatsAreCountedAndReportedWhenTheMinuteEnds() {
+    assertThat(admitted(500, i -> entry(LogCode.CHAIN_BLOCK_REJECTED, "same"))).isEqualTo(1);
+    nanos += Duration.ofSeconds(59).toNanos();
+    assertThat(throttle.endExpired(Instant.EPOCH)).isEmpty();
+    nanos += Duration.ofSeconds(1).toNanos();
+
+    LogEntry count = throttle.endExpired(Instant.EPOCH).getFirst();
+
+    assertThat(count.code()).isEqualTo(LogCode.CHAIN_BLOCK_REJECTED);
+    assertThat(count.fields()).containsEntry("suppressed", 499L);
+    assertThat(throttle.admits(entry(LogCode.CHAIN_BLOCK_REJECTED, "same"))).isTrue();
+    assertThat(throttle.endAll(Instant.EPOCH)).isEmpty();
+  }
+
+  @Test
+  void everNewKeysGainNoLinesAndHideNoValidator() {
+    assertThat(admitted(10_000, i -> about(LogCode.PEER_STRANGER_CONNECTED, "key " + i)))
+        .isEqualTo(LogLimit.FEW.linesPerMinute());
+
+    assertThat(throttle.admits(about(LogCode.PEER_CONNECTED, "validator"))).isTrue();
+    assertThat(throttle.endAll(Instant.EPOCH))
+        .singleElement()
+        .satisfies(count -> assertThat(count.fields()).containsEntry("suppressed", 9_990L));
+  }
+
+  @Test
+  void oneValidatorCannotUseUpTheLinesOfTheOthers() {
+    assertThat(admitted(1_000, i -> about(LogCode.PEER_CONNECTED, "flapping")))
+        .isEqualTo(LogThrottle.LINES_PER_PEER);
+
+    assertThat(throttle.admits(about(LogCode.PEER_CONNECTED, "another"))).isTrue();
+  }
+
+  @Test
+  void aWarningThatAnybodyCanTriggerIsWrittenOnceAMinute() {
+    assertThat(admitted(100, i -> entry(LogCode.HTTP_REQUEST_FAILED, "path " + i))).isEqualTo(1);
+  }
+
+  private long admitted(int count, IntFunction<LogEntry> entries) {
+    return IntStream.range(0, count).mapToObj(entries).filter(throttle::admits).count();
+  }
+
+  private static LogEntry entry(LogCode code, String message) {
+    return new LogEntry(Instant.EPOCH, "WARN", code, message, Map.of(), List.of());
+  }
+
+  private static LogEntry about(LogCode code, String peer) {
+    return new LogEntry(Instant.EPOCH, "INFO", code, peer, Map.of("peer", peer), List.of());
+  }
+}
