@@ -363,7 +363,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       watermarks.activity(lifecycle().activity(kind), view.head()),
                       watermarks.withheldHeight(view.head().chain()),
                       monitor.liveness(kind),
-                      monitor.freshness(view, lifecycle().awaited(kind)), monitor.clockAheadMillis()),
+                      monitor.freshness(view, lifecycle().awaited(kind)),
+                      monitor.clockAheadMillis()),
                   environment.monotonic().millis());
               reports.progress(kind, view, closed);
             });
