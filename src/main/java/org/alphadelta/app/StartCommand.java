@@ -83,6 +83,7 @@ final class StartCommand extends AdnCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     LogAppender.use(
         ConfigLoader.peek(new Home(home.path()), shell().environment(), ConfigKeys.LOG_FORMAT));
+    HomeFiles.requireAccess(home.path());
     LateFiles.requireHome(new Home(home.path()));
     HomeLayout layout = HomeFiles.layout(home.existing());
     LateFiles.awaitUnlocked(layout, LogCode.NODE_WAITING::log);

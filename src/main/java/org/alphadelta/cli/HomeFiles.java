@@ -48,6 +48,7 @@ public final class HomeFiles {
    */
   public static Home existing(Path root) {
     Home home = new Home(root);
+    requireAccess(root);
     if (!home.exists()) {
       throw OperatorError.usage(
           home.root()
@@ -62,6 +63,7 @@ public final class HomeFiles {
    * may hold empty directories, such as mount points, and links to empty directories.
    */
   public static void requireFree(Path root) {
+    requireAccess(root);
     Volumes.requireLinksResolve(new HomeLayout(root));
     if (!Files.exists(root)) {
       return;
@@ -72,6 +74,16 @@ public final class HomeFiles {
     if (new FileTree(new FileDisk(), root).holdsFile()) {
       String found = new Home(root).exists() ? " is already a node's home." : " is not empty.";
       throw OperatorError.usage(root + found + " Choose a new or empty directory.");
+    }
+  }
+
+  /** Fails with exit code 2 if {@code root} is a directory that this user cannot enter. */
+  public static void requireAccess(Path root) {
+    if (Files.isDirectory(root) && !Files.isExecutable(root)) {
+      throw OperatorError.usage(
+          root
+              + " belongs to another user. Run the command as that user, or with sudo if adn is"
+              + " installed from the Debian package.");
     }
   }
 

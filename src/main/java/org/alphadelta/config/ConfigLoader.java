@@ -23,9 +23,11 @@ import java.util.function.Supplier;
  * environment variable, which overrides {@code config/adn.conf}, which overrides the default.
  */
 public final class ConfigLoader {
-  /** Environment variables that belong to the launcher script and are not configuration keys. */
+  /**
+   * Environment variables of the launcher and the command line, which are not configuration keys.
+   */
   private static final Set<String> FOREIGN_VARIABLES =
-      Set.of("ADN_BUILD", "ADN_JAVA_OPTS", "ADN_LOG");
+      Set.of("ADN_BUILD", "ADN_HOME", "ADN_JAVA_OPTS", "ADN_LOG");
 
   private static final long MAX_BYTES = 1 << 20;
 

@@ -46,7 +46,23 @@ final class Mission {
             new FinalChecks(run, started).memory();
           });
     }
+    network.ifPresent(this::showHowToJoin);
     return end();
+  }
+
+  /** Prints the command that creates an observer of a network that stays running on loopback. */
+  private void showHowToJoin(BootstrappedNetwork made) {
+    Scenario scenario = run.plan().scenario();
+    if (run.plan().keep() && !scenario.cluster() && !scenario.endsInMainnet()) {
+      run.runLog()
+          .step(
+              "observer",
+              "To create one: adn init --network %s --observer --pins %s --peer 127.0.0.1:%s"
+                  .formatted(
+                      scenario.source().network(),
+                      run.directory().pins(0),
+                      made.founders().getFirst().p2pPort()));
+    }
   }
 
   private interface Part {

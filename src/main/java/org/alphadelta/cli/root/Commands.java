@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HelpSections;
+import org.alphadelta.cli.HomeDefault;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.cli.genesis.GenesisCommandGroup;
@@ -108,6 +109,7 @@ public final class Commands {
 
   private static CommandLine configured(CommandLine root, Shell shell) {
     strict(root)
+        .setDefaultValueProvider(new HomeDefault(shell.environment()))
         .setOut(shell.out())
         .setErr(shell.err())
         .setCaseInsensitiveEnumValuesAllowed(true)
