@@ -303,6 +303,10 @@
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
+      <artifactId>akka-discovery_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-coordination_${scala.binary}</artifactId>
       <version>${akka.version}</version>
     </dependency>
@@ -315,6 +319,12 @@
       <groupId>com.lightbend.akka.management</groupId>
       <artifactId>akka-management-cluster-bootstrap_${scala.binary}</artifactId>
       <version>${akka.management.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.lightbend.akka.discovery</groupId>
+      <artifactId>akka-discovery-kubernetes-api_${scala.binary}</artifactId>
+      <version>${akka.management.version}</version>
+      <scope>runtime</scope>
     </dependency>
 
     <!-- Bytes. -->
@@ -1001,6 +1011,8 @@
                 <dependency>com.typesafe.akka:akka-slf4j_${scala.binary}</dependency>
                 <!-- Named in the settings of a clustered validator's journal. -->
                 <dependency>com.lightbend.akka:akka-persistence-jdbc_${scala.binary}</dependency>
+                <!-- Named in the settings of Cluster Bootstrap. -->
+                <dependency>com.lightbend.akka.discovery:akka-discovery-kubernetes-api_${scala.binary}</dependency>
                 <!-- Found by Flyway. -->
                 <dependency>org.flywaydb:flyway-database-postgresql</dependency>
                 <!-- Found by the JUnit platform: they run the tests. -->
