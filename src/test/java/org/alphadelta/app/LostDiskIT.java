@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a validator, deletes its home, and types the commands of "The disk is lost" in {@code
- * docs/damage.md}. Only the keys and the pin file survive.
+ * Kills a validator, deletes its home, and types the commands of {@code
+ * docs/runbooks/lost-disk.md}. Only the keys and the pin file survive.
  */
 @NotInMainnetBuild
 class LostDiskIT {
@@ -124,8 +124,7 @@ class LostDiskIT {
   }
 
   private static List<String> guide() throws IOException {
-    return Files.readAllLines(Path.of("docs/damage.md")).stream()
-        .dropWhile(line -> !line.equals("## The disk is lost"))
+    return Files.readAllLines(Path.of("docs/runbooks/lost-disk.md")).stream()
         .filter(line -> line.matches(" {4,}(adn|cp) .*"))
         .map(String::strip)
         .toList();
