@@ -251,7 +251,7 @@ final class ClusteredNode {
     if (disk.list(own.journal()).isEmpty() && !disk.exists(own.journalAnchor())) {
       AnchorFile.create(disk, own, JournalAnchor.EMPTY.canonical()).close();
     }
-    List<String> recovered = StartCheck.run(disk, own);
+    List<String> recovered = StartCheck.run(disk, own, context.codecs());
     MemberHeights heights = machines.nextHeights();
     long began = MonotonicClock.system().millis();
     ValidatorPort holder = route.follows();

@@ -260,7 +260,7 @@ final class StartCommand extends AdnCommand {
   }
 
   private List<String> check(HomeLayout layout) {
-    List<String> recovered = StartCheck.run(disk, layout);
+    List<String> recovered = StartCheck.run(disk, layout, context.codecs());
     recovered.forEach(LogCode.STORAGE_RECOVERED::log);
     return recovered;
   }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.verify.FileCheck;
+import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -34,6 +35,19 @@ public final class StartCheck {
   public static List<String> run(Disk disk, HomeLayout home) {
     JournalPruning.finish(disk, home);
     return run(disk, home, FileCheck::journal, SharedBlocks.NONE);
+  }
+
+  /**
+   * Like {@link #run(Disk, HomeLayout)}, for a node that is about to replay the journal with these
+   * codecs. Fails with exit code 11, before any repair, if a newer version has written to it.
+   */
+  public static List<String> run(Disk disk, HomeLayout home, EventCodecs codecs) {
+    JournalPruning.finish(disk, home);
+    return run(
+        disk,
+        home,
+        files -> HomeFormat.requireKnown(home, files.journal(), codecs),
+        SharedBlocks.NONE);
   }
 
   /**

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.AnchorMismatch;
@@ -24,6 +26,7 @@ import org.alphadelta.store.leveldb.LevelFiles;
 public final class JournalScan implements LevelFiles.Entries {
   private final JournalAnchor anchor;
   private final SortedMap<Integer, Links> streams = new TreeMap<>();
+  private final SortedSet<String> manifests = new TreeSet<>();
   private final JournalKeys keys = new JournalKeys();
   private final List<LevelFiles.Damage> damages = new ArrayList<>();
 
@@ -48,6 +51,11 @@ public final class JournalScan implements LevelFiles.Entries {
             damages.add(new LevelFiles.Damage(file, offset, unreadable.why()));
       }
     }
+  }
+
+  /** Returns the event types that the scan has met, sorted. */
+  public List<String> manifests() {
+    return List.copyOf(manifests);
   }
 
   /** Returns a reader for the scanned streams. Call this after the scan. */
@@ -149,6 +157,7 @@ public final class JournalScan implements LevelFiles.Entries {
       sound &= record.sequence() == storedAs;
       sound &= record.stream().equals(name) && record.link().equals(record.expectedLink());
       records++;
+      manifests.add(record.manifest());
       links +=
           mark(record.sequence(), record.link()) - mark(record.sequence() - 1, record.previous());
       anchored = record.linkAt(known).or(() -> anchored);

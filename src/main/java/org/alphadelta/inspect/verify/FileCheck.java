@@ -64,8 +64,10 @@ public final class FileCheck {
   /**
    * Checks every record of the journal. Also compares the journal with the record hashes saved in
    * {@code signing/journal.anchor}, to detect a shortened or rewritten journal.
+   *
+   * @return the event types in the journal
    */
-  public void journal() {
+  public List<String> journal() {
     JournalScan scan = new JournalScan(anchor());
     LevelFiles.Report files = LevelFiles.look(home.journal(), scan);
     files.damages().forEach(this::damaged);
@@ -73,6 +75,7 @@ public final class FileCheck {
       scan.damages(home.journal()).forEach(this::damaged);
     }
     torn.addAll(files.torn());
+    return scan.manifests();
   }
 
   /**

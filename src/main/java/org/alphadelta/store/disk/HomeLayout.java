@@ -37,6 +37,11 @@ public record HomeLayout(Path home, Path records) {
     return home.resolve("lock");
   }
 
+  /** Returns the file with the home's format number. A home of the first format has none. */
+  public Path format() {
+    return home.resolve("format");
+  }
+
   public Path config() {
     return home.resolve("config").resolve("adn.conf");
   }

@@ -1,0 +1,74 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.Records;
+import org.alphadelta.cli.Typed;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An operator goes back to this version after a newer one has written to the home. */
+@NotInMainnetBuild
+class NewerHomeIT {
+  private HomeLayout home;
+
+  @BeforeEach
+  void copyAHome(@TempDir Path directory) {
+    home = new HomeLayout(SoleValidator.used(directory).home());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node.from-the-future.1", "governor.vote-cast.99"})
+  void anUnknownEventTypeOrLayoutIsRefused(String manifest) {
+    Forgery.rewrite(
+        home.journal(),
+        records -> {
+          JournalRecord last = records.getLast();
+          if (manifest.startsWith(last.stream() + ".")) {
+            records.add(Records.with(last, "manifest", manifest));
+          }
+        });
+
+    assertThat(refused("start", ExitCode.WRONG_BUILD)).contains(manifest);
+  }
+
+  @Test
+  void everyCommandRefusesAHigherFormat() throws IOException {
+    Files.writeString(home.format(), "1\n");
+    assertThat(type("signer status").exitCode()).isZero();
+
+    Files.writeString(home.format(), "2\n");
+    for (String command :
+        List.of("signer status", "journal verify", "journal retire --yes", "start")) {
+      refused(command, ExitCode.WRONG_BUILD);
+    }
+
+    Files.writeString(home.format(), "two\n");
+    refused("start", ExitCode.SAFETY_STOP);
+  }
+
+  private String refused(String command, int exitCode) {
+    HomeTree before = HomeTree.of(home.home());
+    Adn.Outcome outcome = type(command);
+    assertThat(outcome.exitCode()).as(command + "\n" + outcome.err()).isEqualTo(exitCode);
+    assertThat(outcome.err().lines()).hasSize(1);
+    assertThat(HomeTree.of(home.home())).isEqualTo(before);
+    return outcome.err();
+  }
+
+  private Adn.Outcome type(String command) {
+    return Adn.run(Typed.words(command + " --home %s", home.home()));
+  }
+}
