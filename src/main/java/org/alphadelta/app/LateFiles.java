@@ -57,7 +57,7 @@ final class LateFiles {
   /** Fails if a key, a password or a certificate that the configuration needs is absent. */
   static void requireSecrets(NodeConfig config) {
     Home home = config.home();
-    List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), home.nodeKey()));
+    List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
     if (config.role() == NodeConfig.NodeRole.VALIDATOR) {
       secrets.add(home.validatorKey());
     }

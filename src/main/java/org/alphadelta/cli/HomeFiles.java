@@ -29,6 +29,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.HomeFormat;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -44,7 +45,7 @@ public final class HomeFiles {
 
   /**
    * Returns the node home directory at {@code root}. Fails with exit code 2 if {@code adn init} has
-   * not created a home there.
+   * not created a home there, and with 11 if the home's format is newer than this build.
    */
   public static Home existing(Path root) {
     Home home = new Home(root);
@@ -55,6 +56,7 @@ public final class HomeFiles {
               + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
               + "home with 'adn init'.");
     }
+    HomeFormat.requireKnown(layout(home));
     return home;
   }
 
@@ -157,7 +159,7 @@ public final class HomeFiles {
   }
 
   public static KeyPair nodeKey(NodeConfig config) throws KeyFileException {
-    return KeyFile.read(config.home().nodeKey(), Passphrase.read(config.passphraseFile()));
+    return KeyFile.read(config.nodeKeyFile(), Passphrase.read(config.passphraseFile()));
   }
 
   public static KeyPair validatorKey(NodeConfig config) throws KeyFileException {

@@ -7,7 +7,9 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.machine.MembershipSettings;
 import org.alphadelta.config.ClusterKeys;
@@ -104,20 +106,7 @@ public record ClusterSettings(
           host,
           "a loopback or private address, because the management port has no password");
     }
-    List<ListenAddress> points = settings.get(ClusterKeys.CONTACT_POINTS);
-    Optional<MembershipSettings.Discovery> discovery =
-        settings
-            .get(ClusterKeys.DNS_NAME)
-            .map(name -> new MembershipSettings.Dns(name, settings.get(ClusterKeys.DNS_SERVERS)));
-    if (!points.isEmpty()) {
-      if (discovery.isPresent()) {
-        throw OperatorError.usage(
-            lenientFormat(
-                "%s and %s are both set. Use only one of them.",
-                ClusterKeys.DNS_NAME.key(), ClusterKeys.CONTACT_POINTS.key()));
-      }
-      discovery = Optional.of(new MembershipSettings.Configured(points));
-    }
+    Optional<MembershipSettings.Discovery> discovery = discovery(settings);
     if (discovery.isPresent() && management == 0) {
       throw OperatorError.usage(
           ClusterKeys.MANAGEMENT_PORT.key()
@@ -133,6 +122,27 @@ public record ClusterSettings(
         discovery);
   }
 
+  private static Optional<MembershipSettings.Discovery> discovery(Settings settings) {
+    Map<String, MembershipSettings.Discovery> chosen = new LinkedHashMap<>();
+    settings
+        .get(ClusterKeys.DNS_NAME)
+        .map(name -> new MembershipSettings.Dns(name, settings.get(ClusterKeys.DNS_SERVERS)))
+        .ifPresent(dns -> chosen.put(ClusterKeys.DNS_NAME.key(), dns));
+    List<ListenAddress> points = settings.get(ClusterKeys.CONTACT_POINTS);
+    if (!points.isEmpty()) {
+      chosen.put(ClusterKeys.CONTACT_POINTS.key(), new MembershipSettings.Configured(points));
+    }
+    settings
+        .get(ClusterKeys.POD_SELECTOR)
+        .map(MembershipSettings.Kubernetes::new)
+        .ifPresent(pods -> chosen.put(ClusterKeys.POD_SELECTOR.key(), pods));
+    if (chosen.size() > 1) {
+      throw OperatorError.usage(
+          String.join(" and ", chosen.keySet()) + " are set together. Use only one of them.");
+    }
+    return chosen.values().stream().findFirst();
+  }
+
   private static InetAddress resolved(String host) {
     try {
       return InetAddress.getByName(host);
@@ -145,10 +155,16 @@ public record ClusterSettings(
     }
   }
 
-  /** Returns whether an address is loopback or private (RFC 1918, RFC 4193). */
+  /**
+   * Returns whether an address is loopback or private (RFC 1918, RFC 4193). That includes
+   * 100.64.0.0/10 (RFC 6598), from which many Kubernetes clusters take the addresses of pods.
+   */
   private static boolean isPrivate(InetAddress address) {
+    byte[] bytes = address.getAddress();
     return address.isLoopbackAddress()
         || address.isSiteLocalAddress()
-        || (address instanceof Inet6Address && (address.getAddress()[0] & 0xfe) == 0xfc);
+        || (address instanceof Inet6Address
+            ? (bytes[0] & 0xfe) == 0xfc
+            : bytes[0] == 100 && (bytes[1] & 0xc0) == 64);
   }
 }

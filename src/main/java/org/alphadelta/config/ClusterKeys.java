@@ -77,6 +77,14 @@ public final class ClusterKeys {
           ValueFormat.addresses(),
           "DNS servers that resolve dns-name, as address:port. If empty, the system's "
               + "servers are used.");
+  public static final Setting<Optional<String>> POD_SELECTOR =
+      Setting.of(
+          "adn.cluster.bootstrap.pod-selector",
+          "\"\"",
+          ValueFormat.optionalLabels(),
+          "Labels of this validator's pods, as an alternative to contact-points. The machines ask "
+              + "the Kubernetes API for such pods in their namespace. All machines must use the "
+              + "same management port.");
   public static final Setting<List<ListenAddress>> DATABASE_SERVERS =
       Setting.of(
           "adn.cluster.database.servers",

@@ -45,6 +45,13 @@ public final class ConfigKeys {
           "[]",
           ValueFormat.validatorNames(),
           "Your names for validators, such as [\"alice=axtest1...\"]. Text for people shows them in place of addresses. Peers never see them.");
+  public static final Setting<String> NODE_KEY_FILE =
+      Setting.of(
+          "adn.keys.node-key-file",
+          "keys/node.key",
+          ValueFormat.fileName(),
+          "File of the key that identifies the node to its peers. Set it if several machines share "
+              + "one keys directory. A relative path is resolved against the home directory.");
   public static final Setting<String> P2P_HOST =
       Setting.of(
           "adn.p2p.host",
@@ -233,6 +240,7 @@ public final class ConfigKeys {
           ROLE,
           PASSPHRASE_FILE,
           VALIDATOR_NAMES,
+          NODE_KEY_FILE,
           P2P_HOST,
           P2P_PORT,
           P2P_ADVERTISED_HOST,
@@ -261,6 +269,7 @@ public final class ConfigKeys {
           ClusterKeys.CONTACT_POINTS,
           ClusterKeys.DNS_NAME,
           ClusterKeys.DNS_SERVERS,
+          ClusterKeys.POD_SELECTOR,
           ClusterKeys.DATABASE_SERVERS,
           ClusterKeys.DATABASE_NAME,
           ClusterKeys.DATABASE_USER,

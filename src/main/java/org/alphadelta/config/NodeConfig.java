@@ -47,6 +47,11 @@ public record NodeConfig(
             role == NodeRole.VALIDATOR ? KeyFile.publicKey(home.validatorKey()) : Optional.empty());
   }
 
+  /** Returns the file of the key that identifies the node to its peers. */
+  public Path nodeKeyFile() {
+    return home.root().resolve(settings.get(ConfigKeys.NODE_KEY_FILE));
+  }
+
   /** Whether this node has a validator key. */
   public enum NodeRole implements Labeled {
     VALIDATOR,

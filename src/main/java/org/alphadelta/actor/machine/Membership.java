@@ -12,6 +12,7 @@ import akka.cluster.typed.Down;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.coordination.lease.javadsl.Lease;
 import akka.coordination.lease.javadsl.LeaseProvider;
+import akka.discovery.Discovery;
 import akka.management.cluster.bootstrap.ClusterBootstrap;
 import akka.management.javadsl.AkkaManagement;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.actor.machine.MembershipSettings.Kubernetes;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -41,6 +43,7 @@ public final class Membership implements AutoCloseable {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
   private static final Duration LEAVING = Duration.ofSeconds(3);
 
+  private static final Duration LOOKUP = Duration.ofSeconds(10);
   private static final Duration ENDING = Duration.ofSeconds(10);
 
   /**
@@ -100,6 +103,9 @@ public final class Membership implements AutoCloseable {
         AkkaManagement.get(system).start().toCompletableFuture().get();
       }
       settings.bootstrap().ifPresent(any -> ClusterBootstrap.get(system).start());
+      if (settings.bootstrap().filter(Kubernetes.class::isInstance).isPresent()) {
+        tryKubernetes(system);
+      }
       monitor(system, health);
     } finally {
       machine.list(new MachinePort.Listed(address(system.address()), false));
@@ -171,6 +177,22 @@ public final class Membership implements AutoCloseable {
                                   seed.port()))
                       .toList()));
     }
+  }
+
+  /** Logs why pods cannot be listed. Cluster Bootstrap would only try again in silence. */
+  private void tryKubernetes(ActorSystem<?> system) {
+    var unused =
+        Discovery.get(system)
+            .loadServiceDiscovery(Kubernetes.METHOD)
+            .lookup(SYSTEM, LOOKUP)
+            .whenComplete(
+                (pods, failure) -> {
+                  if (failure != null) {
+                    LogCode.CLUSTER_MEMBERSHIP.log(
+                        "cannot list this validator's pods; see docs/kubernetes.md: "
+                            + failure.getMessage());
+                  }
+                });
   }
 
   private void tryLease(ActorSystem<?> system) throws InterruptedException, ExecutionException {

@@ -45,6 +45,16 @@ public record MembershipSettings(
   public record Dns(String name, List<ListenAddress> servers) implements Discovery {}
 
   /**
+   * Discovery through the Kubernetes API: each running pod of this namespace with these labels is
+   * one machine, whether it is ready or not. All must use the same Akka Management port.
+   *
+   * @param selector comma-separated {@code label=value} pairs
+   */
+  public record Kubernetes(String selector) implements Discovery {
+    static final String METHOD = "kubernetes-api";
+  }
+
+  /**
    * Returns whether the split-brain resolver must break ties with a lock in the database. This is
    * needed with two machines, because neither is a majority alone.
    */
@@ -89,6 +99,10 @@ public record MembershipSettings(
         values.put(
             "akka.discovery.config.services.adn.endpoints",
             points.stream().map(at -> Map.of("host", at.host(), "port", at.port())).toList());
+      }
+      case Kubernetes(String selector) -> {
+        values.put(key + "discovery-method", Kubernetes.METHOD);
+        values.put("akka.discovery.kubernetes-api.pod-label-selector", selector);
       }
       case Dns(String name, List<ListenAddress> servers) -> {
         values.put(key + "discovery-method", "akka-dns");

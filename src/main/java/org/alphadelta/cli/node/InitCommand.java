@@ -173,7 +173,7 @@ public final class InitCommand extends ContextCommand {
     HomeFiles.privateDirectory(created.keys());
     HomeFiles.privateDirectory(created.configDirectory());
     Passphrase passphrase = given.isPresent() ? given.get() : newPassphrase(created);
-    PublicKey nodeKey = newKey(created.nodeKey(), passphrase);
+    PublicKey nodeKey = newKey(config.nodeKeyFile(), passphrase);
     Optional<PublicKey> validator =
         observer ? Optional.empty() : Optional.of(newKey(created.validatorKey(), passphrase));
     if (pinned.isPresent()) {

@@ -160,7 +160,7 @@ public final class KeysCommand extends CommandGroup {
       List<Key> keys = new ArrayList<>();
       for (Map.Entry<String, Path> entry :
           List.of(
-              Map.entry("node", config.home().nodeKey()),
+              Map.entry("node", config.nodeKeyFile()),
               Map.entry("validator", config.home().validatorKey()))) {
         if (entry.getKey().equals("validator")
             && !Files.exists(entry.getValue())

@@ -163,6 +163,7 @@ final class AddCommand extends ContextCommand {
     ListenAddress at = SchemaCommand.address("--listen", listen);
     Map<String, String> chosen = new LinkedHashMap<>();
     chosen.put(ClusterKeys.MACHINE.key(), machine);
+    chosen.put(ConfigKeys.NODE_KEY_FILE.key(), ConfigKeys.NODE_KEY_FILE.standard().orElseThrow());
     chosen.put(ClusterKeys.HOST.key(), at.host());
     chosen.put(ClusterKeys.PORT.key(), String.valueOf(at.port()));
     chosen.put(ClusterKeys.ADVERTISED_PORT.key(), "0");
