@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import org.alphadelta.log.LogCode;
 import org.alphadelta.actor.machine.MembershipSettings.Kubernetes;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.ListenAddress;
 
 /**
