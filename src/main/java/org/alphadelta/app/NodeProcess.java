@@ -379,6 +379,7 @@ final class NodeProcess {
         context.build().version(),
         new NodeStart(settings.digest(), recovered, anchor.before(), storage.others().seat()),
         freeSpace,
+        config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(self),
         running -> network = running,
         shutdown::begin);
   }

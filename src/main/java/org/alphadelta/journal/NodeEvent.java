@@ -199,7 +199,7 @@ public sealed interface NodeEvent extends Canonical {
    *
    * @param sinceMillis when its cause began, in milliseconds since 1970
    * @param validators the validators that it is about, such as the missing ones
-   * @param height the chain's height, for a condition of a chain
+   * @param height the chain's height, for a condition of a chain that has a block
    * @param skipped how many conditions of this code came and went too quickly to be journaled
    */
   record ConditionStarted(
@@ -230,6 +230,7 @@ public sealed interface NodeEvent extends Canonical {
             ConditionStarted::new);
 
     public ConditionStarted {
+      height = height.filter(some -> some > 0); // the encoding omits a zero
       subject = cut(subject);
       sentence = cut(sentence);
       validators = validators.stream().limit(Committee.MAX_MEMBERS).toList();
@@ -277,6 +278,7 @@ public sealed interface NodeEvent extends Canonical {
             ConditionEnded::new);
 
     public ConditionEnded {
+      lastedMillis = lastedMillis.map(millis -> Math.max(1, millis)); // the encoding omits a zero
       subject = cut(subject);
     }
   }

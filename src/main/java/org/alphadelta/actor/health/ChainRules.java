@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.Facts.Chain;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Address;
@@ -39,8 +40,8 @@ final class ChainRules {
     }
     String sentence =
         lenientFormat(
-            "%s is stalled at height %s: no block for %s s; %s",
-            chain.name(), chain.height(), now.idleMillis() / 1000, cause(facts, chain));
+            "%s is stalled at height %s: no block for %s; %s",
+            chain.name(), chain.height(), Durations.text(now.idleMillis()), cause(facts, chain));
     Stream<PublicKey> missing = now.missing().stream().map(Liveness.Missing::validator);
     return Optional.of(
         Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
@@ -80,7 +81,7 @@ final class ChainRules {
   private static String lastSeen(Facts facts, Liveness.Missing one) {
     return new Address(facts.network(), one.validator())
         + one.silentMillis()
-            .map(silent -> " (last seen " + silent / 1000 + " s ago)")
+            .map(silent -> " (last seen " + Durations.text(silent) + " ago)")
             .orElse(" (not seen since this node started)");
   }
 
@@ -92,7 +93,10 @@ final class ChainRules {
     long ageSeconds = Math.max(0, freshness.ageMillis() - chain.clockAheadMillis()) / 1000;
     String sentence;
     if (freshness.isBehind(chain.clockAheadMillis())) {
-      sentence = "this node is catching up, and its newest block is " + ageSeconds + " s old";
+      sentence =
+          "this node is catching up, and its newest block is "
+              + Durations.text(1000 * ageSeconds)
+              + " old";
     } else if (freshness.state() == Freshness.State.ENDED) {
       sentence = freshness.sentence();
     } else {

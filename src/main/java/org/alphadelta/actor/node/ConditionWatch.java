@@ -11,12 +11,16 @@ import org.alphadelta.actor.health.ConditionTracker.Changed;
 import org.alphadelta.actor.health.ConditionTracker.Ended;
 import org.alphadelta.actor.health.ConditionTracker.Started;
 import org.alphadelta.actor.health.Facts;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.log.LogLine;
 import org.alphadelta.store.disk.FreeSpaceCheck;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Keeps the node's conditions, and reports their starts and ends to the log and the journal. */
 final class ConditionWatch {
@@ -26,6 +30,7 @@ final class ConditionWatch {
   private final ConditionTracker tracker = new ConditionTracker();
   private final ActorRef<NodeJournal.Command> journal;
   private final MonotonicClock clock;
+  private final ValidatorNames names;
   private final boolean signs;
 
   /**
@@ -37,6 +42,7 @@ final class ConditionWatch {
   ConditionWatch(NodeSetup setup, ActorRef<NodeJournal.Command> journal) {
     this.journal = journal;
     this.clock = setup.peers().ticks();
+    this.names = setup.names();
     this.signs = setup.environment().validator().isPresent();
   }
 
@@ -83,27 +89,30 @@ final class ConditionWatch {
     };
   }
 
-  private static void log(Change change) {
+  private void log(Change change) {
     Condition now = change.condition();
-    String line =
-        change instanceof Ended ended
-            ? now.code()
-                + " ("
-                + now.subject()
-                + ") ended after "
-                + ended.lastedMillis() / 1000
-                + " s."
-            : now.code()
-                + ": "
-                + now.sentence()
-                + ". "
-                + now.nextStep()
-                + " See "
-                + now.code().page();
-    if (now.severity() == Severity.INFO) {
-      LoggerFactory.getLogger(ConditionWatch.class).info(line);
-    } else {
-      LoggerFactory.getLogger(ConditionWatch.class).warn(line);
+    if (change instanceof Ended ended) {
+      line(LogCode.CONDITION_ENDED, now)
+          .log(
+              "{} ({}) ended after {}.",
+              now.code(),
+              now.subject(),
+              Durations.text(ended.lastedMillis()));
+      return;
     }
+    line(change instanceof Started ? LogCode.CONDITION_STARTED : LogCode.CONDITION_CHANGED, now)
+        .log(
+            "{}: {}. {} See {}",
+            now.code(),
+            names.in(now.sentence()),
+            now.nextStep(),
+            now.code().page());
+  }
+
+  private static LogLine line(LogCode code, Condition condition) {
+    return code.with("condition", condition.code())
+        .with("subject", condition.subject())
+        .with("severity", condition.severity())
+        .at(condition.severity() == Severity.INFO ? Level.INFO : code.level());
   }
 }

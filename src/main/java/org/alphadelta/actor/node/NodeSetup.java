@@ -7,12 +7,14 @@ import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainSettings;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
  * The settings and dependencies with which a node starts.
  *
+ * @param names the operator's names for validators, for the log
  * @param runs is called with the network of each chain pair that becomes current, because an
  *     upgrade can change the network
  * @param stop shuts the process down in an orderly way; it may be called more than once
@@ -28,5 +30,6 @@ public record NodeSetup(
     String version,
     NodeStart start,
     FreeSpaceCheck room,
+    ValidatorNames names,
     Consumer<NetworkId> runs,
     Consumer<Node.Stop> stop) {}

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.Durations;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
@@ -96,7 +97,7 @@ public final class ConditionStory {
         "From " + Timeline.time(started.sinceMillis()) + ": " + codecs.sentence(record), record);
     Episode before = interrupted.remove(started.key());
     if (before != null
-        && started.height().isPresent()
+        && started.code().equals(ConditionCode.CHAIN_STALLED.label())
         && started.height().equals(before.start.height())) {
       episode.sinceMillis = before.sinceMillis;
       episode.say(

@@ -68,6 +68,7 @@ class ConditionTrackerTest {
 
   @Test
   void aValueNearItsLimitKeepsTheCondition() {
+    assertThat(holds(SampleFacts.disk(1_000), 60_000)).isEmpty();
     holds(SampleFacts.disk(999), 0);
     assertThat(holds(SampleFacts.disk(1_049), 60_000)).hasSize(1);
     assertThat(holds(SampleFacts.disk(1_050), 60_000)).isEmpty();

@@ -18,7 +18,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
 
 /** The facts of validator 1 of four: healthy, or with the cause of one condition. */
-final class SampleFacts {
+public final class SampleFacts {
   static final long NOW = 1_000_000;
 
   static final Facts.Chain ALPHA =
@@ -33,7 +33,7 @@ final class SampleFacts {
           Optional.of(new Facts.Signing(100, 0)),
           0);
 
-  static final Facts HEALTHY =
+  public static final Facts HEALTHY =
       new Facts(
           NOW,
           NetworkId.TESTNET,
@@ -44,9 +44,9 @@ final class SampleFacts {
           new Facts.Upgrades(100, List.of(), Optional.empty(), false, List.of(), Optional.empty()),
           List.of(),
           new Facts.Machine(
-              List.of(new Facts.Volume("/data", 1_000, 1_000)),
-              new Usage(90, 100),
-              new Usage(90, 100)),
+              List.of(new Facts.Volume("/data", 1_050, 1_000)),
+              new Usage(80, 100),
+              new Usage(80, 100)),
           Optional.of(new Facts.Seat(true, Optional.empty())));
 
   static final Facts.Proposal UNVOTED =
@@ -57,7 +57,7 @@ final class SampleFacts {
   private SampleFacts() {}
 
   /** Returns facts that cause this condition. Only a proposal's conditions come with another. */
-  static Facts causing(ConditionCode code) {
+  public static Facts causing(ConditionCode code) {
     return switch (code) {
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
       case OTHER_NETWORK ->
@@ -94,7 +94,7 @@ final class SampleFacts {
     return with(HEALTHY, "seat", Optional.of(new Facts.Seat(held, trouble)));
   }
 
-  static Facts disk(long freeMib) {
+  public static Facts disk(long freeMib) {
     return machine("volumes", List.of(new Facts.Volume("/data", freeMib, 1_000)));
   }
 

@@ -27,6 +27,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
@@ -151,6 +152,7 @@ final class SteeredNode implements AutoCloseable {
         new NodeStart(
             Hash.of(new byte[Hash.LENGTH]), List.of(), List.of(), SeatReport.ONLY_MACHINE),
         new FreeSpaceCheck(directory, 1),
+        ValidatorNames.NONE,
         runs,
         stop);
   }

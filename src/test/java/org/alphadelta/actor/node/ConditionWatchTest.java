@@ -1,0 +1,41 @@
+package org.alphadelta.actor.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.health.Facts;
+import org.alphadelta.actor.health.SampleFacts;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.store.disk.FileDisk;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConditionWatchTest {
+  @Test
+  void showsAConditionButHoldsItsEventBackWhileTheJournalCannotBeWritten(@TempDir Path home) {
+    NodeSetup setup =
+        SteeredNode.setup(
+            home,
+            Pairs.first(NetworkId.TESTNET, Actors.committee(1, 0)),
+            new FileDisk(),
+            (notifications, environment) -> Optional.empty(),
+            network -> {},
+            stop -> {});
+    TestInbox<NodeJournal.Command> journal = TestInbox.create();
+    ConditionWatch watch = new ConditionWatch(setup, journal.getRef());
+    Facts low = SampleFacts.disk(500);
+    Facts lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
+
+    assertThat(watch.update(SampleFacts.disk(1))).isNotEmpty();
+    assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()))).isNotEmpty();
+    assertThat(journal.hasMessages()).isFalse();
+    watch.update(low);
+    assertThat(journal.getAllReceived()).hasSize(1);
+  }
+}
