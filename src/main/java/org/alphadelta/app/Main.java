@@ -35,8 +35,15 @@ public final class Main {
     // Build only the named command, because building all of them takes longer than most commands
     // run.
     String name = args.length == 0 ? "" : args[0];
-    if (name.equals("version")) {
-      return Commands.version(shell, build(), args);
+    if (name.equals("help")) {
+      return run(
+          shell,
+          Stream.concat(Stream.of(args).skip(1), Stream.of("--help")).toArray(String[]::new));
+    }
+    if (name.equals("version") || name.equals("--version")) {
+      String[] words = args.clone();
+      words[0] = "version";
+      return Commands.version(shell, build(), words);
     }
     CliContext context = context(shell);
     Optional<CommandLine> named =
@@ -44,6 +51,11 @@ public final class Main {
             ? Optional.of(node(context, new FileDisk()))
             : Commands.named(context, name);
     return named.orElseGet(() -> commands(context, List.of())).execute(args);
+  }
+
+  /** Returns a command of the tools jar, set up like every other command of {@code adn}. */
+  public static CommandLine tool(Object command) {
+    return Commands.tool(Shell.ofProcess(), build(), command);
   }
 
   private static BuildInfo build() {

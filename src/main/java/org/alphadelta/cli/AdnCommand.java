@@ -1,12 +1,20 @@
 package org.alphadelta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.Printable;
+import org.alphadelta.core.chain.ValidatorNames;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * Base class of all commands. It provides {@code --help} and prints results as text or JSON.
@@ -22,6 +30,9 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
       paramLabel = "text|json",
       description = "Output format (default: text).")
   private OutputFormat format = OutputFormat.TEXT;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  private Optional<ValidatorNames> names = Optional.empty();
 
   protected AdnCommand(Shell shell) {
     this.shell = shell;
@@ -54,6 +65,35 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   }
 
   /**
+   * Returns whether text output shows validators by the operator's names. A command whose purpose
+   * is to print addresses or exact data returns false.
+   */
+  protected boolean showsNames() {
+    return true;
+  }
+
+  /** Returns the names from the command's {@code --home}, or else from the environment. */
+  protected final ValidatorNames names() {
+    if (names.isEmpty()) {
+      OptionSpec option = spec.findOption("--home");
+      Object value = option == null ? null : option.getValue();
+      Object home = value instanceof Optional<?> given ? given.orElse(null) : value;
+      names =
+          Optional.of(
+              ConfigLoader.validatorNames(
+                  home instanceof Path path ? Optional.of(new Home(path)) : Optional.empty(),
+                  shell.environment()));
+    }
+    return names.orElseThrow();
+  }
+
+  private String shown(String line) {
+    boolean isNamed =
+        format == OutputFormat.TEXT && showsNames() && ValidatorNames.hasAddress(line);
+    return Printable.line(isNamed ? names().in(line) : line);
+  }
+
+  /**
    * Formats each scalar field of a record as one line. {@code layout} is a format string with two
    * arguments: the field's JSON key and its value.
    */
@@ -76,7 +116,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
    */
   protected final boolean printLine(String line) {
     progress.beforeOutput();
-    shell.out().println(Printable.line(line));
+    shell.out().println(shown(line));
     return !shell.out().checkError();
   }
 
@@ -97,7 +137,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
                   .lines()
                   .toList();
         };
-    shown.forEach(line -> shell.out().println(Printable.line(line)));
+    shown.forEach(line -> shell.out().println(shown(line)));
     shell.out().flush();
   }
 }

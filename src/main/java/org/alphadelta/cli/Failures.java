@@ -9,8 +9,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -24,28 +28,43 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Turns the exceptions of all commands into messages on stderr and an exit code. */
+/**
+ * Turns the exceptions of all commands into messages on stderr and an exit code. Under {@code -o
+ * json}, the error is also printed to stdout, as one line of JSON.
+ */
 public final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
   private static final String PREFIX = "adn: ";
+  private static final Pattern JSON_OUTPUT =
+      Pattern.compile("(?i)(?:^|\0)(?:-o[=\0]?|--output[=\0])json(?:\0|$)");
+
+  /**
+   * What {@code -o json} prints under the key {@code error}. {@code message} has a line per
+   * problem.
+   */
+  record ErrorJson(int exitCode, String message) {}
 
   @Override
   public int handleParseException(ParameterException mistake, String[] args) {
-    CommandLine command = mistake.getCommandLine();
-    String message = String.valueOf(mistake.getMessage()).lines().findFirst().orElse("usage");
-    String spelled = message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
-    command
-        .getErr()
-        .println(
-            PREFIX
-                + Printable.line(spelled)
-                + " (see "
-                + command.getCommandSpec().qualifiedName()
-                + " --help)");
-    return ExitCode.USAGE;
+    return report(
+        OperatorError.usage(UsageErrors.line(mistake)), mistake.getCommandLine(), List.of(args));
   }
 
   @Override
   public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
+    return report(failure, command, parsed.originalArgs());
+  }
+
+  /** Looks for {@code -o json} in the arguments, because they may not have been parsed. */
+  private static int report(Exception failure, CommandLine command, List<String> arguments) {
+    if (JSON_OUTPUT.matcher(String.join("\0", arguments)).find()) {
+      OperatorError told = told(failure);
+      ErrorJson error =
+          new ErrorJson(
+              told.exitCode(),
+              String.join("\n", told.lines().stream().map(Printable::line).toList()));
+      command.getOut().println(Json.write(Map.of("error", error)).utf8());
+      command.getOut().flush();
+    }
     return report(failure, command.getErr());
   }
 

@@ -3,7 +3,7 @@ package org.alphadelta.cli;
 import picocli.CommandLine.Option;
 
 /** The {@code --help} option, which every command and command group accepts. */
-abstract class HelpOptions {
+public abstract class HelpOptions {
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,

@@ -23,7 +23,8 @@ public final class ProgressLine implements AutoCloseable {
 
   public ProgressLine(Shell shell) {
     this.shell = shell;
-    this.isWatched = shell.terminal().isPresent() || Boolean.getBoolean(WATCHED);
+    this.isWatched =
+        !shell.isDumb() && (shell.terminal().isPresent() || Boolean.getBoolean(WATCHED));
   }
 
   public boolean isWatched() {
@@ -31,7 +32,7 @@ public final class ProgressLine implements AutoCloseable {
   }
 
   public void show(Supplier<String> text) {
-    if (clock.nanos() - due >= 0) {
+    if (isWatched && clock.nanos() - due >= 0) {
       write(text.get());
     }
   }

@@ -51,7 +51,12 @@ public record Shell(
    * variable.
    */
   public boolean colours() {
-    return terminal.isPresent() && environment.getOrDefault("NO_COLOR", "").isEmpty();
+    return terminal.isPresent() && !isDumb() && environment.getOrDefault("NO_COLOR", "").isEmpty();
+  }
+
+  /** Returns whether the terminal, if there is one, lacks escape sequences. */
+  boolean isDumb() {
+    return "dumb".equals(environment.get("TERM"));
   }
 
   /** Prints a message to stderr as one line, with control characters escaped. */
@@ -61,15 +66,15 @@ public record Shell(
   }
 
   /**
-   * Prints a warning and asks the user to confirm, unless {@code yes} is set.
+   * Prints a warning. Then asks the user to confirm, unless {@code yes} is set.
    *
    * @throws OperatorError with exit code 6 if the user declines or there is no terminal
    */
-  public void confirm(String whatWillHappen, boolean yes) {
+  void confirm(String whatWillHappen, boolean yes) {
+    say("warning: " + whatWillHappen);
     if (yes) {
       return;
     }
-    say(whatWillHappen);
     if (terminal.isEmpty()) {
       throw new OperatorError(
           ExitCode.NOT_CONFIRMED,

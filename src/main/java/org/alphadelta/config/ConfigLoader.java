@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.crypto.KeyFile;
 
 /**
  * Loads a node's configuration and reports all errors at once. A command-line option overrides an
@@ -84,14 +86,25 @@ public final class ConfigLoader {
    * @throws java.util.NoSuchElementException if the setting has no default
    */
   public static <T> T peek(Home home, Map<String, String> environment, Setting<T> setting) {
-    ConfigLoader loader = new ConfigLoader(List.of());
-    Map<String, Raw> raw = new TreeMap<>();
-    loader.fromFile(home.configFile(), raw);
+return peek(Optional.of(home), environment, setting);
+}
+
+private static <T> T peek(Optional<Home> home, Map<String, String> environment, Setting<T> setting) {
+ConfigLoader loader = new ConfigLoader(List.of()); Map<String, Raw> raw = new TreeMap<>(); home.ifPresent(one -> loader.fromFile(one.configFile(), raw));
     loader.fromEnvironment(environment, raw);
     return Optional.ofNullable(raw.get(setting.key()))
         .flatMap(given -> setting.format().read(given.value()))
         .or(() -> setting.standard().flatMap(text -> setting.format().read(standard(text).value())))
         .orElseThrow();
+  }
+
+  /**
+   * Returns the operator's names for validators, with the home's own validator marked. Errors in
+   * the configuration are ignored, so that a command can still inspect a broken home.
+   */
+  public static ValidatorNames validatorNames(Optional<Home> home, Map<String, String> environment) {
+    return peek(home, environment, ConfigKeys.VALIDATOR_NAMES)
+        .withOwn(home.flatMap(one -> KeyFile.publicKey(one.validatorKey())));
   }
 
   private NodeConfig config(

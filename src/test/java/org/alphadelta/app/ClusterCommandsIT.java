@@ -113,7 +113,7 @@ class ClusterCommandsIT extends OnPostgres {
   @Test
   void theOnlyMachineGetsEverythingBackAndNoOtherOneSignsAgain() throws IOException {
     init(home, "m1");
-    Outcome back = at(home, "cluster migrate --back");
+    Outcome back = at(home, "cluster migrate --back --yes");
     assertThat(back.exitCode()).as(back.err()).isEqualTo(ExitCode.DONE);
     assertThat(home.resolve("follower")).doesNotExist();
     assertThat(Files.readString(home.resolve("config").resolve("adn.conf")))
@@ -334,7 +334,7 @@ class ClusterCommandsIT extends OnPostgres {
             "cluster seat release",
             "cluster seat move m2",
             "cluster recover --complete",
-            "cluster migrate --back",
+            "cluster migrate --back --yes",
             "journal streams",
             "signer status",
             "start")) {
@@ -478,7 +478,7 @@ class ClusterCommandsIT extends OnPostgres {
     init(home, "m1");
     query("INSERT INTO adn.machine VALUES ('m2')");
     query("UPDATE adn.seat SET epoch = epoch + 1, doubt = 'restored'");
-    assertThat(at(home, "cluster migrate --back").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(at(home, "cluster migrate --back --yes").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(home.resolve("follower")).exists();
   }
 
@@ -535,7 +535,7 @@ class ClusterCommandsIT extends OnPostgres {
     assertThat(init(later, "m2").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(init(home, "m1").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(at(home, "cluster migrate").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    for (String command : List.of("recover", "recover --complete", "migrate --back")) {
+    for (String command : List.of("recover", "recover --complete", "migrate --back --yes")) {
       isUsageError(at(home, "cluster " + command), "holds no validator");
     }
     assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo("0");
@@ -559,9 +559,10 @@ class ClusterCommandsIT extends OnPostgres {
     server().restoreDump();
 
     assertThat(at(later, "cluster recover").exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(at(later, "cluster migrate --back").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(at(later, "cluster migrate --back --yes").exitCode())
+        .isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(at(home, "cluster recover").exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(at(later, "cluster migrate --back").exitCode()).isZero();
+    assertThat(at(later, "cluster migrate --back --yes").exitCode()).isZero();
   }
 
   @Test
@@ -580,12 +581,13 @@ class ClusterCommandsIT extends OnPostgres {
     Directories.copy(home, backup);
     Path config = new HomeLayout(home).config();
     String clustered = Files.readString(config);
-    assertThat(at(home, "cluster migrate --back").exitCode()).isZero();
+    assertThat(at(home, "cluster migrate --back --yes").exitCode()).isZero();
 
-    assertThat(at(backup, "cluster migrate --back").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(at(backup, "cluster migrate --back --yes").exitCode())
+        .isEqualTo(ExitCode.SAFETY_STOP);
 
     Files.writeString(config, clustered);
-    assertThat(at(home, "cluster migrate --back").exitCode()).as("after a crash").isZero();
+    assertThat(at(home, "cluster migrate --back --yes").exitCode()).as("after a crash").isZero();
     server().renew();
     assertThat(init(home, "m1").exitCode()).as("a new cluster").isZero();
   }
@@ -612,6 +614,9 @@ class ClusterCommandsIT extends OnPostgres {
 
   private static void isUsageError(Outcome outcome, String text) {
     assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(ExitCode.USAGE);
-    assertThat(outcome.err()).hasLineCount(1).contains(text);
+    assertThat(outcome.err().lines().filter(line -> !line.startsWith("warning: ")))
+        .singleElement()
+        .asString()
+        .contains(text);
   }
 }

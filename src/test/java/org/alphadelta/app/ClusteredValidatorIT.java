@@ -158,7 +158,7 @@ class ClusteredValidatorIT extends OnPostgres {
         until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
         shows(sole, node, "adn_database_in_order 0", "adn_seat_held 0");
         isReady(sole, node, false);
-        SoleValidator.command("cluster", "recover", "--complete", "--home", home);
+        SoleValidator.command("cluster", "recover", "--complete", "--yes", "--home", home);
         signsOn(sole, node);
         shows(sole, node, "adn_database_in_order 1", "adn_seat_held 1", "adn_database_machines 1");
         assertThat(sole.metrics(node))
@@ -167,7 +167,7 @@ class ClusteredValidatorIT extends OnPostgres {
             .contains("adn_seat_epoch " + sql("SELECT epoch FROM adn.seat") + ".");
         isReady(sole, node, true);
       }
-      SoleValidator.command("cluster", "migrate", "--back", "--home", home);
+      SoleValidator.command("cluster", "migrate", "--back", "--yes", "--home", home);
       assertThat(Adn.run("journal", "show", "--home", home, "-o", "json").out())
           .contains("SeatTaken");
       signsOn(sole, sole.start());
@@ -201,7 +201,7 @@ class ClusteredValidatorIT extends OnPostgres {
       }
       server().restore();
       until(() -> sql("SELECT count(*) FROM adn.machine WHERE doubted > 0").equals("1"));
-      SoleValidator.command("cluster", "recover", "--complete", "--home", home.toString());
+      SoleValidator.command("cluster", "recover", "--complete", "--yes", "--home", home.toString());
       until(() -> second.log().contains("holds the seat"));
       assertThat(sql(newest)).isEqualTo(prevote);
 

@@ -69,7 +69,9 @@ class JournalStartIT {
 
       Path old = copy(home);
       Files.delete(anchor(old));
-      assertThat(Adn.run("journal", "anchor", "--accept", "--home", old.toString()).exitCode())
+      assertThat(
+              Adn.run("journal", "anchor", "--accept", "--yes", "--home", old.toString())
+                  .exitCode())
           .isZero();
       runs(old);
     }

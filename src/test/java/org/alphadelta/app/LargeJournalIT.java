@@ -39,7 +39,8 @@ class LargeJournalIT {
     SoleValidator.initialize(home, NetworkId.DEVNET);
     Forgery.write(new HomeLayout(home).journal(), records());
     String at = home.toString();
-    assertThat(Adn.process("journal", "anchor", "--accept", "--home", at).exitCode()).isZero();
+    assertThat(Adn.process("journal", "anchor", "--accept", "--yes", "--home", at).exitCode())
+        .isZero();
 
     Adn.Outcome seen = Adn.onTerminal("journal", "verify", "--home", at);
     assertThat(seen.out()).as("progress at a terminal").containsPattern("\\[#* *] \\d+ %, ");

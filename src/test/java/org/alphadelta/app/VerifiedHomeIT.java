@@ -140,7 +140,8 @@ class VerifiedHomeIT {
         record -> Stream.of(manifests).anyMatch(m -> record.manifest().startsWith(m));
     return home -> {
       Forgery.rewrite(home.journal(), records -> records.removeIf(wanted));
-      assertThat(run(Stream.of("journal", "anchor", "--accept"), home.home()).exitCode()).isZero();
+      assertThat(run(Stream.of("journal", "anchor", "--accept", "--yes"), home.home()).exitCode())
+          .isZero();
     };
   }
 

@@ -39,7 +39,7 @@ class AgreementBenchTest {
     int exitCode =
         BenchMain.commandLine().setErr(new PrintWriter(err, true)).execute(command.split(" "));
     assertThat(exitCode).isEqualTo(2);
-    assertThat(err.toString()).startsWith(line).hasLineCount(1);
+    assertThat(err.toString()).startsWith("adn: " + line).hasLineCount(1);
   }
 
   @Test

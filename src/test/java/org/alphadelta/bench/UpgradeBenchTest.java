@@ -20,7 +20,7 @@ class UpgradeBenchTest {
     assertThat(bench.execute("upgrade", "--situation", "nobody")).isEqualTo(2);
     assertThat(err.toString())
         .isEqualToIgnoringNewLines(
-            "--situation: found 'nobody', expected one of all-present, one-dead, one-no");
+            "adn: --situation: found 'nobody', expected one of all-present, one-dead, one-no");
   }
 
   @Test
@@ -29,7 +29,7 @@ class UpgradeBenchTest {
     StringWriter err = new StringWriter();
     CommandLine bench = BenchMain.commandLine().setErr(new PrintWriter(err, true));
     assertThat(bench.execute("upgrade", "--dir", file.toString())).isEqualTo(1);
-    assertThat(err.toString().lines()).hasSize(2).last().asString().startsWith("adn bench: ");
+    assertThat(err.toString().lines()).hasSize(2).last().asString().startsWith("adn: ");
   }
 
   @Test

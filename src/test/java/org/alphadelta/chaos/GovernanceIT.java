@@ -145,7 +145,7 @@ class GovernanceIT {
 
     assertThat(adn(0, "proposal", "tally", id, "--home", node.home()))
         .contains("needed 1, missing 1, can still pass", "tolerates none")
-        .contains("stays " + node.address() + " governor, last signed height");
+        .contains("stays " + node.address() + " (this node) governor, last signed height");
   }
 
   @Test

@@ -46,7 +46,13 @@ public final class Cli {
     public void isRefused(int expected, String text) {
       exitsWith(expected);
       assertThat(err).hasLineCount(1).startsWith("adn: ").contains(text);
-      assertThat(out).isEmpty();
+      assertThat(out)
+          .satisfiesAnyOf(
+              none -> assertThat(none).isEmpty(),
+              json ->
+                  assertThat(json)
+                      .hasLineCount(1)
+                      .startsWith("{\"error\":{\"exit_code\":" + expected + ","));
     }
 
     /** Returns the JSON output of a command that must have succeeded. */

@@ -85,7 +85,11 @@ class GenesisCommandsTest {
     assertThat(hash.json().path("alpha_hash")).isEqualTo(made.path("alpha_hash"));
     cli.run("genesis", "verify", pair, "--pins", pins).exitsWith(0);
     assertThat(cli.run("genesis", "show", pair).out())
-        .contains("alpha.account." + governor, "1000", "delta.anchor");
+        .contains(
+            "alpha.account." + governor,
+            "1,000 credits",
+            "43,200 blocks, about 24 h",
+            "delta.anchor");
   }
 
   @Test
@@ -112,7 +116,7 @@ class GenesisCommandsTest {
           --governor GOVERNOR --notice 10 --freeze 10 --horizon 100000 | notice
           --governor GOVERNOR --freeze 0               | freeze
           --governor GOVERNOR --min-block-interval-ms 2001 | 2001
-          --governor GOVERNOR --new-account-fee -1     | fees
+          --governor GOVERNOR --new-account-fee -1     | --new-account-fee
           --governor GOVERNOR --generation -1          | generation
           """)
   void createRefusesInvalidParameters(String options, String says) {
@@ -228,8 +232,42 @@ class GenesisCommandsTest {
     imports(directory.resolve("theirs/genesis.pair")).isRefused(3, "genesis-governors-differ");
     assertThat(content(home)).isEqualTo(before);
 
-    cli.type("genesis verify %s --pins %s", pair, directory.resolve("theirs/pins.json"))
-        .isRefused(3, "genesis-governors-differ");
+    Path theirs = directory.resolve("theirs/pins.json");
+    Cli.Outcome verified = cli.type("genesis verify %s --pins %s", pair, theirs);
+    verified.isRefused(3, "genesis-governors-differ");
+    assertThat(verified.err()).contains(theirs.toString(), governor, other);
+  }
+
+  @Test
+  void wrongPinsDoNotMakeAnImportedGenesisDamaged() throws Exception {
+    imports(pair).exitsWith(0);
+    create("theirs", "testnet", other);
+    Files.writeString(
+        home.resolve("config/pins.json"), Files.readString(directory.resolve("theirs/pins.json")));
+    Map<String, Hash> before = content(home);
+
+    cli.type("genesis export %s --home %s", directory.resolve("out"), home).isRefused(3, other);
+
+    assertThat(content(home)).isEqualTo(before);
+  }
+
+  /** The homes of a new network are made before its pin file exists. */
+  @Test
+  void importTakesThePinsForAHomeThatHasNone() throws Exception {
+    Path own = home.resolve("config/pins.json");
+    Files.delete(own);
+    create("theirs", "testnet", other);
+    Path theirs = directory.resolve("theirs/pins.json");
+    String line = "genesis import %s --pins %s --home %s";
+
+    imports(pair).isRefused(2, "--pins");
+    cli.type(line, pair, theirs, home).isRefused(3, "genesis-governors-differ");
+    assertThat(own).doesNotExist();
+
+    cli.type(line, pair, pins, home).exitsWith(0);
+    cli.type(line, pair, pins, home).exitsWith(0);
+    cli.type(line, pair, theirs, home).isRefused(2, own.toString());
+    assertThat(own).hasSameTextualContentAs(pins);
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
@@ -12,18 +13,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
@@ -34,7 +41,10 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -135,7 +145,89 @@ class NodeCommandsTest {
     assertThat(node.asked()).isEmpty();
 
     new Cli().answering("y").run("proposal", "vote", ID, "yes", "--home", home).exitsWith(0);
-    cli.type("proposal vote %s yes --home %s --yes", ID, home).exitsWith(0);
+    assertThat(cli.type("proposal vote %s yes --home %s --yes", ID, home).exitsWith(0).err())
+        .startsWith("warning: ")
+        .contains(ID);
+  }
+
+  @Test
+  void anAbbreviatedIdIsCompletedUnlessItIsAmbiguous() {
+    String rival = "5f".repeat(4) + "00".repeat(28);
+    serveUpgrades(ID, rival);
+    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}");
+
+    refused(run("proposal vote 5f5f5f5f yes --yes --home HOME"), 2, rival);
+    refused(run("proposal vote abcd yes --yes --home HOME"), 3, "unknown-proposal");
+    assertThat(node.asked()).noneMatch(request -> request.startsWith("POST"));
+
+    assertThat(run("proposal vote 5F5F5F5F5F... yes --yes --home HOME").exitsWith(0).err())
+        .contains(ID);
+    assertThat(node.asked().getLast()).contains(ID);
+  }
+
+  @Test
+  void afterAnUpgradeTheProposalIsReadFromTheOldChain() {
+    serveUpgrades(ID);
+    node.on(
+        "GET /v1/proposals/" + ID + "/tally?network=testnet&generation=0",
+        Responses.tally("rule", true));
+
+    assertThat(run("proposal tally 5f5f5f5f --home HOME").exitsWith(0).out()).contains("needed 3");
+  }
+
+  @Test
+  void withoutTheOldChainTheCertificateEndsAWatch() throws IOException {
+    serveUpgrades(ID);
+
+    JsonNode last = run("proposal watch ID --home HOME -o json").json();
+
+    assertThat(last.path("status").asText()).isEqualTo("approved");
+    assertThat(last.fieldNames())
+        .toIterable()
+        .containsExactlyElementsOf(Json.keys(TallyJson.class));
+    refused(run("proposal votes ID --home HOME"), 4, "height 45");
+  }
+
+  @Test
+  void validatorsHaveTheOperatorsNamesInTextOnly() throws IOException {
+    Files.writeString(
+        home.resolve("config/adn.conf"),
+        "adn.validators.names = [\"carol=%s\", \"me=%s\"]\n"
+            .formatted(Responses.address(3), address),
+        StandardOpenOption.APPEND);
+    node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally(address, true));
+
+    assertThat(run("proposal tally ID --home HOME").out())
+        .contains("divergent carol ", "me (this node)");
+    assertThat(run("proposal tally ID --home HOME -o json").out()).doesNotContain("carol");
+    assertThat(run("keys list --home HOME").out()).contains(address).doesNotContain("this node");
+    assertThat(run("config show --home HOME").out()).contains("me=" + address);
+  }
+
+  @Test
+  void aTallySaysHowFarItsHeightsAre() {
+    node.on("GET /v1/proposals/" + ID + "/tally", Responses.tally("rule", true))
+        .on(
+            "GET /network/genesis?chain=alpha",
+            200,
+            "{\"parameters\":{\"block_interval_millis\":600000}}");
+
+    assertThat(run("proposal tally ID --home HOME").out()).contains("30 (in 23 blocks, about 4 h)");
+  }
+
+  /** Serves certificates of upgrades of testnet g0 at height 45, with these proposal ids. */
+  private void serveUpgrades(String... ids) {
+    GenesisPair pair = Pairs.testnet(4);
+    ChainIdJson chain = ChainIdJson.of(pair.id().chain(ChainKind.ALPHA));
+    List<UpgradeCertificateJson> upgrades =
+        Json.list(
+            List.of(ids),
+            id ->
+                new UpgradeCertificateJson(
+                    chain, Hash.ofHex(id), 45, Responses.ID, chain, 3, 3, Bytes.EMPTY));
+    node.on(
+        "GET /network/genesis/certificate",
+        new GenesisCertificateJson(PairJson.of(pair.id()), List.of(), upgrades));
   }
 
   @ParameterizedTest
@@ -264,20 +356,26 @@ class NodeCommandsTest {
 
   @Test
   void anUnknownProposalIsRefused() {
-    refused(cli.run("proposal", "votes", ID, "--home", home), 3, "unknown-path");
+    refused(cli.run("proposal", "votes", ID, "--home", home), 3, "unknown-proposal");
   }
 
   @Test
   void submitPinsBothParameterFilesBeforeItProposes() throws Exception {
-    genesis();
+    ChainId alpha = genesis().id().chain(ChainKind.ALPHA);
     Path terms = draft();
+    ProposalTerms drafted = InputFile.read(terms, ProposalTerms.CODEC);
+    Transaction body = new Transaction(alpha, Actors.v(1), 7, new Payload.SubmitProposal(drafted));
+    TransactionJson sent =
+        TransactionJson.of(new SignedTransaction(body, Actors.pair(1).sign(body.signingBytes())));
+    node.on("GET /network/alpha/transaction/" + ID, TransactionStatusJson.pending(sent, 1000));
     node.on("POST /v1/admin/parameters", 202, "{\"id\":\"" + ID + "\"}")
         .on("POST /v1/admin/proposals", 202, "{\"id\":\"" + ID + "\"}");
 
-    cli.type("proposal submit %s --home %s --params %s", terms, home, directory.resolve("next"))
-        .exitsWith(0);
+    Cli.Outcome submitted =
+        cli.type("proposal submit %s --home %s --params %s", terms, home, directory.resolve("next"))
+            .exitsWith(0);
 
-    assertThat(node.asked()).hasSize(3);
+    assertThat(submitted.out()).contains(drafted.id(alpha, Actors.v(1), 7).hex());
     assertThat(node.asked().get(2))
         .contains(InputFile.read(terms, ProposalTerms.CODEC).canonical().hex());
     refused(

@@ -34,7 +34,7 @@ class TestnetCommandTest {
           --from mainnet                 | no successor
           --to devnet                    | --to: found devnet, expected testnet or a network that follows it
           --stay 5                       | --stay: found 5 of 7, expected 0 to 4
-          --stay=-1                      | --stay: found -1 of 7, expected 0 to 4
+          --stay=-1                      | --stay must not be negative
           --stay 4 --one-short           | --stay: found 4 of 7, expected 0 to 3
           --validators 4 --stay 2        | --stay: found 2 of 4, expected 0 to 1
           --late --one-short             | --late needs
@@ -48,9 +48,9 @@ class TestnetCommandTest {
           --voting-period 1              | --voting-period: found 1, expected a number from 10
           --block-interval-ms 1          | --block-interval-ms: found 1, expected a number from 50
           --horizon 40                   | --horizon: found 40, expected at least 53
-          --delta-min-alpha-blocks=-1    | --delta-min-alpha-blocks: found -1, expected a number from 0
+          --delta-min-alpha-blocks=-1    | --delta-min-alpha-blocks must not be negative
           --max-resident-mb 10           | --max-resident-mb: found 10, expected at least 64
-          --max-seconds=-5               | --max-seconds: found -5, expected 0
+          --max-seconds=-5               | --max-seconds must not be negative
           --seed x                       | seed
           --dir file                     | --dir: found a file at
           """)

@@ -26,7 +26,10 @@ import picocli.CommandLine.Option;
       "once it is signed, verified and stored durably. A baseline (see 'adn bench " + "floor') is",
       "measured first. Between machines, compare only the ratios to that baseline."
     },
-    mixinStandardHelpOptions = true)
+    footer = {
+      "  adn bench agreement --window 50",
+      "  adn bench agreement --window 1000 --via p2p -o json"
+    })
 final class AgreementBench extends Benchmark {
   private static final int MOST_OVERLOAD = 10;
   private static final int LATER_WARM_UP = 8;

@@ -1,7 +1,10 @@
 package org.alphadelta.bench;
 
-import org.alphadelta.cli.root.Commands;
+import org.alphadelta.app.Main;
+import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -12,7 +15,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "bench",
     description = "Runs benchmarks of adn on this machine.",
-    mixinStandardHelpOptions = true,
+    footer = {"  adn bench agreement --window 50", "  adn bench journal -o json"},
     subcommands = {
       AgreementBench.class,
       FloorBench.class,
@@ -23,8 +26,7 @@ import picocli.CommandLine.Command;
       GenesisBench.class,
       MicroBench.class
     })
-public final class BenchMain {
-  private BenchMain() {}
+public final class BenchMain extends CommandGroup {
 
   public static void main(String[] arguments) {
     System.exit(commandLine().execute(arguments));
@@ -32,12 +34,16 @@ public final class BenchMain {
 
   /** Returns the command line. A benchmark that fails prints one line and exits with code 1. */
   static CommandLine commandLine() {
-    return Commands.strict(new CommandLine(new BenchMain()))
-        .setCaseInsensitiveEnumValuesAllowed(true)
+    return Main.tool(new BenchMain())
         .setExecutionExceptionHandler(
-            (failure, command, parsed) -> {
-              command.getErr().println("adn bench: " + failure.getMessage());
-              return ExitCode.FAILURE;
-            });
+            (failure, command, parsed) ->
+                new Failures()
+                    .handleExecutionException(
+                        failure instanceof OperatorError
+                            ? failure
+                            : new OperatorError(
+                                ExitCode.FAILURE, "the benchmark failed: " + failure.getMessage()),
+                        command,
+                        parsed));
   }
 }

@@ -8,23 +8,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.OutputOption;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
  * The base of benchmark commands. It validates the options, runs the measurement and prints the
  * report.
  */
-abstract class Benchmark implements Callable<Integer> {
+abstract class Benchmark extends HelpOptions implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(
-      names = {"-o", "--output"},
-      description = "Output format: text or json (default: text).")
-  private OutputFormat format = OutputFormat.TEXT;
+  @Mixin private final OutputOption output = new OutputOption();
 
   /** Returns a one-line error message for the first invalid option, if there is one. */
   abstract Optional<String> usageError();
@@ -36,12 +35,11 @@ abstract class Benchmark implements Callable<Integer> {
   public final Integer call() throws IOException {
     Optional<String> usageError = usageError();
     if (usageError.isPresent()) {
-      spec.commandLine().getErr().println(usageError.get());
-      return ExitCode.USAGE;
+      throw OperatorError.usage(usageError.get());
     }
     String report = Json.write(measure()).utf8();
     PrintWriter out = spec.commandLine().getOut();
-    if (format == OutputFormat.JSON) {
+    if (output.json()) {
       out.println(report);
     } else {
       print(out, "", Json.parse(report));

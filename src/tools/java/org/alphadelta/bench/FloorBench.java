@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
           + "no ledger or",
       "mempool. Also measures signing, hashing, disk syncs and TLS separately."
     },
-    mixinStandardHelpOptions = true)
+    footer = {"  adn bench floor --validators 4 --seconds 10"})
 final class FloorBench extends Benchmark {
   /** The number of transactions in a typical block of four validators under heavy load. */
   static final int TRANSACTIONS = 500;

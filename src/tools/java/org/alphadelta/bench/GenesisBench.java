@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
           + "validators' first",
       "start, a new node that downloads the genesis from them, and that node's restart."
     },
-    mixinStandardHelpOptions = true)
+    footer = {"  adn bench genesis --accounts 1000,100000"})
 final class GenesisBench extends Benchmark {
   private static final int MOST_VALIDATORS = 16;
   private static final int MOST_ACCOUNTS = 5_000_000;

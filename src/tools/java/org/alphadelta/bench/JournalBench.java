@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
     description =
         "Measures how fast a journal is written, checked at startup and recovered, "
             + "compared with a raw LevelDB scan.",
-    mixinStandardHelpOptions = true)
+    footer = {"  adn bench journal --events 100000"})
 final class JournalBench extends Benchmark {
 
   private static final double NANOS = 1e9;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
           + "times verification,",
       "mempool admission, execution, the state root update, encoding and decoding."
     },
-    mixinStandardHelpOptions = true)
+    footer = {"  adn bench micro --millis 500"})
 final class MicroBench extends Benchmark {
   private static final int MOST_FORKS = 20;
   private static final int MOST_MILLIS = 60_000;

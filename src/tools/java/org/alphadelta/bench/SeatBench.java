@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
         "Measures the database write with which a validator that runs on several machines "
             + "records each signature. Compares it with a plain UPDATE, on a temporary "
             + "PostgreSQL server. With --moves or --restarts, counts instead the heights that such a validator misses during maintenance, among four validators with 2 s blocks.",
-    mixinStandardHelpOptions = true)
+    footer = {"  adn bench seat --writes 1000", "  adn bench seat --moves 20 --restarts 5"})
 final class SeatBench extends Benchmark {
   private static final PublicKey VALIDATOR = PublicKey.ofHex("ab".repeat(32));
   private static final ChainId CHAIN =

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
     description =
         "Measures block execution, state proofs, startup time and heap use for "
             + "different numbers of accounts.",
-    mixinStandardHelpOptions = true)
+    footer = {"  adn bench state --accounts 1000,100000"})
 final class StateBench extends Benchmark {
   private static final List<Integer> TRANSFERS = List.of(1, 100, 1_000);
   private static final int MOST_ACCOUNTS = 5_000_000;

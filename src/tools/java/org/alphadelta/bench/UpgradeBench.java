@@ -15,7 +15,9 @@ import java.util.function.Supplier;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
@@ -39,8 +41,8 @@ import picocli.CommandLine.Spec;
         "Measures how long the Alpha and Delta chains pause during an upgrade of four "
             + "real validators. Runs three scenarios: all validators take part, one has "
             + "crashed, and one votes No.",
-    mixinStandardHelpOptions = true)
-final class UpgradeBench implements Callable<Integer> {
+    footer = {"  adn bench upgrade --situation one-dead"})
+final class UpgradeBench extends HelpOptions implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /**
@@ -94,8 +96,8 @@ final class UpgradeBench implements Callable<Integer> {
     List<String> labels = situations.stream().map(UpgradeScenario::label).toList();
     for (String wanted : only) {
       if (!labels.contains(wanted)) {
-        log("--situation: found '" + wanted + "', expected one of " + String.join(", ", labels));
-        return ExitCode.USAGE;
+        throw OperatorError.usage(
+            "--situation: found '" + wanted + "', expected one of " + String.join(", ", labels));
       }
     }
     situations.removeIf(situation -> !only.isEmpty() && !only.contains(situation.label()));

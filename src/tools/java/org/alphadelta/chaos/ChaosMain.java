@@ -1,12 +1,13 @@
 package org.alphadelta.chaos;
 
+import org.alphadelta.app.Main;
 import org.alphadelta.chaos.cluster.ClusterFaultsCommand;
 import org.alphadelta.chaos.flood.FloodCommand;
 import org.alphadelta.chaos.kill.KillCommand;
 import org.alphadelta.chaos.sim.SimulateCommand;
 import org.alphadelta.chaos.twins.TwinsCommand;
 import org.alphadelta.chaos.upgrade.UpgradeMatrixCommand;
-import org.alphadelta.cli.root.Commands;
+import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -19,7 +20,7 @@ import picocli.CommandLine.Command;
     description =
         "Tests a network against Byzantine peers and faults, in simulation and with "
             + "real processes.",
-    mixinStandardHelpOptions = true,
+    footer = {"  adn chaos simulate --seeds 4 --heights 10", "  adn chaos kill --kills 4"},
     subcommands = {
       SimulateCommand.class,
       TwinsCommand.class,
@@ -28,15 +29,13 @@ import picocli.CommandLine.Command;
       FloodCommand.class,
       UpgradeMatrixCommand.class
     })
-public final class ChaosMain {
-
-  private ChaosMain() {}
+public final class ChaosMain extends CommandGroup {
 
   public static void main(String[] arguments) {
     System.exit(commandLine().execute(arguments));
   }
 
   public static CommandLine commandLine() {
-    return Commands.strict(new CommandLine(new ChaosMain()));
+    return Main.tool(new ChaosMain());
   }
 }

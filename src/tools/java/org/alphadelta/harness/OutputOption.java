@@ -1,21 +1,17 @@
 package org.alphadelta.harness;
 
+import org.alphadelta.cli.OutputFormat;
 import picocli.CommandLine.Option;
 
 /** The {@code --output} option, which selects text or JSON. */
 public final class OutputOption {
-  private enum Format {
-    text,
-    json
-  }
-
   @Option(
       names = {"-o", "--output"},
-      description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).",
-      defaultValue = "text")
-  private Format format = Format.text;
+      paramLabel = "text|json",
+      description = "Output format (default: text).")
+  private OutputFormat format = OutputFormat.TEXT;
 
   public boolean json() {
-    return format == Format.json;
+    return format == OutputFormat.JSON;
   }
 }

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /**
  * {@code adn testnet clean}: deletes the directories of earlier runs. It refuses while any run has
@@ -32,10 +32,7 @@ final class CleanCommand extends AdnCommand {
 
   @Mixin private final RunsOption where = new RunsOption();
 
-  @Option(
-      names = {"-y", "--yes"},
-      description = "Do not ask for confirmation.")
-  private boolean confirmed;
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   CleanCommand(Shell shell) {
     super(shell);
@@ -52,14 +49,13 @@ final class CleanCommand extends AdnCommand {
     }
 
     if (!runs.isEmpty()) {
-      shell()
-          .confirm(
-              "This deletes "
-                  + runs.size()
-                  + " runs in "
-                  + where.base()
-                  + ", including their home directories and keys.",
-              confirmed);
+      confirmation.require(
+          shell(),
+          "This deletes "
+              + runs.size()
+              + " runs in "
+              + where.base()
+              + ", including their home directories and keys.");
       for (RunDirectory run : runs) {
         Directories.delete(run.root());
       }

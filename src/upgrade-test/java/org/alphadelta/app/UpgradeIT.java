@@ -149,6 +149,12 @@ class UpgradeIT {
     assertThat(sole.get("/network/alpha/block/" + height + "?generation=0").body().toString())
         .contains(id);
     assertThat(sole.get("/network/delta/block/1?generation=0").status()).isEqualTo(200);
+    for (String view : List.of("show", "votes", "tally", "watch")) {
+      JsonNode shown =
+          SoleValidator.command(
+              "proposal", view, id.substring(0, 8), "--home", sole.home().toString());
+      assertThat(shown.path("proposal_id").asText()).as(view).isEqualTo(id);
+    }
   }
 
   private static void theCertificateIsVerifiedOfflineFromThePinFileAlone(SoleValidator sole) {

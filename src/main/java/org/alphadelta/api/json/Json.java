@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -197,6 +198,17 @@ public final class Json {
               .map(step -> Objects.toString(step.getFieldName(), "" + step.getIndex()))
               .collect(Collectors.joining(".")));
     }
+  }
+
+  /** Returns the keys that a record without unwrapped components can have. */
+  public static List<String> keys(Class<? extends Record> type) {
+    return MAPPER
+        .getSerializationConfig()
+        .introspect(MAPPER.constructType(type))
+        .findProperties()
+        .stream()
+        .map(BeanPropertyDefinition::getName)
+        .toList();
   }
 
   /** Describes the JSON form of a scalar type, for error messages. */

@@ -17,9 +17,7 @@ public final class MinHeightOption {
 
   /** Fails with exit code 3 if a proven height is too low. {@code source} supplied the proof. */
   public void require(long height, Object source) {
-    if (least < 0) {
-      throw OperatorError.usage("--min-height must not be negative.");
-    }
+
     if (height < least) {
       throw OperatorError.no(
           lenientFormat(

@@ -45,6 +45,8 @@ public final class NodeHttpClient {
   /** The variable that names a PEM file with more certificate authorities, as for OpenSSL. */
   private static final String AUTHORITIES = "SSL_CERT_FILE";
 
+  private static final String NOT_READY = "node not ready: ";
+
   private record Response(int status, Bytes body) {}
 
   private final URI base;
@@ -186,13 +188,18 @@ public final class NodeHttpClient {
           unreachable(
               "the server rejected the admin token. Check that no other process uses this "
                   + "port.");
-      case 502, 503, 504 -> new OperatorError(ExitCode.UNREACHABLE, "node not ready: " + detail);
+      case 502, 503, 504 -> new OperatorError(ExitCode.UNREACHABLE, NOT_READY + detail);
       case 500 ->
           detail.startsWith(JournalDamage.CODE + ":")
               ? OperatorError.no(detail)
               : new OperatorError(ExitCode.FAILURE, "internal error in the node: " + detail);
       default -> new OperatorError(ExitCode.NO, "refused by the node: " + detail);
     };
+  }
+
+  /** Returns whether a request failed because the node runs but cannot answer it yet. */
+  static boolean isNotReady(OperatorError failure) {
+    return failure.lines().getFirst().startsWith(NOT_READY);
   }
 
   /** Formats an RFC 9457 problem document as one line. */

@@ -11,6 +11,7 @@ import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
@@ -64,7 +65,7 @@ public final class RemoteGenesis {
     if (pins.isPresent()) {
       Pins pinned = PinFile.read(pins.get());
       Pins governors = pinned.areOf(pair.id()) ? pinned : successors(node, pair, pinned);
-      Failures.requireValid(node, GenesisGenerator.check(pair, governors));
+      WrongPins.requireMatch(node, pair, governors, pins.get());
       requireAttested(node, pair, governors);
     } else {
       shell.say(

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for {@code --interval} in commands that poll a node. */
 public final class WatchOption {
+  private static final int MAX_FAILURES = 60;
+
   /** The request that a command sends to the node on each poll. */
   @FunctionalInterface
   public interface Request<T> {
@@ -33,8 +36,8 @@ public final class WatchOption {
       BiConsumer<List<String>, T> print)
       throws IOException, InterruptedException {
     List<String> shown = List.of();
+    T json = request.send();
     while (true) {
-      T json = request.send();
       List<String> now = text.apply(json);
       if (!now.equals(shown)) {
         print.accept(now, json);
@@ -42,6 +45,21 @@ public final class WatchOption {
       }
       if (last.test(json)) {
         return;
+      }
+      sleep();
+      json = patiently(request);
+    }
+  }
+
+  /** Outlasts the moment in which an upgrade has closed the old chains and not opened the new. */
+  private <T> T patiently(Request<T> request) throws IOException, InterruptedException {
+    for (int failures = 0; ; failures++) {
+      try {
+        return request.send();
+      } catch (OperatorError e) {
+        if (!NodeHttpClient.isNotReady(e) || failures == MAX_FAILURES) {
+          throw e;
+        }
       }
       sleep();
     }

@@ -12,6 +12,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.MinHeightOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
@@ -132,7 +133,8 @@ public final class CertificateCommand extends CommandGroup {
     @Option(
         names = "--proposal",
         paramLabel = "ID",
-        description = "Exit with 3 unless the last upgrade is the one with this proposal id.")
+        description =
+            "Exit with 3 unless the last upgrade is the one with this proposal id. Give all 64 digits, because a few can be forged.")
     private Optional<Hash> proposal = Optional.empty();
 
     @Mixin private final MinHeightOption minHeight = new MinHeightOption();
@@ -204,9 +206,17 @@ public final class CertificateCommand extends CommandGroup {
     }
 
     /** Judges a certificate by the governors of its own generation, if the line reaches it. */
-    private static String why(UpgradeCertificate certificate, Succession.Line line) {
+    private String why(UpgradeCertificate certificate, Succession.Line line) {
       if (line.pinned().retires(certificate.source().chain())) {
         return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
+      }
+      if (line.certificates().isEmpty()) {
+        Optional<String> wrong =
+            WrongPins.explain(
+                certificate.source().chain(), certificate.committee(), line.pinned(), pins);
+        if (wrong.isPresent()) {
+          return wrong.get() + " After several upgrades, give the certificates of all of them.";
+        }
       }
       Succession.Line before =
           Optional.of(certificate)

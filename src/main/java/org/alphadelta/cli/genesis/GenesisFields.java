@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -19,6 +22,10 @@ import org.alphadelta.genesis.GenesisParameters;
  */
 final class GenesisFields {
   private static final String ABSENT = "absent";
+  private static final Pattern CREDITS = Pattern.compile(".*(_fee|[.]account[.].*)");
+  private static final Pattern PERIOD =
+      Pattern.compile(
+          ".*[.](voting_period|notice|freeze|horizon|resubmission_pause|delta_min_alpha_blocks)");
 
   private GenesisFields() {}
 
@@ -29,6 +36,22 @@ final class GenesisFields {
     for (ChainKind kind : ChainKind.values()) {
       add(fields, kind + ".", pair.of(kind));
     }
+    return fields;
+  }
+
+  /** Returns the fields as text for people: credits with their unit, and periods also as times. */
+  static Map<String, String> withUnits(GenesisPair pair) {
+    long interval = pair.alpha().parameters().chain().blockIntervalMillis();
+    Map<String, String> fields = of(pair);
+    fields.replaceAll(
+        (name, value) -> {
+          if (CREDITS.matcher(name).matches()) {
+            return Quantities.credits(Digits.toLong(value));
+          }
+          return PERIOD.matcher(name).matches()
+              ? Quantities.blocks(Digits.toLong(value), interval)
+              : value;
+        });
     return fields;
   }
 

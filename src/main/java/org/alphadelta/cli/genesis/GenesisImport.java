@@ -3,20 +3,22 @@ package org.alphadelta.cli.genesis;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -45,6 +47,7 @@ import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.FileSignState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -63,7 +66,10 @@ import picocli.CommandLine.Parameters;
         "Import a genesis pair (the Alpha and Delta genesis blocks) into the home "
             + "directory of a stopped node. If the node is a governor (a validator that vouches "
             + "for a genesis), it also signs both genesis hashes.",
-    footer = "  adn genesis import genesis0/genesis.pair --home node1")
+    footer = {
+      "  adn genesis import genesis0/genesis.pair --pins genesis0/pins.json --home node1",
+      "  adn genesis import genesis0/genesis.pair --home node1"
+    })
 final class GenesisImport extends ContextCommand {
 
   private final Disk disk = new FileDisk();
@@ -75,6 +81,13 @@ final class GenesisImport extends ContextCommand {
 
   @Mixin private final HomeOption home = new HomeOption();
 
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "Pin file (the list of governors that you trust) for a home that has none yet. It is copied into the home.")
+  private Optional<Path> givenPins = Optional.empty();
+
   GenesisImport(CliContext context) {
     super(context);
   }
@@ -84,7 +97,7 @@ final class GenesisImport extends ContextCommand {
     Home existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context);
     HomeFiles.requireBuildRuns(config.network(), context.build());
-    Pins pins = HomeFiles.pins(config);
+    Pins pins = pins(config);
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     if (pair.id().network() != config.network()) {
       throw OperatorError.no(
@@ -92,7 +105,7 @@ final class GenesisImport extends ContextCommand {
               "%s is a genesis of %s, but this home is configured for %s.",
               file, pair.id().network(), config.network()));
     }
-    Failures.requireValid(file, GenesisGenerator.check(pair, pins));
+    WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pinFile()));
     Optional<KeyPair> validator =
         config.role() == NodeConfig.NodeRole.OBSERVER
             ? Optional.empty()
@@ -104,6 +117,9 @@ final class GenesisImport extends ContextCommand {
       List<AccountsRoot> missing =
           GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell())
               .check(Optional.of(new StateFiles(disk, layout.state())));
+      if (!Files.exists(existing.pinFile())) {
+        HomeFiles.write(existing.pinFile(), PinFile.text(pins), false);
+      }
       // Only the database knows what a clustered validator has signed.
       Optional<KeyPair> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
       if (signer.isPresent()) {
@@ -127,6 +143,30 @@ final class GenesisImport extends ContextCommand {
       lock.close();
     }
     return ExitCode.DONE;
+  }
+
+  /** Returns the home's pins or, if it has none, those of {@code --pins}. */
+  private Pins pins(NodeConfig config) throws ConfigException {
+    Path own = config.home().pinFile();
+    if (!Files.exists(own)) {
+      return PinFile.read(
+          givenPins.orElseThrow(
+              () ->
+                  OperatorError.usage(
+                      config.home()
+                          + " has no pin file yet. Check the governors in "
+                          + file.resolveSibling("pins.json")
+                          + ", and name that file with --pins.")));
+    }
+    Pins pins = HomeFiles.pins(config);
+    if (givenPins.isPresent() && !PinFile.read(givenPins.get()).equals(pins)) {
+      throw OperatorError.usage(
+          givenPins.get()
+              + " differs from the home's pin file. To change whom the node trusts, replace "
+              + own
+              + " yourself.");
+    }
+    return pins;
   }
 
   /**

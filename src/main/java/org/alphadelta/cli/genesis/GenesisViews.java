@@ -13,11 +13,11 @@ import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
@@ -96,10 +96,13 @@ public final class GenesisViews {
       return new ChainDirectory(disk, layout, current.get()).genesis();
     }
     GenesisCache cache =
-        new GenesisCache(disk, layout, cached -> GenesisGenerator.check(cached.pair(), pins));
+        new GenesisCache(disk, layout, cached -> GenesisGenerator.check(cached.pair()));
     return switch (cache.read()) {
       case GenesisCache.Absent absent -> Optional.empty();
-      case GenesisCache.Valid(CachedGenesis genesis) -> Optional.of(genesis.pair());
+      case GenesisCache.Valid(CachedGenesis genesis) -> {
+        WrongPins.requireMatch(layout.genesisCache(), genesis.pair(), pins, layout.pins());
+        yield Optional.of(genesis.pair());
+      }
       case GenesisCache.Damaged damaged ->
           throw OperatorError.no(
               lenientFormat(
@@ -148,7 +151,7 @@ public final class GenesisViews {
     protected int run() throws IOException {
       GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
       Map<String, String> fields = GenesisFields.of(pair);
-      print(fieldLines(fields, "%-32s %s"), fields);
+      print(fieldLines(GenesisFields.withUnits(pair), "%-32s %s"), fields);
       return ExitCode.DONE;
     }
   }
@@ -224,7 +227,7 @@ public final class GenesisViews {
     protected int run() throws IOException, ConfigException {
       Pins pinned = PinFile.read(pins);
       GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-      Failures.requireValid(file, GenesisGenerator.check(pair, pinned));
+      WrongPins.requireMatch(file, pair, pinned, pins);
       List<AccountsRoot> missing =
           GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell()).check(Optional.empty());
       if (!missing.isEmpty()) {

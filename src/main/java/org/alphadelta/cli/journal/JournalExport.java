@@ -24,6 +24,11 @@ final class JournalExport extends JournalVerb {
   }
 
   @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
   protected int show(Journal journal) {
 
     for (String stream : journal.source().streams()) {

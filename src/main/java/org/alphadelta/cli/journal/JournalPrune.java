@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
@@ -52,8 +53,7 @@ final class JournalPrune extends ContextCommand {
       description = "Output of 'adn journal checkpoint', taken after the node was stopped.")
   private Path checkpoint = Path.of("");
 
-  @Option(names = "--yes", description = "Do not ask for confirmation.")
-  private boolean yes;
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   JournalPrune(CliContext context) {
     super(context);
@@ -92,13 +92,12 @@ final class JournalPrune extends ContextCommand {
 
   private int prune(JournalPruning pruning, JournalPruning.Plan plan) {
     if (plan.deleted() > 0) {
-      shell()
-          .confirm(
-              plan.deleted()
-                  + " of "
-                  + (plan.deleted() + plan.kept())
-                  + " records of stream governor will be deleted permanently.",
-              yes);
+      confirmation.require(
+          shell(),
+          plan.deleted()
+              + " of "
+              + (plan.deleted() + plan.kept())
+              + " records of stream governor will be deleted permanently.");
       pruning.run(plan, InstantSource.system().millis());
     }
     record Report(long deleted, long kept) {}

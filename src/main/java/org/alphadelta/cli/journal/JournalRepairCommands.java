@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
@@ -59,6 +60,8 @@ final class JournalRepairCommands {
                 + "this only if the home has no anchor yet, or if you know that the journal is correct.")
     private boolean accept;
 
+    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
     Anchor(Shell shell) {
       super(shell);
     }
@@ -77,6 +80,9 @@ final class JournalRepairCommands {
 
     private JournalAnchor accepted(HomeLayout layout) {
       try (HomeLock lock = HomeFiles.lock(home.existing())) {
+        confirmation.require(
+            shell(),
+            "The journal will be accepted as it is now. Records that were lost or changed before can no longer be detected.");
         return new JournalRepair(new FileDisk(), layout).accept();
       } catch (StoreDamage damage) {
         throw OperatorError.no(
@@ -108,8 +114,7 @@ final class JournalRepairCommands {
   static final class Retire extends AdnCommand {
     @Mixin private final HomeOption home = new HomeOption();
 
-    @Option(names = "--yes", description = "Do not ask for confirmation.")
-    private boolean yes;
+    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
     Retire(Shell shell) {
       super(shell);
@@ -120,15 +125,14 @@ final class JournalRepairCommands {
       HomeLayout layout = HomeFiles.layout(home.existing());
       SharedRecords.requireNone(layout);
       try (HomeLock lock = HomeFiles.lock(home.existing())) {
-        shell()
-            .confirm(
-                layout.journal()
-                    + " will be moved to "
-                    + layout.quarantine()
-                    + ". Data that is only in the journal, such as this validator's votes that "
-                    + "are not in a block yet, is not copied to the new journal. The chains and "
-                    + "the signing state are not changed.",
-                yes);
+        confirmation.require(
+            shell(),
+            layout.journal()
+                + " will be moved to "
+                + layout.quarantine()
+                + ". Data that is only in the journal, such as this validator's votes that "
+                + "are not in a block yet, is not copied to the new journal. The chains and "
+                + "the signing state are not changed.");
         JournalRepair.Retired retired = new JournalRepair(new FileDisk(), layout).retire();
         List<String> lines = new ArrayList<>(lines(retired.links()));
         lines.add(

@@ -68,6 +68,11 @@ final class JournalReplay extends JournalVerb {
   }
 
   @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
   protected int show(Journal journal) {
     stream.ifPresent(name -> EventFilterOptions.require(journal, name));
     Optional<EventId> event =

@@ -2,9 +2,9 @@ package org.alphadelta.cli.journal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
@@ -46,14 +46,16 @@ final class TypedIds {
    * Users type abbreviations because text output shows only eight digits of these hashes.
    */
   static Hash subject(String option, String text, RecordSource source, EventCodecs codecs) {
-    if (!text.matches("[0-9a-fA-F]{4,64}")) {
+    HashPrefix prefix;
+    try {
+      prefix = HashPrefix.parse(text);
+    } catch (IllegalArgumentException e) {
       throw OperatorError.usage(
           option + ": '" + text + "' is not an id. Give 4 to 64 hexadecimal digits.");
     }
-    if (text.length() == 2 * Hash.LENGTH) {
-      return Hash.ofHex(text);
+    if (prefix.whole().isPresent()) {
+      return prefix.whole().orElseThrow();
     }
-    String digits = text.toLowerCase(Locale.ROOT);
     SortedSet<Hash> found = new TreeSet<>();
     Timeline.records(
         source,
@@ -61,18 +63,16 @@ final class TypedIds {
             codecs
                 .subject(record)
                 .map(Correlation::id)
-                .filter(id -> id.hex().startsWith(digits))
+                .filter(prefix::matches)
                 .ifPresent(found::add));
-    if (found.isEmpty()) {
-      throw OperatorError.no(
-          option + ": the journal has no events for an id that starts with " + text + ".");
-    }
-    if (found.size() > 1) {
-      throw OperatorError.usage(
-          lenientFormat(
-              "%s: the prefix matches both %s and %s. Give more digits.",
-              option, found.first(), found.last()));
-    }
-    return found.first();
+    return prefix
+        .among(found)
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    option
+                        + ": the journal has no events for an id that starts with "
+                        + text
+                        + "."));
   }
 }

@@ -4,17 +4,24 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +59,11 @@ public final class ConfigCommand extends CommandGroup {
     }
 
     @Override
+    protected boolean showsNames() {
+      return false;
+    }
+
+    @Override
     protected int run() throws ConfigException {
       NodeConfig config = HomeFiles.config(home.existing(), context);
       record Value(String key, String value, String origin) {}
@@ -83,6 +95,18 @@ public final class ConfigCommand extends CommandGroup {
     protected int run() throws ConfigException {
       NodeConfig config = HomeFiles.config(home.existing(), context);
       Pins pins = HomeFiles.pins(config);
+      for (GenesisSummary held :
+          GenesisFiles.read(new FileDisk(), HomeFiles.layout(config.home())).pairs()) {
+        Optional<String> wrong =
+            WrongPins.explain(
+                held.pair().chain(ChainKind.ALPHA),
+                held.committee(),
+                pins,
+                config.home().pinFile());
+        if (pins.areOf(held.pair()) && wrong.isPresent()) {
+          throw OperatorError.usage("The genesis in " + config.home() + ": " + wrong.get());
+        }
+      }
       record Report(boolean valid, NetworkId network, int generation, int governors) {}
       Report json = new Report(true, config.network(), pins.generation(), pins.governors().size());
       print(

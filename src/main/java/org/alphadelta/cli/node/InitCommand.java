@@ -152,6 +152,11 @@ public final class InitCommand extends ContextCommand {
   }
 
   @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     Home created = new Home(home);
     HomeFiles.requireFree(created.root());
@@ -292,7 +297,7 @@ public final class InitCommand extends ContextCommand {
           .say(
               "note: this home has no pin file yet. Copy one to "
                   + created.pinFile()
-                  + " before you run 'adn start'.");
+                  + " before you run 'adn start', or give it to 'adn genesis import --pins'.");
     }
   }
 

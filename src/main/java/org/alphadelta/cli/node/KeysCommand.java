@@ -151,6 +151,11 @@ public final class KeysCommand extends CommandGroup {
     }
 
     @Override
+    protected boolean showsNames() {
+      return false;
+    }
+
+    @Override
     protected int run() throws KeyFileException, ConfigException, IOException {
       NodeConfig config = HomeFiles.config(home.existing(), context);
       Passphrase passphrase = Passphrase.read(config.passphraseFile());

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
@@ -109,7 +109,7 @@ public final class SignerCommand extends CommandGroup {
         names = "--genesis",
         paramLabel = "HASH",
         description = "Show only the chain with this genesis hash.")
-    private Optional<Hash> genesis = Optional.empty();
+    private Optional<HashPrefix> genesis = Optional.empty();
 
     Show(CliContext context) {
       super(context);
@@ -139,7 +139,7 @@ public final class SignerCommand extends CommandGroup {
       return switch (entry) {
         case SigningFolder.State(var path, SignRecord record) ->
             chain.filter(kind -> kind != record.chain().kind()).isEmpty()
-                && genesis.filter(hash -> !hash.equals(record.chain().genesis())).isEmpty();
+                && genesis.filter(hash -> !hash.matches(record.chain().genesis())).isEmpty();
         case SigningFolder.Attested attested -> false;
         case SigningFolder.Damaged damaged -> true;
       };

@@ -1,5 +1,6 @@
 package org.alphadelta.cli.node;
 
+import org.alphadelta.cli.JsonShape;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -75,9 +76,15 @@ public final class StatusCommand extends ContextCommand {
           if (!first.getAndSet(false) && format() == OutputFormat.TEXT) {
             shell().out().println();
           }
-          print(lines, status);
+          print(lines, JsonShape.of(StatusJson.class, status, place(nodeOption.home().map(Home::new))));
         });
     return ExitCode.DONE;
+  }
+
+  /** Returns the keys that only a home can fill: its path, and the directory of its chains. */
+  private static Record place(Optional<Home> home) {
+    record Place(Optional<String> home, Optional<String> pair) {}
+    return new Place(home.map(Home::toString), home.flatMap(one -> new ChainPointer(new FileDisk(), HomeFiles.layout(one)).read()).map(GenesisPairId::directory));
   }
 
   private static boolean isRunning(Path home) throws IOException {
@@ -91,12 +98,7 @@ public final class StatusCommand extends ContextCommand {
     NetworkId network = pair.map(GenesisPairId::network).orElse(config.network());
     String phase = use.isPresent() ? "starting or offline work" : "stopped";
     List<ConditionJson> conditions = disks(home, config, network);
-    record Report(
-        String home,
-        NetworkId network,
-        String phase,
-        Optional<String> pair,
-        List<ConditionJson> conditions) {}
+    record Report(NetworkId network, String phase, List<ConditionJson> conditions) {}
     List<String> lines = new ArrayList<>(StatusText.conditions(conditions));
     lines.add("home     " + home);
     lines.add("network  " + network);
@@ -104,8 +106,7 @@ public final class StatusCommand extends ContextCommand {
     lines.add("chains   " + pair.map(GenesisPairId::toString).orElse("none yet"));
     print(
         lines,
-        new Report(
-            home.toString(), network, phase, pair.map(GenesisPairId::directory), conditions));
+        JsonShape.of(StatusJson.class, new Report(network, phase, conditions), place(Optional.of(home))));
     return ExitCode.DONE;
   }
 

@@ -1,16 +1,13 @@
 package org.alphadelta.cli.node;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.api.json.ChainApi.DropJson;
-import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
@@ -20,7 +17,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.ledger.pool.DropReasons;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,7 +48,6 @@ public final class TxCommand extends CommandGroup {
               + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje --amount 5 "
               + "--wait")
   static final class Transfer extends ContextCommand {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     @Mixin private final SigningNodeOption signer = new SigningNodeOption();
 
@@ -77,17 +72,7 @@ public final class TxCommand extends CommandGroup {
         description = "Number of credits to transfer, at least 1.")
     private long amount;
 
-    @Option(
-        names = "--wait",
-        description =
-            "Wait until the transfer is in a finalized block. Exits with 3 if another transaction took its sequence number, and with 4 if the node dropped it for another reason.")
-    private boolean wait;
-
-    @Option(
-        names = "--timeout",
-        paramLabel = "SECONDS",
-        description = "Time limit for --wait (default: 60). Exits with 4 if it is exceeded.")
-    private int timeout = 60;
+    @Mixin private final InclusionOption inclusion = new InclusionOption();
 
     Transfer(CliContext context) {
       super(context);
@@ -100,48 +85,16 @@ public final class TxCommand extends CommandGroup {
       }
       TransferRequestJson request = new TransferRequestJson(chain, to.toString(), amount);
       Hash id = signer.admin().submit("/v1/admin/transfers", request);
-      if (wait) {
-        record Report(Hash transaction, long height) {}
-        long height = included(id.hex());
-        print("transaction " + id.hex() + " in block " + height, new Report(id, height));
-      } else {
-        print("transaction " + id.hex(), Map.of("transaction", id));
-      }
+      Optional<Long> height =
+          inclusion.isWanted()
+              ? inclusion.await(signer.publicPort(context), chain, id).height()
+              : Optional.empty();
+      record Report(Hash transaction, Optional<Long> height) {}
+      shell().say("sent " + Quantities.credits(amount) + " to " + names().of(to) + " on " + chain);
+      print(
+          "transaction " + id + height.map(block -> " in block " + block).orElse(""),
+          new Report(id, height));
       return ExitCode.DONE;
-    }
-
-    private long included(String id) throws ConfigException, IOException, InterruptedException {
-      NodeHttpClient node = signer.publicPort(context);
-      long rounds = Duration.ofSeconds(timeout).dividedBy(POLL_INTERVAL);
-      for (long i = 0; i <= rounds; i++) {
-        Optional<TransactionStatusJson> found =
-            node.find(
-                "/network/" + chain.label() + "/transaction/" + id, TransactionStatusJson.class);
-        Optional<Long> height = found.flatMap(TransactionStatusJson::height);
-        if (height.isPresent()) {
-          return height.get();
-        }
-        Optional<DropJson> drop = found.flatMap(TransactionStatusJson::dropped);
-        if (drop.isPresent()) {
-          throw dropped(id, drop.get());
-        }
-        Thread.sleep(POLL_INTERVAL);
-      }
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
-          "Transaction "
-              + id
-              + " is not in a block after "
-              + timeout
-              + " s. It may still be included, so check before you send it again.");
-    }
-
-    /** Only a used sequence number proves that no node will include the transfer. */
-    private static OperatorError dropped(String id, DropJson drop) {
-      String what = "Transaction " + id + " was dropped (" + drop.reason() + "). " + drop.detail();
-      return drop.reason().equals(DropReasons.SEQUENCE_USED.code())
-          ? OperatorError.no(what)
-          : new OperatorError(ExitCode.CANNOT_TELL, what + " " + drop.note());
     }
   }
 }

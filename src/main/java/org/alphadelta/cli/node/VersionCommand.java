@@ -1,12 +1,12 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
@@ -36,17 +36,22 @@ public final class VersionCommand extends AdnCommand {
     this.build = build;
   }
 
+  /** Returns the line that {@code adn version} and {@code --version} print. */
+  public static String title(BuildInfo build) {
+    return "adn " + build.version() + " (" + build.kind() + " build)";
+  }
+
   @Override
   public int run() {
-    record Brief(String version, String build) {}
-    Brief brief = new Brief(build.version(), build.kind().label());
-    String title = "adn " + build.version() + " (" + build.kind() + " build)";
-    if (!verbose) {
-      print(title, brief);
+
+    String title = title(build);
+    if (!verbose && format() == OutputFormat.TEXT) {
+      printLine(title);
       return ExitCode.DONE;
     }
     record Full(
-        @JsonUnwrapped Brief brief,
+        String version,
+        String build,
         List<String> networks,
         String java,
         Map<String, String> modules) {}
@@ -58,7 +63,10 @@ public final class VersionCommand extends AdnCommand {
     build.modules().forEach(m -> modules.put(m.name(), m.present() ? "present" : "absent"));
     modules.forEach(
         (name, state) -> lines.add(String.format(Locale.ROOT, "%-24s %s", name, state)));
-    print(lines, new Full(brief, List.of(networks.split(", ")), java, modules));
+    print(
+        lines,
+        new Full(
+            build.version(), build.kind().label(), List.of(networks.split(", ")), java, modules));
     return ExitCode.DONE;
   }
 }

@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
@@ -22,7 +24,6 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -81,7 +82,7 @@ final class WatermarkRaise extends ContextCommand {
       paramLabel = "HASH",
       description =
           "With --unchecked, the chain's genesis hash (default: the chain this home runs).")
-  private Optional<Hash> genesis = Optional.empty();
+  private Optional<HashPrefix> genesis = Optional.empty();
 
   @Option(
       names = "--height",
@@ -119,8 +120,7 @@ final class WatermarkRaise extends ContextCommand {
               + "proposal, prevote or precommit (default: precommit).")
   private Optional<String> step = Optional.empty();
 
-  @Option(names = "--yes", description = "Do not ask for confirmation.")
-  private boolean yes;
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   /** A signing state as it is on disk, or a new one, and the watermark that it is to get. */
   private record Change(SignRecord before, Position watermark, boolean safe) {
@@ -267,7 +267,9 @@ final class WatermarkRaise extends ContextCommand {
                   SigningReport.position(change.watermark()),
                   risk));
     }
-    shell().confirm("This cannot be undone.", yes || changes.isEmpty());
+    if (!changes.isEmpty()) {
+      confirmation.require(shell(), "This cannot be undone.");
+    }
   }
 
   private static SignRecord store(HomeLayout layout, Change change) throws IOException {
@@ -309,12 +311,12 @@ final class WatermarkRaise extends ContextCommand {
   }
 
   private SignRecord record(HomeLayout layout, ChainKind chain) {
-    Optional<Hash> wanted =
+    Optional<HashPrefix> wanted =
         genesis.or(
             () ->
                 new ChainPointer(new FileDisk(), layout)
                     .read()
-                    .map((GenesisPairId pair) -> pair.hash(chain)));
+                    .map((GenesisPairId pair) -> new HashPrefix(pair.hash(chain).hex())));
     List<SignRecord> found =
         new SigningFolder(layout)
             .entries().stream()
@@ -322,15 +324,14 @@ final class WatermarkRaise extends ContextCommand {
                 .filter(record -> record.chain().kind() == chain)
                 .filter(
                     record ->
-                        wanted.filter(hash -> !hash.equals(record.chain().genesis())).isEmpty())
+                        wanted.filter(hash -> !hash.matches(record.chain().genesis())).isEmpty())
                 .toList();
     if (found.isEmpty()) {
       throw OperatorError.no(
           lenientFormat(
               "%s has no signing state for %s. 'adn signer status' lists those that exist. If"
                   + " it was lost, give --node instead of --unchecked.",
-              layout.signing(),
-              wanted.map(hash -> chain + " " + hash.brief()).orElse(chain.label())));
+              layout.signing(), wanted.map(hash -> chain + " " + hash).orElse(chain.label())));
     }
     if (found.size() > 1) {
       throw OperatorError.no(
@@ -339,7 +340,7 @@ final class WatermarkRaise extends ContextCommand {
                   + " status -o json' lists the hashes.",
               layout.signing(),
               found.size(),
-              wanted.map(hash -> chain + " " + hash.brief()).orElse(chain.label())));
+              wanted.map(hash -> chain + " " + hash).orElse(chain.label())));
     }
     return found.get(0);
   }

@@ -7,21 +7,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.api.json.RequestApi.VoteRequestJson;
-import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.SigningNodeOption;
 import org.alphadelta.cli.genesis.AccountsFile;
 import org.alphadelta.cli.genesis.GenesisAccounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
+import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Ballot;
@@ -45,13 +54,21 @@ final class ProposalAdminCommands {
     return List.of(new Submit(context), new Vote(context), new Withdraw(context));
   }
 
+  /** A transaction about a proposal. {@code height} is that of its block, if that is known. */
+  record Report(Optional<Hash> proposalId, Hash transaction, Optional<Long> height) {
+    String line() {
+      return "transaction " + transaction + height.map(block -> " in block " + block).orElse("");
+    }
+  }
+
   /** Base class of the commands that ask the local node to sign a transaction. */
   @Command
-  abstract static class AdminRequest extends AdnCommand {
+  abstract static class AdminRequest extends ContextCommand {
     @Mixin private final SigningNodeOption signer = new SigningNodeOption();
+    @Mixin private final InclusionOption inclusion = new InclusionOption();
 
     AdminRequest(CliContext context) {
-      super(context.shell());
+      super(context);
     }
 
     final NodeHttpClient admin() throws IOException {
@@ -62,9 +79,28 @@ final class ProposalAdminCommands {
       return signer.state();
     }
 
-    /** Prints the id of the transaction that the node has accepted. */
-    final int printResult(Hash transaction) {
-      print("transaction " + transaction.hex(), Map.of("transaction", transaction));
+    final Hash proposal(HashPrefix typed) throws IOException, ConfigException {
+      Optional<Hash> whole = typed.whole();
+      return whole.isPresent()
+          ? whole.get()
+          : new ProposalLookup(signer.publicPort(context)).id(typed);
+    }
+
+    /** Returns the node's view of a transaction that it has accepted. */
+    final TransactionStatusJson status(Hash transaction)
+        throws IOException, ConfigException, InterruptedException {
+      return inclusion.await(signer.publicPort(context), ChainKind.ALPHA, transaction);
+    }
+
+    /** Prints the id of a transaction that the node has accepted. */
+    final int printResult(Hash proposal, Hash transaction)
+        throws IOException, ConfigException, InterruptedException {
+      Report report =
+          new Report(
+              Optional.of(proposal),
+              transaction,
+              inclusion.isWanted() ? status(transaction).height() : Optional.empty());
+      print(report.line(), report);
       return ExitCode.DONE;
     }
   }
@@ -94,7 +130,7 @@ final class ProposalAdminCommands {
     }
 
     @Override
-    protected int run() throws IOException {
+    protected int run() throws IOException, ConfigException, InterruptedException {
       ProposalTerms terms = InputFile.read(file, ProposalTerms.CODEC);
       Path directory =
           params.orElseGet(
@@ -109,8 +145,26 @@ final class ProposalAdminCommands {
         admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
         shell().say("uploaded parameter file " + entry.getKey());
       }
-      return printResult(
-          admin.submit("/v1/admin/proposals", new ProposalRequestJson(terms.canonical())));
+      Hash transaction =
+          admin.submit("/v1/admin/proposals", new ProposalRequestJson(terms.canonical()));
+      shell().say("submitted the proposal as transaction " + transaction);
+      TransactionStatusJson status = status(transaction);
+      Optional<Hash> id = status.transaction().map(sent -> id(terms, sent));
+      Report report = new Report(id, transaction, status.height());
+      print(
+          List.of(
+              "proposal    " + id.map(Hash::hex).orElse("see 'adn proposal list'"), report.line()),
+          report);
+      return ExitCode.DONE;
+    }
+
+    /** The id covers the transaction's sequence number, which the node has chosen. */
+    private static Hash id(ProposalTerms terms, TransactionJson sent) {
+      ChainIdJson chain = sent.chain();
+      return terms.id(
+          new ChainId(chain.network(), chain.generation(), chain.chain(), chain.genesisHash()),
+          sent.sender().key(),
+          sent.sequence());
     }
 
     /**
@@ -145,63 +199,58 @@ final class ProposalAdminCommands {
             + CastBallot.MAX_CHANGES
             + " times, and to Yes until voting ends."
       },
-      footer =
-          "  adn proposal vote "
-              + "5f0c000000000000000000000000000000000000000000000000000000000000 yes --home "
-              + "node1 --yes")
+      footer = "  adn proposal vote 5f0c93ab yes --home " + "node1 --yes")
   static final class Vote extends AdminRequest {
-    @Parameters(index = "0", paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
-    private Hash id = Hash.of(new byte[Hash.LENGTH]);
+    @Parameters(index = "0", paramLabel = "ID", description = "Proposal id, or its first digits.")
+    private HashPrefix id = HashPrefix.UNSET;
 
     @Parameters(index = "1", paramLabel = "yes|no|abstain", description = "Your vote.")
     private Ballot ballot = Ballot.ABSTAIN;
 
-    @Option(
-        names = {"-y", "--yes"},
-        description = "Do not ask for confirmation of a Yes vote.")
-    private boolean confirmed;
+    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
     Vote(CliContext context) {
       super(context);
     }
 
     @Override
-    protected int run() throws IOException {
+    protected int run() throws IOException, ConfigException, InterruptedException {
       NodeHttpClient admin = admin();
-      shell()
-          .confirm(
-              "A Yes vote cannot be changed. If the proposal is approved, this validator "
-                  + "leaves its current chain at the activation height.",
-              confirmed || ballot != Ballot.YES);
-      return printResult(admin.submit("/v1/admin/votes", new VoteRequestJson(id, ballot)));
+      Hash proposal = proposal(id);
+      if (ballot == Ballot.YES) {
+        confirmation.require(
+            shell(),
+            "A Yes vote cannot be changed. If proposal "
+                + proposal
+                + " is approved, this validator leaves its current chain at the activation height.");
+      }
+      return printResult(
+          proposal, admin.submit("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
     }
   }
 
   @Command(
       name = "withdraw",
       description = "Withdraw this validator's own upgrade proposal before voting ends.",
-      footer =
-          "  adn proposal withdraw "
-              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1 "
-              + "--yes")
+      footer = "  adn proposal withdraw 5f0c93ab --home node1 " + "--yes")
   static final class Withdraw extends AdminRequest {
-    @Parameters(paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
-    private Hash id = Hash.of(new byte[Hash.LENGTH]);
+    @Parameters(paramLabel = "ID", description = "Proposal id, or its first digits.")
+    private HashPrefix id = HashPrefix.UNSET;
 
-    @Option(
-        names = {"-y", "--yes"},
-        description = "Do not ask for confirmation.")
-    private boolean confirmed;
+    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
     Withdraw(CliContext context) {
       super(context);
     }
 
     @Override
-    protected int run() throws IOException {
+    protected int run() throws IOException, ConfigException, InterruptedException {
       NodeHttpClient admin = admin();
-      shell().confirm("A withdrawn proposal cannot be reopened.", confirmed);
-      return printResult(admin.submit("/v1/admin/proposals/" + id.hex() + "/withdraw", Map.of()));
+      Hash proposal = proposal(id);
+      confirmation.require(
+          shell(), "Proposal " + proposal + " cannot be reopened once it is withdrawn.");
+      return printResult(
+          proposal, admin.submit("/v1/admin/proposals/" + proposal + "/withdraw", Map.of()));
     }
   }
 }

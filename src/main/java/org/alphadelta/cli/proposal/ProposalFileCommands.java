@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
@@ -54,6 +55,15 @@ final class ProposalFileCommands {
     List<Member> members =
         Json.list(terms.successor().members(), m -> new Member(m.address(), m.role()));
     return json.set("successor", Json.tree(members));
+  }
+
+  private static List<String> text(TermsJson terms, SourceChain.Source source) {
+    long interval = source.pair().alpha().parameters().chain().blockIntervalMillis();
+    return ProposalText.fields(
+        terms,
+        terms.successor(),
+        source.height().orElse(Long.MAX_VALUE),
+        OptionalLong.of(interval));
   }
 
   /**
@@ -161,7 +171,7 @@ final class ProposalFileCommands {
       }
       HomeFiles.write(file, terms.canonical().toArray(), false);
       HomeFiles.write(copy, json.toPrettyString() + "\n", false);
-      print(ProposalText.fields(shown, shown.successor()), json);
+      print(text(shown, from), json);
       return ExitCode.DONE;
     }
 
@@ -228,7 +238,7 @@ final class ProposalFileCommands {
       }
       TermsJson shown = TermsJson.of(terms);
       ObjectNode json = json(shown);
-      print(ProposalText.fields(shown, shown.successor()), json);
+      print(text(shown, from), json);
       return ExitCode.DONE;
     }
   }

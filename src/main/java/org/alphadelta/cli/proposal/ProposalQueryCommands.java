@@ -3,6 +3,10 @@ package org.alphadelta.cli.proposal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
@@ -10,7 +14,9 @@ import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.JsonShape;
+import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.WatchOption;
 import org.alphadelta.config.ConfigException;
@@ -33,20 +39,22 @@ final class ProposalQueryCommands {
 
     @Mixin private final NodeOption nodeOption = new NodeOption();
 
-    @Parameters(paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
-    private Hash id = Hash.of(new byte[Hash.LENGTH]);
+    @Parameters(paramLabel = "ID", description = "Proposal id, or its first digits.")
+    private HashPrefix id = HashPrefix.UNSET;
 
     AboutOne(CliContext context) {
       super(context);
     }
 
-    final NodeHttpClient node() throws IOException, ConfigException {
-      return nodeOption.publicPort(context);
+    @Override
+    protected final int run() throws IOException, ConfigException, InterruptedException {
+      ProposalLookup proposals = new ProposalLookup(nodeOption.publicPort(context));
+      show(proposals, proposals.id(id));
+      return ExitCode.DONE;
     }
 
-    final String path() {
-      return "/v1/proposals/" + id.hex();
-    }
+    abstract void show(ProposalLookup proposals, Hash proposal)
+        throws IOException, InterruptedException;
   }
 
   @Command(
@@ -87,19 +95,24 @@ final class ProposalQueryCommands {
   @Command(
       name = "show",
       description = "Show one upgrade proposal.",
-      footer =
-          "  adn proposal show "
-              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
+      footer = "  adn proposal show 5f0c93ab --home node1")
   static final class Show extends AboutOne {
     Show(CliContext context) {
       super(context);
     }
 
     @Override
-    protected int run() throws IOException, ConfigException {
-      ProposalJson json = node().get(path(), ProposalJson.class);
-      print(ProposalText.fields(json, json.terms().successor()), json);
-      return ExitCode.DONE;
+    void show(ProposalLookup proposals, Hash proposal) {
+      ProposalJson json = proposals.get(proposal, "", ProposalJson.class);
+      print(
+          json.status() == ProposalStatus.OPEN && format() == OutputFormat.TEXT
+              ? ProposalText.fields(
+                  json,
+                  json.terms().successor(),
+                  proposals.get(proposal, "/tally", TallyJson.class).height(),
+                  proposals.blockInterval())
+              : ProposalText.fields(json, json.terms().successor()),
+          json);
     }
   }
 
@@ -108,19 +121,16 @@ final class ProposalQueryCommands {
       description =
           "Show each validator's vote on a proposal, and whether the validator has "
               + "reported that it is ready for the upgrade.",
-      footer =
-          "  adn proposal votes "
-              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
+      footer = "  adn proposal votes 5f0c93ab --home node1")
   static final class Votes extends AboutOne {
     Votes(CliContext context) {
       super(context);
     }
 
     @Override
-    protected int run() throws IOException, ConfigException {
-      VotesJson json = node().get(path() + "/votes", VotesJson.class);
-      print(ProposalText.votes(json), json);
-      return ExitCode.DONE;
+    void show(ProposalLookup proposals, Hash proposal) {
+      VotesJson json = proposals.get(proposal, "/votes", VotesJson.class);
+      print(ProposalText.votes(json, names()), json);
     }
   }
 
@@ -129,19 +139,16 @@ final class ProposalQueryCommands {
       description =
           "Show the vote count, the approval rules, and how many faulty validators each "
               + "chain would tolerate after the upgrade.",
-      footer =
-          "  adn proposal tally "
-              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
+      footer = "  adn proposal tally 5f0c93ab --home node1")
   static final class TallyNow extends AboutOne {
     TallyNow(CliContext context) {
       super(context);
     }
 
     @Override
-    protected int run() throws IOException, ConfigException {
-      TallyJson json = node().get(path() + "/tally", TallyJson.class);
-      print(ProposalText.tally(json), json);
-      return ExitCode.DONE;
+    void show(ProposalLookup proposals, Hash proposal) {
+      TallyJson json = proposals.get(proposal, "/tally", TallyJson.class);
+      print(ProposalText.tally(json, proposals.blockInterval()), json);
     }
   }
 
@@ -150,9 +157,7 @@ final class ProposalQueryCommands {
       description =
           "Print an upgrade proposal's vote count whenever it changes, until the proposal "
               + "is decided.",
-      footer =
-          "  adn proposal watch "
-              + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1")
+      footer = "  adn proposal watch 5f0c93ab --home node1")
   static final class Watch extends AboutOne {
     @Mixin private final WatchOption watch = new WatchOption();
 
@@ -161,14 +166,32 @@ final class ProposalQueryCommands {
     }
 
     @Override
-    protected int run() throws IOException, ConfigException, InterruptedException {
-      NodeHttpClient node = node();
+    void show(ProposalLookup proposals, Hash proposal) throws IOException, InterruptedException {
+      OptionalLong interval = proposals.blockInterval();
+      AtomicBoolean isStored = new AtomicBoolean();
       watch.until(
-          json -> json.status() != ProposalStatus.OPEN,
-          () -> node.get(path() + "/tally", TallyJson.class),
-          ProposalText::tally,
-          this::print);
-      return ExitCode.DONE;
+          tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),
+          () -> proposals.find(proposal, "/tally", TallyJson.class),
+          tally -> tally.map(json -> ProposalText.tally(json, interval)).orElse(List.of()),
+          (lines, tally) -> {
+            tally.ifPresent(json -> print(lines, json));
+            isStored.set(tally.isPresent());
+          });
+      if (!isStored.get()) {
+        UpgradeCertificateJson done =
+            proposals.upgrade(proposal).orElseThrow(() -> proposals.missing(proposal));
+        print(
+            ProposalText.activated(done),
+            JsonShape.of(
+                TallyJson.class,
+                Map.of(
+                    "proposal_id",
+                    proposal,
+                    "status",
+                    ProposalStatus.APPROVED,
+                    "activation_height",
+                    done.activationHeight())));
+      }
     }
   }
 }

@@ -1,9 +1,13 @@
 package org.alphadelta.cli.proposal;
 
+import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.api.json.GovernanceApi.ElectorateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
@@ -15,12 +19,18 @@ import org.alphadelta.api.json.GovernanceApi.VoteJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.Digits;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.ProposalStatus;
 
 /** Formats proposals, votes and tallies as text. */
 final class ProposalText {
+  private static final Pattern DEADLINE =
+      Pattern.compile("^((?:voting_ends|activation)_height +)([0-9]+)$");
+
   private ProposalText() {}
 
   static String line(ProposalJson p) {
@@ -48,26 +58,62 @@ final class ProposalText {
     return lines;
   }
 
-  static List<String> votes(VotesJson json) {
-    return json.votes().isEmpty()
-        ? List.of("no votes at height " + json.height())
-        : Json.list(json.votes(), ProposalText::vote);
+  /**
+   * Like {@link #fields(Record, CommitteeJson)}, and says how far the heights are from {@code now}.
+   */
+  static List<String> fields(
+      Record json, CommitteeJson successor, long now, OptionalLong interval) {
+    return Json.list(
+        fields(json, successor),
+        line ->
+            DEADLINE
+                .matcher(line)
+                .replaceFirst(
+                    found ->
+                        found.group(1)
+                            + Quantities.height(Digits.toLong(found.group(2)), now, interval)));
   }
 
-  private static String vote(VoteJson vote) {
+  static String activated(UpgradeCertificateJson upgrade) {
+    return format(
+        "approved, and activated at height %s of %s g%s",
+        upgrade.activationHeight(), upgrade.source().network(), upgrade.source().generation());
+  }
+
+  static List<String> votes(VotesJson json, ValidatorNames names) {
+    int width =
+        json.votes().stream()
+            .mapToInt(vote -> names.of(vote.cast().voter()).length())
+            .max()
+            .orElse(0);
+    return json.votes().isEmpty()
+        ? List.of("no votes at height " + json.height())
+        : Json.list(
+            json.votes(),
+            vote -> vote(vote, Strings.padEnd(names.of(vote.cast().voter()), width, ' ')));
+  }
+
+  private static String vote(VoteJson vote, String voter) {
     BallotJson cast = vote.cast();
     String role = vote.role().map(Role::label).orElse("-");
     String ready = vote.readiness().map(r -> ", ready at height " + r.height()).orElse("");
-    return format(
-        "%s  %-8s %-8s at height %s%s", cast.voter(), role, cast.ballot(), cast.height(), ready);
+    return format("%s  %-8s %-8s at height %s%s", voter, role, cast.ballot(), cast.height(), ready);
   }
 
-  static List<String> tally(TallyJson t) {
+  static List<String> tally(TallyJson t, OptionalLong interval) {
+    long now =
+        t.status() == ProposalStatus.OPEN || t.status() == ProposalStatus.APPROVED
+            ? t.height()
+            : Long.MAX_VALUE;
     List<String> lines = new ArrayList<>();
     lines.add(
         format(
             "%s at height %s: voting ends %s, freeze %s, activation %s",
-            t.status(), t.height(), t.votingEndsHeight(), t.freezeHeight(), t.activationHeight()));
+            t.status(),
+            t.height(),
+            Quantities.height(t.votingEndsHeight(), now, interval),
+            t.freezeHeight(),
+            Quantities.height(t.activationHeight(), now, interval)));
     lines.add(electorate("governors", t.governors()));
     lines.add(electorate("public", t.publics()));
     lines.add(format("needed %s, missing %s, %s", t.needed(), t.missing(), outlook(t)));

@@ -11,6 +11,7 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.MinHeightOption;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -53,16 +54,14 @@ import picocli.CommandLine.Parameters;
             + "parameter files (alpha.params and delta.params). Exits with 3 if the rebuilt "
             + "blocks differ from the proposed blocks, or 4 if a parameter file is missing.",
     footer = {
-      "  adn proposal verify "
-          + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1",
-      "  adn proposal verify "
-          + "5f0c000000000000000000000000000000000000000000000000000000000000 --node "
+      "  adn proposal verify 5f0c93ab --home node1",
+      "  adn proposal verify 5f0c93ab --node "
           + "http://127.0.0.1:4180 --pins pins.json --params next"
     })
 final class ProposalVerify extends ContextCommand {
 
-  @Parameters(paramLabel = "ID", description = "Proposal id, 64 hexadecimal digits.")
-  private Hash id = Hash.of(new byte[Hash.LENGTH]);
+  @Parameters(paramLabel = "ID", description = "Proposal id, or its first digits.")
+  private HashPrefix typed = HashPrefix.UNSET;
 
   @Mixin private final NodeOption node = new NodeOption();
 
@@ -104,9 +103,13 @@ final class ProposalVerify extends ContextCommand {
                     OperatorError.usage(
                         "With --node, also give --params with the directory of the parameter files."));
     GenesisPair source = source(client);
+    Hash id = new ProposalLookup(client).id(typed);
+    if (typed.whole().isEmpty()) {
+      shell().say("note: the node completed the id to " + id + ".");
+    }
     ProvenEntry proven = ProvenEntry.fetch(client, source, Mappings.proposal(ChainKind.ALPHA, id));
     minHeight.require(proven.height(), client);
-    Proposal proposal = proposal(proven, client);
+    Proposal proposal = proposal(id, proven, client);
     ProposalTerms terms = proposal.terms();
     GenesisParameters alpha = ParameterFiles.parameters(directory, terms.alphaParams());
     GenesisParameters delta = ParameterFiles.parameters(directory, terms.deltaParams());
@@ -120,7 +123,7 @@ final class ProposalVerify extends ContextCommand {
     requireHash("alpha", rebuilt.alpha().hash(), terms.alphaExpectedHash());
     requireHash("delta", rebuilt.delta().hash(), terms.deltaExpectedHash());
     Failures.requireValid("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
-    printResult(proposal, proven);
+    printResult(id, proposal, proven);
     return ExitCode.DONE;
   }
 
@@ -143,7 +146,7 @@ final class ProposalVerify extends ContextCommand {
       throw OperatorError.no(
           lenientFormat(
               "proposal %s: its parameter files do not form a genesis pair (%s).",
-              id.brief(), e.getMessage()));
+              typed, e.getMessage()));
     }
   }
 
@@ -152,11 +155,11 @@ final class ProposalVerify extends ContextCommand {
       throw OperatorError.no(
           lenientFormat(
               "proposal %s: the rebuilt %s genesis has hash %s, but the proposal expects %s.",
-              id.brief(), chain, rebuilt, expected.hex()));
+              typed, chain, rebuilt, expected.hex()));
     }
   }
 
-  private void printResult(Proposal proposal, ProvenEntry proven) {
+  private void printResult(Hash id, Proposal proposal, ProvenEntry proven) {
     record Report(
         Hash proposalId,
         boolean verified,
@@ -190,7 +193,7 @@ final class ProposalVerify extends ContextCommand {
   }
 
   /** Decodes the proven proposal, and verifies that its content hashes to the requested id. */
-  private Proposal proposal(ProvenEntry proven, NodeHttpClient client) {
+  private Proposal proposal(Hash id, ProvenEntry proven, NodeHttpClient client) {
     Bytes value =
         proven
             .proof()

@@ -1,9 +1,9 @@
 package org.alphadelta.cli.root;
 
+import com.google.common.primitives.Primitives;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HelpSections;
 import org.alphadelta.cli.HomeDefault;
 import org.alphadelta.cli.Shell;
@@ -30,7 +31,6 @@ import org.alphadelta.cli.node.TxCommand;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.proposal.ProposalCommand;
 import org.alphadelta.config.BuildInfo;
-import org.alphadelta.core.Bech32m;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
@@ -39,6 +39,11 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -56,7 +61,11 @@ public final class Commands {
   public static CommandLine root(CliContext context, List<Object> extra) {
     return of(
         context,
-        Stream.concat(byName(context).values().stream().map(Supplier::get), extra.stream())
+        Stream.of(
+                byName(context).values().stream().map(Supplier::get),
+                extra.stream(),
+                Stream.<Object>of(new CompletionCommand(context.shell())))
+            .<Object>flatMap(some -> some)
             .toList());
   }
 
@@ -76,17 +85,42 @@ public final class Commands {
   public static int version(Shell shell, BuildInfo build, String... args) {
     VersionCommand command = new VersionCommand(shell, build);
     // Without options, skip the parser. Building it would double the command's run time.
-    return args.length == 1
-        ? command.run()
-        : configured(new CommandLine(new RootCommand()).addSubcommand(command), shell)
-            .execute(args);
+    return args.length == 1 ? command.run() : of(shell, build, List.of(command)).execute(args);
   }
 
   /** Returns a tree with only the given commands. */
   public static CommandLine of(CliContext context, List<Object> commands) {
+    return of(context.shell(), context.build(), commands);
+  }
+
+  /** Returns a tree with only the given commands, which need no {@link CliContext}. */
+  private static CommandLine of(Shell shell, BuildInfo build, List<Object> commands) {
     CommandLine root = new CommandLine(new RootCommand());
     commands.forEach(root::addSubcommand);
-    return configured(root, context.shell());
+    setVersion(root, VersionCommand.title(build));
+    return configured(root, shell);
+  }
+
+  /** Returns a command whose arguments lack its own name, because the launcher has removed it. */
+  public static CommandLine tool(Shell shell, BuildInfo build, Object command) {
+    CommandLine tool = new CommandLine(command);
+    tool.setCommandName("adn " + tool.getCommandName());
+    setVersion(tool, VersionCommand.title(build));
+    return configured(tool, shell);
+  }
+
+  /** Gives every command the option {@code --version}. Only the top-level help lists it. */
+  private static void setVersion(CommandLine command, String version) {
+    CommandSpec spec = command.getCommandSpec().version(version);
+    if (spec.findOption("--version") == null) {
+      spec.addOption(
+          OptionSpec.builder("--version")
+              .versionHelp(true)
+              .hidden(spec.parent() != null)
+              .description("Show the version and exit.")
+              .build());
+    }
+    command.getSubcommands().values().forEach(below -> setVersion(below, version));
   }
 
   private static Map<String, Supplier<Object>> byName(CliContext context) {
@@ -108,7 +142,10 @@ public final class Commands {
   }
 
   private static CommandLine configured(CommandLine root, Shell shell) {
-    strict(root)
+    converters(root);
+    root.setExpandAtFiles(false)
+        .setParameterExceptionHandler(new Failures())
+        .setExecutionStrategy(Commands::execute)
         .setDefaultValueProvider(new HomeDefault(shell.environment()))
         .setOut(shell.out())
         .setErr(shell.err())
@@ -121,13 +158,26 @@ public final class Commands {
     return root;
   }
 
-  /**
-   * Configures strict argument parsing. Numbers must use ASCII digits, {@code @file} arguments are
-   * not expanded, and a usage error is reported in one line.
-   */
-  public static CommandLine strict(CommandLine root) {
-    converters(root);
-    return root.setExpandAtFiles(false).setParameterExceptionHandler(new Failures());
+  /** Runs a parsed command. No number on the command line may be negative, except a seed. */
+  private static int execute(ParseResult parsed) {
+    for (ParseResult at = parsed; at != null; at = at.subcommand()) {
+      for (OptionSpec option : at.matchedOptions()) {
+        Class<?> type = Primitives.wrap(option.auxiliaryTypes()[0]);
+        if (Number.class.isAssignableFrom(type) && !option.longestName().endsWith("-seed")) {
+          requireNotNegative(at.commandSpec(), option);
+        }
+      }
+    }
+    return new RunLast().execute(parsed);
+  }
+
+  private static void requireNotNegative(CommandSpec command, OptionSpec option) {
+    for (String value : option.stringValues()) {
+      if (value.startsWith("-")) {
+        throw new ParameterException(
+            command.commandLine(), option.longestName() + " must not be negative, but is " + value);
+      }
+    }
   }
 
   private static void converters(CommandLine root) {
@@ -136,7 +186,10 @@ public final class Commands {
     root.registerConverter(
         ChainKind.class, text -> known(text, ChainKind::ofLabel, "alpha, delta"));
     root.registerConverter(Ballot.class, text -> known(text, Ballot::ofLabel, "yes, no, abstain"));
-    root.registerConverter(Hash.class, text -> read(text, Hash::ofHex, "64 hexadecimal digits"));
+    root.registerConverter(
+        Hash.class, text -> read(text, Hash::ofHex, "a whole hash of 64 hexadecimal digits"));
+    root.registerConverter(
+        HashPrefix.class, text -> read(text, HashPrefix::parse, "4 to 64 hexadecimal digits"));
     root.registerConverter(Address.class, Commands::address);
     for (Class<Integer> type : List.of(Integer.class, int.class)) {
       root.registerConverter(type, text -> read(text, Digits::toInt, "a whole number"));
@@ -144,9 +197,16 @@ public final class Commands {
     for (Class<Long> type : List.of(Long.class, long.class)) {
       root.registerConverter(type, text -> read(text, Digits::toLong, "a whole number"));
     }
-    root.registerConverter(
-        URI.class, text -> read(text, URI::create, "a URL such as http://127.0.0.1:4180"));
+    root.registerConverter(URI.class, Commands::url);
     root.registerConverter(Path.class, Commands::path);
+  }
+
+  /** Parses a URL. A password in it would be visible to every user of the machine. */
+  private static URI url(String text) {
+    if (text.matches("[^/]*//[^/]*@.*")) {
+      throw new TypeConversionException("a URL must not contain a user name or password");
+    }
+    return read(text, URI::create, "a URL such as http://127.0.0.1:4180");
   }
 
   /** Parses a path. Fails if the character set of the process's locale cannot encode it. */
@@ -162,19 +222,16 @@ public final class Commands {
   }
 
   /** Parses an account address. The prefix of the address determines its network. */
-  static Address address(String text) {
-    Optional<NetworkId> network =
-        Bech32m.decode(text)
-            .flatMap(
-                decoded ->
-                    Arrays.stream(NetworkId.values())
-                        .filter(n -> n.addressPrefix().equals(decoded.prefix()))
-                        .findFirst());
-    if (network.isEmpty()) {
-      throw new TypeConversionException(
-          "'" + text + "' is not a valid address on any network (" + NetworkId.labels() + ")");
-    }
-    return read(text, t -> Address.parse(network.get(), t), "an address");
+  private static Address address(String text) {
+    return Address.ofAnyNetwork(text)
+        .orElseThrow(
+            () ->
+                new TypeConversionException(
+                    "'"
+                        + text
+                        + "' is not a valid address on any network ("
+                        + NetworkId.labels()
+                        + ")"));
   }
 
   private static <T> T known(String text, Function<String, Optional<T>> reader, String expected) {

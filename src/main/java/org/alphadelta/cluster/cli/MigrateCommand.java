@@ -2,6 +2,7 @@ package org.alphadelta.cluster.cli;
 
 import java.io.IOException;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
@@ -41,6 +42,8 @@ final class MigrateCommand extends ContextCommand {
               + "becomes the validator's only machine. The other machines can no longer sign.")
   private boolean back;
 
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
   MigrateCommand(CliContext context) {
     super(context);
   }
@@ -53,6 +56,9 @@ final class MigrateCommand extends ContextCommand {
     PublicKey validator = HomeFiles.validatorKey(config).publicKey();
     Migration migration = new Migration(existing, database, validator);
     if (back) {
+      confirmation.require(
+          shell(),
+          "This machine will be the validator's only one. The other machines and this database can never sign for it again.");
       migration.back();
 
     } else {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Overview;
@@ -19,6 +20,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -60,6 +62,8 @@ final class RecoverCommand extends DatabaseCommand {
               + "report its last signatures. DANGEROUS: if a machine that has not reported "
               + "signed more recently than the others, the validator may double-sign.")
   private boolean complete;
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   RecoverCommand(CliContext context) {
     super(context);
@@ -135,6 +139,11 @@ final class RecoverCommand extends DatabaseCommand {
                     + ", and perhaps later, in "
                     + file));
     if (complete) {
+      if (!found.isComplete()) {
+        confirmation.require(
+            shell(),
+            "Signing will resume although reports are missing. If a machine that has not reported has signed more recently than the others, the validator may sign twice. 'adn cluster recover' shows what is known.");
+      }
       database.complete(found.seat());
       lines.add("Signing will resume using the records of these machines.");
       if (!unaccounted.isEmpty()) {

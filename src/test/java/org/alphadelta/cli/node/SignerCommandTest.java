@@ -150,7 +150,7 @@ class SignerCommandTest {
     state.change(record -> record.stoppedAfter(40));
     state.close();
 
-    raise("--chain alpha --genesis %s --height 30 --yes", ALPHA.genesis().hex()).exitsWith(0);
+    raise("--chain alpha --genesis %s --height 30 --yes", ALPHA.genesis().brief()).exitsWith(0);
     assertThat(cli.run("signer", "status", "--home", home).out())
         .contains("signs nothing above height 40")
         .contains("up to height 30, every round");

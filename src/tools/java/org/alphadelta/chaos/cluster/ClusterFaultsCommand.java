@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
 import org.alphadelta.harness.Postgres;
@@ -25,8 +27,8 @@ import picocli.CommandLine.Spec;
     description =
         "Inject faults into a validator that runs on three machines, and check that it "
             + "recovers without signing twice or losing a block.",
-    mixinStandardHelpOptions = true)
-public final class ClusterFaultsCommand implements Callable<Integer> {
+    footer = {"  adn chaos cluster --rounds 2 --faults kill,failover"})
+public final class ClusterFaultsCommand extends HelpOptions implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
@@ -69,19 +71,18 @@ public final class ClusterFaultsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (rounds < 1 || pauseSeconds < 1 || blockInterval < 1) {
-      say("--rounds, --pause-seconds and --block-interval-ms must each be at least 1.");
-      return 2;
+      throw OperatorError.usage(
+          "--rounds, --pause-seconds and --block-interval-ms must each be at least 1.");
     }
     if (Postgres.programs().isEmpty()) {
-      say("PostgreSQL is not in /usr/lib/postgresql. Install the Debian package postgresql.");
-      return 2;
+      throw OperatorError.usage(
+          "PostgreSQL is not in /usr/lib/postgresql. Install the Debian package postgresql.");
     }
     List<MachineFault> possible = possible();
     if (possible.isEmpty()) {
-      say(
+      throw OperatorError.usage(
           "None of these faults can be injected on this machine. Choose others with "
               + "--faults.");
-      return 2;
     }
     ClusterPlan plan =
         new ClusterPlan(

@@ -6,7 +6,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
@@ -28,8 +30,8 @@ import picocli.CommandLine.TypeConversionException;
         "Floods three of four local validators, as untrusted peers and as a Byzantine "
             + "committee member. Checks that the flooded validators stay up, stay within their "
             + "memory budget, serve clients and keep deciding blocks.",
-    mixinStandardHelpOptions = true)
-public final class FloodCommand implements Callable<Integer> {
+    footer = {"  adn chaos flood --kind each --seconds 2 --pace report"})
+public final class FloodCommand extends HelpOptions implements Callable<Integer> {
   /** The flood kinds selected with {@code --kind}. */
   record Choice(List<FloodKind> kinds) {}
 
@@ -127,14 +129,13 @@ public final class FloodCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (seconds < 1 || blockInterval < 1 || measurements < 1 || measurements > 2) {
-      log(
+      throw OperatorError.usage(
           "--seconds and --block-interval-ms must be at least 1, and --measurements "
               + "must be 1 or 2.");
-      return ExitCode.USAGE;
     }
     if (committee < FloodPlan.PROCESSES || committee > Committee.MAX_MEMBERS) {
-      log("--committee must be from " + FloodPlan.PROCESSES + " to " + Committee.MAX_MEMBERS + ".");
-      return ExitCode.USAGE;
+      throw OperatorError.usage(
+          "--committee must be from " + FloodPlan.PROCESSES + " to " + Committee.MAX_MEMBERS + ".");
     }
     FloodPlan plan =
         new FloodPlan(

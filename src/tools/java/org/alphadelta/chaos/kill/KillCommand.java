@@ -3,7 +3,9 @@ package org.alphadelta.chaos.kill;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
@@ -18,8 +20,8 @@ import picocli.CommandLine.Spec;
     description =
         "Kill validators of a real network under load, and check that none signs "
             + "twice or loses a block.",
-    mixinStandardHelpOptions = true)
-public final class KillCommand implements Callable<Integer> {
+    footer = {"  adn chaos kill --kills 4"})
+public final class KillCommand extends HelpOptions implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
@@ -52,8 +54,8 @@ public final class KillCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (kills < 1 || validators < KillPlan.FEWEST_VALIDATORS || blockInterval < 1) {
-      say("--kills and --block-interval-ms must be at least 1, and --validators at least 4.");
-      return 2;
+      throw OperatorError.usage(
+          "--kills and --block-interval-ms must be at least 1, and --validators at least 4.");
     }
     KillPlan plan =
         new KillPlan(

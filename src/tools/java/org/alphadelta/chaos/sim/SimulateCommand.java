@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,8 +24,11 @@ import picocli.CommandLine.Spec;
         "Simulates networks of real consensus engines with network faults, crashes "
             + "and Byzantine validators, and checks safety and liveness. A seed always "
             + "produces the same run.",
-    mixinStandardHelpOptions = true)
-public final class SimulateCommand implements Callable<Integer> {
+    footer = {
+      "  adn chaos simulate --seeds 2 --heights 10",
+      "  adn chaos simulate --seed 17 --heights 10 --log seed17.log"
+    })
+public final class SimulateCommand extends HelpOptions implements Callable<Integer> {
   /** A longer interval would be mistaken for a stalled chain. */
   private static final long MAX_BLOCK_INTERVAL_MILLIS = 10_000;
 
@@ -79,30 +84,28 @@ public final class SimulateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (seeds < 1 || heights < 1) {
-      return refuse("--seeds and --heights must be at least 1.");
+      throw OperatorError.usage("--seeds and --heights must be at least 1.");
     }
     if (minBlockInterval < 0 || minBlockInterval > MAX_BLOCK_INTERVAL_MILLIS) {
-      return refuse("--min-block-interval-ms must be from 0 to " + MAX_BLOCK_INTERVAL_MILLIS + ".");
+      throw OperatorError.usage(
+          "--min-block-interval-ms must be from 0 to " + MAX_BLOCK_INTERVAL_MILLIS + ".");
     }
     if (log.isPresent() && seed.isEmpty()) {
-      return refuse("--log needs --seed, because the events of several seeds would be mixed.");
+      throw OperatorError.usage(
+          "--log needs --seed, because the events of several seeds would be mixed.");
     }
     if (log.isEmpty()) {
       return run(EventLog.NONE);
     }
     try (EventLog events = EventLog.to(Files.newBufferedWriter(log.get()))) {
       int code = run(events);
-      return events.failed()
-          ? refuse("--log: some events could not be written to " + log.get())
-          : code;
+      if (events.failed()) {
+        throw OperatorError.usage("--log: some events could not be written to " + log.get());
+      }
+      return code;
     } catch (IOException e) {
-      return refuse("--log: cannot write " + log.get() + ": " + e.getMessage());
+      throw OperatorError.usage("--log: cannot write " + log.get() + ": " + e.getMessage());
     }
-  }
-
-  private int refuse(String why) {
-    spec.commandLine().getErr().println(why);
-    return ExitCode.USAGE;
   }
 
   private int run(EventLog events) {

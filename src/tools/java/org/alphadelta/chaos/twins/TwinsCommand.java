@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,8 +25,8 @@ import picocli.CommandLine.Spec;
         "Runs the Twins test: four validators, one of which runs twice with the same "
             + "key, under all 262,144 combinations of proposers and partitions in three "
             + "rounds.",
-    mixinStandardHelpOptions = true)
-public final class TwinsCommand implements Callable<Integer> {
+    footer = {"  adn chaos twins --schedule 97"})
+public final class TwinsCommand extends HelpOptions implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
@@ -39,6 +41,9 @@ public final class TwinsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     int first = schedule.orElse(0);
+    if (first >= TwinSchedule.ALL) {
+      throw OperatorError.usage("--schedule must be less than " + TwinSchedule.ALL + ".");
+    }
     int end = schedule.map(s -> s + 1).orElse(TwinSchedule.ALL);
     TwinsCampaign.Result result = new TwinsCampaign(first, end, 1, Engines.REAL).run();
     for (TwinsCampaign.Bad bad : result.bad()) {

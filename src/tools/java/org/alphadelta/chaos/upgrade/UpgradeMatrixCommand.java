@@ -3,7 +3,9 @@ package org.alphadelta.chaos.upgrade;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
 import picocli.CommandLine.Command;
@@ -18,8 +20,8 @@ import picocli.CommandLine.Spec;
     description =
         "Inject faults at every step of an upgrade, and check that the validator "
             + "recovers and completes it.",
-    mixinStandardHelpOptions = true)
-public final class UpgradeMatrixCommand implements Callable<Integer> {
+    footer = {"  adn chaos upgrade --cases 6"})
+public final class UpgradeMatrixCommand extends HelpOptions implements Callable<Integer> {
   private static final String ALL = "all";
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -48,8 +50,8 @@ public final class UpgradeMatrixCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (!cases.equals(ALL) && !cases.matches("[1-9][0-9]{0,8}")) {
-      say("--cases: found '" + cases + "', expected a positive number or 'all'");
-      return 2;
+      throw OperatorError.usage(
+          "--cases: found '" + cases + "', expected a positive number or 'all'");
     }
     int most = cases.equals(ALL) ? Integer.MAX_VALUE : Integer.parseInt(cases);
     long chosen = seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL);

@@ -14,6 +14,7 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.config.ConfigException;
@@ -52,8 +53,7 @@ import picocli.CommandLine.Parameters;
             + "check fails, or 31 if a check cannot run yet.",
     footer = {
       "  adn upgrade preflight --home node1",
-      "  adn upgrade preflight "
-          + "5f0c000000000000000000000000000000000000000000000000000000000000 --home node1"
+      "  adn upgrade preflight 5f0c93ab --home node1"
     })
 final class PreflightCommand extends ContextCommand {
 
@@ -61,9 +61,9 @@ final class PreflightCommand extends ContextCommand {
       arity = "0..1",
       paramLabel = "ID",
       description =
-          "Proposal id, 64 hexadecimal digits (default: the newest open proposal in this "
+          "Proposal id, or its first digits (default: the newest open proposal in this "
               + "node's journal).")
-  private Optional<Hash> id = Optional.empty();
+  private Optional<HashPrefix> id = Optional.empty();
 
   @Mixin private final HomeOption home = new HomeOption();
 
@@ -107,7 +107,7 @@ final class PreflightCommand extends ContextCommand {
       checks.addAll(genesis(preflight, environment, proposal.get()));
       running.ifPresent(node -> checks.add(node.split(proposal.get().id())));
     }
-    return printResult(proposal.map(Proposal::id).or(() -> id), checks);
+    return printResult(proposal.map(Proposal::id).or(() -> id.flatMap(HashPrefix::whole)), checks);
   }
 
   private List<Check> genesis(Preflight preflight, NodeEnvironment environment, Proposal proposal)
@@ -157,8 +157,9 @@ final class PreflightCommand extends ContextCommand {
         }
       }
     }
+    Optional<Hash> wanted = id.flatMap(typed -> typed.among(Json.list(found, Proposal::id)));
     return found.stream()
-        .filter(proposal -> id.orElse(proposal.id()).equals(proposal.id()))
+        .filter(proposal -> id.isEmpty() || wanted.equals(Optional.of(proposal.id())))
         .min(Comparator.comparing(proposal -> ended.contains(proposal.id())));
   }
 

@@ -1,0 +1,25 @@
+package org.alphadelta.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.alphadelta.api.json.Json;
+
+/**
+ * Lets a command print the same JSON keys in every state, so that scripts need no special cases.
+ */
+public final class JsonShape {
+  private JsonShape() {}
+
+  /**
+   * Returns an object with all keys of the record {@code shape}. The values come from {@code
+   * parts}, which may add keys; a later part wins. The other values are null.
+   */
+  public static ObjectNode of(Class<? extends Record> shape, Object... parts) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    Json.keys(shape).forEach(json::putNull);
+    for (Object part : parts) {
+      json.setAll((ObjectNode) Json.tree(part));
+    }
+    return json;
+  }
+}

@@ -1,0 +1,52 @@
+package org.alphadelta.cli;
+
+import java.util.Locale;
+import java.util.OptionalLong;
+
+/** Formats numbers with their units, for text output. JSON has the plain numbers. */
+public final class Quantities {
+  private static final double MINUTE = 60;
+  private static final double HOUR = 60 * MINUTE;
+  private static final double DAY = 24 * HOUR;
+
+  private Quantities() {}
+
+  /** Returns, for example, {@code 1,000 credits}. A credit has no smaller unit. */
+  public static String credits(long amount) {
+    return counted(amount, "credit");
+  }
+
+  /** Returns, for example, {@code 43,200 blocks, about 24 h}. Traffic can shorten the time. */
+  public static String blocks(long count, long intervalMillis) {
+    return counted(count, "block") + ", about " + time(count / 1000.0 * intervalMillis);
+  }
+
+  /** Returns a height and, if it is above {@code now}, how far ahead it is. */
+  public static String height(long height, long now, OptionalLong intervalMillis) {
+    if (height <= now) {
+      return Long.toString(height);
+    }
+    long ahead = height - now;
+    String distance =
+        intervalMillis.isPresent()
+            ? blocks(ahead, intervalMillis.getAsLong())
+            : counted(ahead, "block");
+    return height + " (in " + distance + ")";
+  }
+
+  private static String counted(long count, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+  }
+
+  private static String time(double seconds) {
+    if (seconds < 2 * MINUTE) {
+      return Math.round(seconds) + " s";
+    }
+    if (seconds < 2 * HOUR) {
+      return Math.round(seconds / MINUTE) + " min";
+    }
+    return seconds < 4 * DAY
+        ? Math.round(seconds / HOUR) + " h"
+        : Math.round(seconds / DAY) + " days";
+  }
+}

@@ -1,0 +1,78 @@
+package org.alphadelta.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.config.NearestKey;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Words a mistake on the command line as one line, with the nearest command or option. */
+final class UsageErrors {
+  /** The commands of the tools jar, which a node's jar does not know. */
+  private static final List<String> TOOLS = List.of("testnet", "chaos", "bench");
+
+  private UsageErrors() {}
+
+  static String line(ParameterException mistake) {
+    CommandSpec command = mistake.getCommandLine().getCommandSpec();
+    List<String> unmatched = mistake.getCommandLine().getUnmatchedArguments();
+    String first = unmatched.isEmpty() ? "" : unmatched.getFirst();
+    String what;
+    if (first.matches("--?[A-Za-z].*")) {
+      what = unknownOption(command, first.replaceFirst("=.*", "")); // the value may be a secret
+    } else if (!unmatched.isEmpty() && !command.subcommands().isEmpty()) {
+      what = unknownCommand(command, first);
+    } else if (mistake.getMessage() instanceof String message
+        && message.startsWith("Missing required subcommand")) {
+      what = message + ": give one of " + String.join(", ", command.subcommands().keySet());
+    } else {
+      what =
+          String.valueOf(mistake.getMessage())
+              .lines()
+              .findFirst()
+              .orElse("usage")
+              .replaceFirst("[.]$", "");
+    }
+    return what + " (see " + command.qualifiedName() + " --help)";
+  }
+
+  private static String unknownOption(CommandSpec command, String typed) {
+    List<String> known = command.options().stream().map(OptionSpec::longestName).toList();
+    return "Unknown option '"
+        + typed
+        + "'"
+        + nearest(typed, known).map(name -> ". The nearest option is " + name).orElse("");
+  }
+
+  private static String unknownCommand(CommandSpec group, String typed) {
+    List<String> known = new ArrayList<>(group.subcommands().keySet());
+    if (group.name().equals("adn")) {
+      if (TOOLS.contains(typed)) {
+        return "The command '" + typed + "' needs adn-tools.jar, which is not in use here";
+      }
+      known.addAll(TOOLS);
+    }
+    // A verb without its noun, such as 'adn vote'.
+    Optional<String> below =
+        group.subcommands().values().stream()
+            .flatMap(noun -> Stream.ofNullable(noun.getSubcommands().get(typed)))
+            .map(verb -> verb.getCommandSpec().qualifiedName())
+            .findFirst();
+    return "Unknown command '"
+        + typed
+        + "'"
+        + below
+            .or(() -> nearest(typed, known).map(name -> group.qualifiedName() + " " + name))
+            .map(name -> ". The nearest command is '" + name + "'")
+            .orElse("");
+  }
+
+  /** Prefers a name that begins with what was typed. */
+  private static Optional<String> nearest(String typed, List<String> known) {
+    List<String> longer = known.stream().filter(name -> name.startsWith(typed)).toList();
+    return NearestKey.of(typed, longer.isEmpty() ? known : longer);
+  }
+}

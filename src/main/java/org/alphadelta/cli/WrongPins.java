@@ -1,0 +1,77 @@
+package org.alphadelta.cli;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.collect.Sets;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+
+/** Explains how a pin file differs from the genesis that it was expected to match. */
+public final class WrongPins {
+  /** Keeps the line readable if whole committees differ. */
+  private static final int MAX_LISTED = 3;
+
+  private static final String ADVICE =
+      " Either the pin file or the other side is wrong. Get the network's pin file from a source that you trust, and compare.";
+
+  private WrongPins() {}
+
+  /**
+   * Fails with exit code 3 unless the genesis is valid and has the pinned network, generation and
+   * governors.
+   */
+  public static void requireMatch(Object subject, GenesisPair pair, Pins pins, Path file) {
+    Failures.requireValid(subject, GenesisGenerator.check(pair));
+    Optional<String> why = explain(pair.id().chain(ChainKind.ALPHA), pair.committee(), pins, file);
+    if (why.isPresent()) {
+      throw OperatorError.no(subject + ": " + why.get());
+    }
+  }
+
+  /**
+   * Returns a code, the difference and the next step, or empty if the pins are those of the chain.
+   */
+  public static Optional<String> explain(ChainId chain, Committee committee, Pins pins, Path file) {
+    if (chain.network() != pins.network() || chain.generation() != pins.generation()) {
+      return Optional.of(
+          lenientFormat(
+              "genesis-wrong-network: its chains are %s g%s, but the pin file %s is for %s g%s. Use the pin file and the genesis of the same network and generation.",
+              chain.network(), chain.generation(), file, pins.network(), pins.generation()));
+    }
+    Set<PublicKey> governors = committee.keys(Role.GOVERNOR);
+    if (governors.equals(pins.governors())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        lenientFormat(
+            "genesis-governors-differ: the pin file %s lists %s of its %s governors.%s%s%s",
+            file,
+            Sets.intersection(governors, pins.governors()).size(),
+            governors.size(),
+            listed("Not pinned", Sets.difference(governors, pins.governors()), pins),
+            listed("Pinned, but not governors", Sets.difference(pins.governors(), governors), pins),
+            ADVICE));
+  }
+
+  private static String listed(String title, Set<PublicKey> keys, Pins pins) {
+    String more = keys.size() > MAX_LISTED ? " and " + (keys.size() - MAX_LISTED) + " more" : "";
+    return keys.isEmpty()
+        ? ""
+        : keys.stream()
+            .limit(MAX_LISTED)
+            .map(key -> new Address(pins.network(), key).toString())
+            .collect(Collectors.joining(", ", " " + title + ": ", more + "."));
+  }
+}

@@ -1,0 +1,122 @@
+package org.alphadelta.cli.proposal;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.genesis.Succession;
+
+/**
+ * Finds proposals on a node. An upgrade replaces the chain that holds its proposal, so the search
+ * continues on the earlier chains that the node's upgrade certificates name.
+ */
+final class ProposalLookup {
+  private static final String PROPOSALS = "/v1/proposals";
+
+  /** Bounds the requests that a hostile node can cause. A page has 100 closed proposals. */
+  private static final int MAX_PAGES = 100;
+
+  private final NodeHttpClient node;
+
+  ProposalLookup(NodeHttpClient node) {
+    this.node = node;
+  }
+
+  /** Returns the whole id. Fails with exit code 3 if no proposal matches, or 2 if several do. */
+  Hash id(HashPrefix typed) {
+    return typed.whole().orElseGet(() -> typed.among(ids()).orElseThrow(() -> unknown(typed)));
+  }
+
+  /** Returns a view of a proposal, such as {@code /tally}, from the chain that has the proposal. */
+  <T> Optional<T> find(Hash id, String view, Class<T> type) {
+    String path = PROPOSALS + "/" + id + view;
+    Optional<T> found = node.find(path, type);
+    if (found.isEmpty()) {
+      for (UpgradeCertificateJson upgrade : upgrades()) {
+        found = found.or(() -> node.find(path + "?" + sourceOf(upgrade), type));
+      }
+    }
+    return found;
+  }
+
+  /** Like {@link #find}, but fails with exit code 3 if no chain of the node has the proposal. */
+  <T> T get(Hash id, String view, Class<T> type) {
+    return find(id, view, type).orElseThrow(() -> missing(id));
+  }
+
+  /** Returns the upgrade that a proposal has led to, once the node runs the new chains. */
+  Optional<UpgradeCertificateJson> upgrade(Hash id) {
+    return upgrades().stream().filter(one -> one.proposalId().equals(id)).findFirst();
+  }
+
+  /** Returns the interval of Alpha's empty blocks in milliseconds, if the node states it. */
+  OptionalLong blockInterval() {
+    return node.find("/network/genesis?chain=alpha").stream()
+        .mapToLong(genesis -> genesis.at("/parameters/block_interval_millis").asLong())
+        .filter(millis -> millis > 0)
+        .findFirst();
+  }
+
+  OperatorError missing(Hash id) {
+    return upgrade(id)
+        .map(
+            done ->
+                new OperatorError(
+                    ExitCode.CANNOT_TELL,
+                    lenientFormat(
+                        "Proposal %s was %s. This node does not store the old chain with its votes. Ask an archive node.",
+                        id.brief(), ProposalText.activated(done))))
+        .orElseGet(() -> unknown(id));
+  }
+
+  private OperatorError unknown(Object id) {
+    return OperatorError.no(
+        lenientFormat(
+            "unknown-proposal: %s has no proposal %s. 'adn proposal list' shows the ids; a new proposal appears with the next block.",
+            node, id));
+  }
+
+  private List<Hash> ids() {
+    List<Hash> ids = new ArrayList<>(listed(""));
+    for (UpgradeCertificateJson upgrade : upgrades()) {
+      ids.add(upgrade.proposalId());
+      ids.addAll(listed("&" + sourceOf(upgrade)));
+    }
+    return ids;
+  }
+
+  private List<Hash> listed(String chain) {
+    List<Hash> ids = new ArrayList<>();
+    Optional<Long> skip = Optional.of(0L);
+    for (int i = 0; i < MAX_PAGES && skip.isPresent(); i++) {
+      Optional<ProposalsJson> page =
+          node.find(PROPOSALS + "?skip=" + skip.get() + chain, ProposalsJson.class);
+      page.ifPresent(one -> ids.addAll(Json.list(one.proposals(), ProposalJson::proposalId)));
+      skip = page.flatMap(ProposalsJson::nextSkip);
+    }
+    return ids;
+  }
+
+  private List<UpgradeCertificateJson> upgrades() {
+    return node.find("/network/genesis/certificate", GenesisCertificateJson.class).stream()
+        .flatMap(json -> json.upgrades().stream())
+        .limit(Succession.MAX_UPGRADES)
+        .toList();
+  }
+
+  private static String sourceOf(UpgradeCertificateJson upgrade) {
+    return "network=" + upgrade.source().network() + "&generation=" + upgrade.source().generation();
+  }
+}

@@ -1,0 +1,197 @@
+package org.alphadelta.toolbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.primitives.Primitives;
+import java.io.BufferedReader;
+import java.io.Reader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.app.Main;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.ProgressLine;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Typed;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.Setting;
+import org.alphadelta.core.Hash;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Holds every command of both jars to docs/command-line.md. {@code HelpExamplesIT} runs them. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CommandHabitsTest {
+  private static final String ESCAPE = "\u001b";
+
+  private final CommandTree tree = new CommandTree();
+
+  @Test
+  void helpBeginsWithExamplesThatParse() {
+    assertThat(tree.all())
+        .allSatisfy(
+            command -> {
+              Cli.Outcome help = tree.type(command.qualifiedName() + " --help").exitsWith(0);
+              assertThat(help.out()).startsWith("Examples:\n  adn ").doesNotContain(ESCAPE);
+              assertThat(help.err()).isEmpty();
+              assertThat(CommandTree.examples(command)).as(command.qualifiedName()).isNotEmpty();
+              for (String example : command.usageMessage().footer()) {
+                tree.root().parseArgs(CommandTree.arguments(example));
+              }
+            });
+  }
+
+  @Test
+  void everyCommandTellsItsVersion() {
+    String version = tree.type("adn version").out();
+
+    assertThat(tree.all())
+        .allSatisfy(
+            command ->
+                assertThat(tree.type(command.qualifiedName() + " --version").exitsWith(0).out())
+                    .isEqualTo(version));
+  }
+
+  @Test
+  void theEntryPointKnowsHelpAndVersion() {
+    Typed typed = new Typed();
+
+    assertThat(Main.run(typed.shell(), "--version")).isZero();
+    assertThat(Main.run(typed.shell(), "help", "tx", "transfer")).isZero();
+    assertThat(typed.out()).startsWith(tree.type("adn version").out()).contains("--amount");
+  }
+
+  @Test
+  void aMistypedCommandGetsTheNearestOne() {
+    assertThat(tree.all().skip(1))
+        .allSatisfy(
+            command ->
+                tree.type(command.qualifiedName().replaceFirst(" (.)([^ ]*)$", " $1q$2"))
+                    .isRefused(2, "'" + command.qualifiedName() + "'"));
+    tree.type("adn vote").isRefused(2, "'adn proposal vote'");
+  }
+
+  @Test
+  void aMistypedOptionGetsTheNearestOneAndItsValueIsNotRepeated() {
+    assertThat(tree.leaves())
+        .allSatisfy(
+            command -> {
+              Cli.Outcome outcome = tree.type(command.qualifiedName() + " --outptu=hunter2");
+              outcome.isRefused(2, " --output ");
+              assertThat(outcome.err()).doesNotContain("hunter2");
+            });
+  }
+
+  @Test
+  void everyCommandHasBothFormatsAlsoForErrors() {
+    assertThat(tree.leaves())
+        .allSatisfy(
+            command -> {
+              assertThat(command.findOption("-o").type()).isEqualTo(OutputFormat.class);
+              Cli.Outcome outcome = tree.type(command.qualifiedName() + " -o json --nonsense");
+              outcome.isRefused(2, "--nonsense");
+              assertThat(Json.parse(outcome.out()).at("/error/exit_code").asInt()).isEqualTo(2);
+            });
+  }
+
+  @Test
+  void aNegativeNumberIsRefusedWithTheNameOfItsOption() {
+    assertThat(options().filter(CommandHabitsTest::isCount))
+        .isNotEmpty()
+        .allSatisfy(
+            option -> {
+              String name = option.longestName();
+              String example = CommandTree.examples(option.command()).getFirst();
+              String others =
+                  example.replaceAll(" (" + String.join("|", option.names()) + ") [^ ]+", "");
+              tree.type(others + " " + name + "=-1").isRefused(2, name + " must not be negative");
+            });
+  }
+
+  @Test
+  void secretsComeOnlyFromFiles() {
+    Predicate<String> isSecret =
+        Pattern.compile("passw|passphrase|secret|token|private").asPredicate();
+
+    assertThat(options().filter(option -> isSecret.test(option.longestName())))
+        .isNotEmpty()
+        .allSatisfy(option -> assertThat(option.auxiliaryTypes()).containsExactly(Path.class));
+    assertThat(ConfigKeys.ALL.stream().map(Setting::key).filter(isSecret))
+        .allMatch(key -> key.endsWith("-file"));
+    Cli.Outcome outcome = tree.type("adn status --node http://me:hunter2@127.0.0.1:1");
+    assertThat(outcome.exitsWith(2).err()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void onlyAnOptionThatStatesTrustNeedsAWholeHash() {
+    assertThat(
+            tree.leaves()
+                .filter(
+                    command ->
+                        command.args().stream()
+                            .anyMatch(argument -> argument.auxiliaryTypes()[0] == Hash.class))
+                .map(CommandSpec::qualifiedName))
+        .containsExactlyInAnyOrder("adn genesis create", "adn certificate verify");
+  }
+
+  @Test
+  void dangerousCommandsAskInTheSameWay() {
+    List<OptionSpec> confirmations =
+        options().filter(option -> option.longestName().equals("--yes")).toList();
+
+    assertThat(confirmations).allSatisfy(option -> assertThat(option.names()).contains("-y"));
+    assertThat(confirmations)
+        .extracting(option -> option.command().qualifiedName())
+        .contains(
+            "adn proposal vote",
+            "adn proposal withdraw",
+            "adn journal prune",
+            "adn journal retire",
+            "adn journal anchor",
+            "adn signer watermark raise",
+            "adn cluster recover",
+            "adn cluster migrate",
+            "adn testnet clean");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TERM, xterm, true, true", "NO_COLOR, 1, false, true", "TERM, dumb, false, false"})
+  void coloursAndProgressNeedATerminalThatWantsThem(
+      String variable, String value, boolean colours, boolean progress) {
+    Shell script = new Typed().shell();
+    Shell terminal =
+        new Shell(
+            script.out(),
+            script.err(),
+            Map.of(variable, value),
+            Optional.of(new BufferedReader(Reader.nullReader())),
+            script.random());
+
+    Cli.Outcome help = new Cli().answering("").with(variable, value).run("status", "--help");
+
+    assertThat(help.out().contains(ESCAPE)).isEqualTo(colours);
+    assertThat(new ProgressLine(terminal).isWatched()).isEqualTo(progress);
+    assertThat(new ProgressLine(script).isWatched()).isFalse();
+  }
+
+  private Stream<OptionSpec> options() {
+    return tree.leaves().flatMap(command -> command.options().stream());
+  }
+
+  private static boolean isCount(OptionSpec option) {
+    return Number.class.isAssignableFrom(Primitives.wrap(option.auxiliaryTypes()[0]))
+        && !option.longestName().endsWith("-seed");
+  }
+}

@@ -1,0 +1,31 @@
+package org.alphadelta.toolbox;
+
+import java.util.List;
+import org.alphadelta.app.Main;
+import org.alphadelta.bench.BenchMain;
+import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.testnet.TestnetCommand;
+import picocli.CommandLine;
+
+/**
+ * Runs {@code adn} with all commands of both jars. {@code adn completion} needs to see them all.
+ */
+public final class ToolboxMain {
+  private ToolboxMain() {}
+
+  public static void main(String[] arguments) {
+    System.exit(commands(Main.context(Shell.ofProcess())).execute(arguments));
+  }
+
+  /** Returns the whole command tree. */
+  public static CommandLine commands(CliContext context) {
+    return Main.commands(
+        context,
+        List.of(
+            TestnetCommand.tree(context, inner -> Main.commands(inner, List.of())),
+            new ChaosMain(),
+            new BenchMain()));
+  }
+}
