@@ -86,11 +86,14 @@ public final class ConfigLoader {
    * @throws java.util.NoSuchElementException if the setting has no default
    */
   public static <T> T peek(Home home, Map<String, String> environment, Setting<T> setting) {
-return peek(Optional.of(home), environment, setting);
-}
+    return peek(Optional.of(home), environment, setting);
+  }
 
-private static <T> T peek(Optional<Home> home, Map<String, String> environment, Setting<T> setting) {
-ConfigLoader loader = new ConfigLoader(List.of()); Map<String, Raw> raw = new TreeMap<>(); home.ifPresent(one -> loader.fromFile(one.configFile(), raw));
+  private static <T> T peek(
+      Optional<Home> home, Map<String, String> environment, Setting<T> setting) {
+    ConfigLoader loader = new ConfigLoader(List.of());
+    Map<String, Raw> raw = new TreeMap<>();
+    home.ifPresent(one -> loader.fromFile(one.configFile(), raw));
     loader.fromEnvironment(environment, raw);
     return Optional.ofNullable(raw.get(setting.key()))
         .flatMap(given -> setting.format().read(given.value()))
@@ -102,7 +105,8 @@ ConfigLoader loader = new ConfigLoader(List.of()); Map<String, Raw> raw = new Tr
    * Returns the operator's names for validators, with the home's own validator marked. Errors in
    * the configuration are ignored, so that a command can still inspect a broken home.
    */
-  public static ValidatorNames validatorNames(Optional<Home> home, Map<String, String> environment) {
+  public static ValidatorNames validatorNames(
+      Optional<Home> home, Map<String, String> environment) {
     return peek(home, environment, ConfigKeys.VALIDATOR_NAMES)
         .withOwn(home.flatMap(one -> KeyFile.publicKey(one.validatorKey())));
   }

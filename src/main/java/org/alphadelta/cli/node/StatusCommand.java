@@ -1,6 +1,5 @@
 package org.alphadelta.cli.node;
 
-import org.alphadelta.cli.JsonShape;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -15,6 +14,7 @@ import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.AdminFile;
 import org.alphadelta.cli.client.NodeHttpClient;
@@ -76,7 +76,9 @@ public final class StatusCommand extends ContextCommand {
           if (!first.getAndSet(false) && format() == OutputFormat.TEXT) {
             shell().out().println();
           }
-          print(lines, JsonShape.of(StatusJson.class, status, place(nodeOption.home().map(Home::new))));
+          print(
+              lines,
+              JsonShape.of(StatusJson.class, status, place(nodeOption.home().map(Home::new))));
         });
     return ExitCode.DONE;
   }
@@ -84,7 +86,10 @@ public final class StatusCommand extends ContextCommand {
   /** Returns the keys that only a home can fill: its path, and the directory of its chains. */
   private static Record place(Optional<Home> home) {
     record Place(Optional<String> home, Optional<String> pair) {}
-    return new Place(home.map(Home::toString), home.flatMap(one -> new ChainPointer(new FileDisk(), HomeFiles.layout(one)).read()).map(GenesisPairId::directory));
+    return new Place(
+        home.map(Home::toString),
+        home.flatMap(one -> new ChainPointer(new FileDisk(), HomeFiles.layout(one)).read())
+            .map(GenesisPairId::directory));
   }
 
   private static boolean isRunning(Path home) throws IOException {
@@ -106,7 +111,8 @@ public final class StatusCommand extends ContextCommand {
     lines.add("chains   " + pair.map(GenesisPairId::toString).orElse("none yet"));
     print(
         lines,
-        JsonShape.of(StatusJson.class, new Report(network, phase, conditions), place(Optional.of(home))));
+        JsonShape.of(
+            StatusJson.class, new Report(network, phase, conditions), place(Optional.of(home))));
     return ExitCode.DONE;
   }
 
