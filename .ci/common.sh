@@ -78,7 +78,7 @@ install_npm_packages() {
 # install_server PROGRAM PACKAGE: installs a server that tests start themselves. Under systemd its service is masked
 # first, so that the package cannot start it.
 install_server() {
-  [ ! -x "/usr/sbin/$1" ] || return 0
+  [ ! -x "/usr/sbin/$1" ] && [ ! -x "/usr/bin/$1" ] || return 0
   if [ -d /run/systemd/system ]; then
     $([ "$(id -u)" -eq 0 ] || echo sudo) systemctl mask "$1.service" || return 1
   fi
@@ -117,6 +117,7 @@ install_tools() {
     echo "No PgBouncer: the test that adn refuses it will be skipped."
   install_server nginx nginx-light || echo "No nginx: ReverseProxyIT will be skipped."
   install_server haproxy haproxy || echo "No HAProxy: ReverseProxyIT will be skipped."
+  install_server prometheus prometheus || echo "No Prometheus: MonitoringIT will be skipped."
   command -v openssl >/dev/null || apt_install openssl || echo "No OpenSSL: RestTlsIT will be skipped."
   mvn -v
 }

@@ -479,6 +479,15 @@ enum RemovedDefence {
   OFFERS_ARE_LIMITED(
       "ledger.pool.TransactionTrackerTest#aClientThatSendsAgainAndAgainStarvesNobody",
       edit("ledger.pool.TransactionTracker", "room < 0", "false")),
+  ONLY_OWN_VOTES_ARE_TALLIED(
+      "metrics.SignatureTallyTest#nobodyVotesForAnotherAndOutsidersGetNoSeries",
+      edit("metrics.SignatureTally", "signed.vote().validator().equals(sender)", "true")),
+  TALLIED_HEIGHTS_ARE_LIMITED(
+      "metrics.SignatureTallyTest#remembersALimitedNumberOfHeights",
+      edit("metrics.SignatureTally", "at - height < MAX_HEIGHTS", "true")),
+  LAG_IS_THE_MEDIAN(
+      "ledger.sync.BlockSyncTest#neitherStrangersNorAMinorityCanFakeALag",
+      edit("ledger.sync.BlockSync", "(claims.length - 1) / 2", "claims.length - 1")),
   OFFERS_WAIT_FOR_THE_READER(
       "actor.chain.TransactionDeliveryTest#aPeerThatDoesNotReadGetsNoFurtherOffer",
       edit("actor.chain.TransactionRelay", "unread.add(peer)", "true")),

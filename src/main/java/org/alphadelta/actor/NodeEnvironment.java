@@ -5,6 +5,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -25,7 +26,8 @@ public record NodeEnvironment(
     SignatureChecks checks,
     Optional<Signer> validator,
     Pins pins,
-    ProposalBudget budget) {
+    ProposalBudget budget,
+    NodeMetrics metrics) {
 
   public NodeEnvironment(
       Disk disk,
@@ -40,10 +42,15 @@ public record NodeEnvironment(
         new SignatureChecks(verifier, MonotonicClock.system()),
         validator,
         pins,
-        ProposalBudget.STANDARD);
+        ProposalBudget.STANDARD,
+        new NodeMetrics());
   }
 
   public NodeEnvironment with(ProposalBudget other) {
-    return new NodeEnvironment(disk, home, verifier, checks, validator, pins, other);
+    return new NodeEnvironment(disk, home, verifier, checks, validator, pins, other, metrics);
+  }
+
+  public NodeEnvironment with(NodeMetrics other) {
+    return new NodeEnvironment(disk, home, verifier, checks, validator, pins, budget, other);
   }
 }

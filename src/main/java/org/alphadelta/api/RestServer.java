@@ -26,7 +26,12 @@ public final class RestServer {
 
   public RestServer(NodePort node, EventCodecs codecs, RestSettings settings) {
     RouteTable routes = new RouteTable(endpoints(node, codecs));
-    this.gateway = new HttpGateway(routes, authorization -> Optional.empty(), settings.clients());
+    this.gateway =
+        new HttpGateway(
+            routes,
+            authorization -> Optional.empty(),
+            settings.clients(),
+            Optional.of(node.metrics().http()));
     this.settings = settings;
   }
 

@@ -50,6 +50,7 @@ import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -91,6 +92,7 @@ final class ClusteredNode {
   private final MachinePoller machines;
   private final Membership membership;
   private final KnownEndpoints endpoints = new KnownEndpoints();
+  private final NodeMetrics metrics = new NodeMetrics();
   private final HolderRoute route = new HolderRoute();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile boolean stopping;
@@ -258,7 +260,7 @@ final class ClusteredNode {
     NodeIncarnation incarnation =
         new NodeIncarnation(
             new NodeProcess(
-                new NodeProcess.Definition(context, following, pins),
+                new NodeProcess.Definition(context, following, pins, metrics),
                 new NodeProcess.Keys(keys.node(), Optional.empty(), keys.self()),
                 NodeStorage.local(disk, own)
                     .among(
@@ -354,7 +356,7 @@ final class ClusteredNode {
   private NodeProcess validator(SeatCandidate.Taken taken, MemberHeights heights) {
     Seat seat = taken.seat().seat();
     return new NodeProcess(
-        new NodeProcess.Definition(context, holding, pins),
+        new NodeProcess.Definition(context, holding, pins, metrics),
         keys,
         new NodeStorage(
             taken.shared().disk(),

@@ -55,6 +55,7 @@ import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
@@ -86,6 +87,7 @@ final class NodeProcess {
   private final HomeLayout home;
   private final FreeSpaceCheck freeSpace;
   private final Disk disk;
+  private final NodeMetrics metrics;
   private final SignatureVerifier verifier;
   private final InstantSource clock = InstantSource.system();
   private final NodeShutdown shutdown = new NodeShutdown();
@@ -115,9 +117,14 @@ final class NodeProcess {
 
   /**
    * What a node starts with: the build of adn, the configuration, and the validators that the
-   * operator trusts to vouch for the genesis ({@code pins}).
+   * operator trusts to vouch for the genesis ({@code pins}). All nodes of a process share {@code
+   * metrics}.
    */
-  record Definition(CliContext context, NodeConfig config, Pins pins) {}
+  record Definition(CliContext context, NodeConfig config, Pins pins, NodeMetrics metrics) {
+    Definition(CliContext context, NodeConfig config, Pins pins) {
+      this(context, config, pins, new NodeMetrics());
+    }
+  }
 
   /**
    * Prepares a node without starting it.
@@ -134,7 +141,8 @@ final class NodeProcess {
     this.context = definition.context();
     this.upgrades = upgrades;
     this.storage = storage;
-    this.disk = storage.disk();
+    this.metrics = definition.metrics();
+    this.disk = new TimedDisk(storage.disk(), metrics.disk(), MonotonicClock.system());
     this.home = storage.home();
     this.verifier = new VerifiedSignatures(verifier);
     this.config = definition.config();
@@ -145,6 +153,7 @@ final class NodeProcess {
     this.validator = keys.validator().map(key -> key);
     this.self = keys.self();
     this.freeSpace = FreeSpaceCheck.of(home, config.settings().get(ConfigKeys.DISK_WARN));
+    metrics.disk().watch(home.home(), freeSpace.folders());
     this.anchor =
         new AnchorWriter(
             // The journal anchor file (the newest record hashes) is created this late so that a
@@ -355,7 +364,7 @@ final class NodeProcess {
             Runtime.getRuntime().maxMemory(),
             new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())::warning);
     NodeEnvironment environment =
-        new NodeEnvironment(disk, home, verifier, validator, pins).with(budget);
+        new NodeEnvironment(disk, home, verifier, validator, pins).with(budget).with(metrics);
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
             .telling(new JournalLog(context.codecs(), () -> network));

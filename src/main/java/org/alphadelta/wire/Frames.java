@@ -9,7 +9,8 @@ import org.alphadelta.core.Bytes;
  * reads them.
  */
 public final class Frames {
-  static final int LENGTH_BYTES = 4;
+  /** The size of the length that precedes a frame's content. */
+  public static final int LENGTH_BYTES = 4;
 
   private Frames() {}
 

@@ -16,6 +16,7 @@ import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.PairName;
+import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
@@ -47,6 +48,7 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.metrics.NodeMetrics;
 
 /**
  * A node that serves the fixed chains of a {@link SmallWorld} and records the commands that it
@@ -54,6 +56,7 @@ import org.alphadelta.ledger.pool.TransactionFate;
  */
 public final class FakeNode implements NodePort {
   final SmallWorld world = new SmallWorld();
+  private final NodeMetrics metrics = new NodeMetrics();
   final List<String> commands = new ArrayList<>();
   volatile boolean genesisAccepted = true;
   volatile boolean silent;
@@ -65,6 +68,9 @@ public final class FakeNode implements NodePort {
 
   /** The pending and dropped transactions. */
   volatile List<TransactionFate> fates = List.of();
+
+  /** Present if the node is a machine of a clustered validator. */
+  public volatile Optional<SeatStatus> seat = Optional.empty();
 
   /** Whether the node has pruned all its blocks. */
   volatile boolean pruned;
@@ -89,7 +95,12 @@ public final class FakeNode implements NodePort {
     return silent
         ? CompletableFuture.failedFuture(new TimeoutException("no answer"))
         : CompletableFuture.completedFuture(
-            genesisAccepted ? FakeStatus.running(world) : FakeStatus.waiting(world));
+            genesisAccepted ? FakeStatus.running(world, seat) : FakeStatus.waiting(world));
+  }
+
+  @Override
+  public NodeMetrics metrics() {
+    return metrics;
   }
 
   @Override

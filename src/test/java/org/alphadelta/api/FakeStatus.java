@@ -9,6 +9,7 @@ import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.actor.node.NodePhase;
 import org.alphadelta.actor.node.NodeStatus;
+import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
@@ -22,7 +23,7 @@ import org.alphadelta.wire.Scope;
 final class FakeStatus {
   private FakeStatus() {}
 
-  static NodeStatus running(SmallWorld world) {
+  static NodeStatus running(SmallWorld world, Optional<SeatStatus> seat) {
     return new NodeStatus(
         SmallWorld.NETWORK,
         0,
@@ -65,7 +66,7 @@ final class FakeStatus {
                     "an upgrade takes effect at height 40, in 37 blocks")
                 .with("activation_height", 40)
                 .with("blocks_left", 37)),
-        Optional.empty());
+        seat);
   }
 
   static NodeStatus waiting(SmallWorld world) {

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,8 +34,8 @@ import org.alphadelta.api.json.Json;
  * <pre>{@code <!-- GET /v1/proposals/{proposal} status=404 -->}</pre>
  *
  * <p>The caller supplies the placeholders in braces. The options are {@code status} (default: 200
- * for GET, 202 for POST), {@code body} (JSON) and {@code octets} (a binary body in hexadecimal).
- * Text blocks are compared by metric names, except for those that {@code optional} lists.
+ * for GET, 202 for POST), {@code body} (JSON) and {@code octets} (a binary body in hexadecimal). A
+ * text block is an excerpt of the metrics, and is compared by their names.
  */
 public final class RestDocExamples {
   private static final Pattern EXAMPLE =
@@ -169,12 +168,9 @@ public final class RestDocExamples {
               + ": "
               + body);
     } else if (example.kind().equals("text")) {
-      Set<String> documented = new TreeSet<>(metrics(example.answer()));
-      Set<String> actual = new TreeSet<>(metrics(body));
-      List<String> optional = List.of(example.options().getOrDefault("optional", "").split(","));
-      documented.removeAll(optional);
-      actual.removeAll(optional);
-      if (!documented.equals(actual)) {
+      Set<String> documented = metrics(example.answer());
+      Set<String> actual = metrics(body);
+      if (!actual.containsAll(documented)) {
         found.add(example + ": metrics " + actual + ", documented " + documented);
       }
     } else {

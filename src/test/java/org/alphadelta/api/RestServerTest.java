@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.api.http.BindFailure;
@@ -32,6 +33,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.pool.DropReasons;
 import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.metrics.Scrape;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -363,6 +365,42 @@ class RestServerTest {
         .contains("adn_build_info{build=\"network-upgrades\"")
         .containsPattern("adn_height\\{chain=\"alpha\",[^}]*} 3.0")
         .containsPattern("adn_height\\{chain=\"delta\",[^}]*} 1.0");
+  }
+
+  @Test
+  void hasMetricsBeforeItHasAGenesis() {
+    servers.node.genesisAccepted = false;
+
+    Scrape scrape = new Scrape(servers.get("/metrics").body());
+
+    assertThat(scrape.sum("adn_phase", "fetching")).isEqualTo(1);
+    assertThat(scrape.sum("jvm_memory_used_bytes", "heap")).isPositive();
+    assertThat(scrape.series("adn_block_interval_seconds_count")).hasSize(2);
+  }
+
+  @Test
+  void countsRequestsAndRejectionsWithoutALabelFromTheClient() {
+    String target = "/network/transaction/broadcast";
+    Scrape before = Scrape.of(servers.node.metrics());
+    servers.get("/invented");
+    servers.get("/invented/alpha/height/latest");
+    servers.post(target, "application/octet-stream", new byte[] {1});
+    servers.node.refusal = Optional.of(new CommandResult.Refused("wrong-sequence", "4", "5"));
+    servers.post(target, "application/octet-stream", world.transfer.canonical().toArray());
+    Scrape after = Scrape.of(servers.node.metrics());
+
+    assertThat(after.text()).doesNotContain("invented");
+    Map.of(
+            "none", "adn_http_request_duration_seconds_count",
+            "/{network}/{chain}/height/latest", "adn_http_request_duration_seconds_count",
+            "409", "adn_http_responses_total",
+            "malformed", "adn_transactions_rejected_total",
+            "wrong-sequence", "adn_transactions_rejected_total")
+        .forEach(
+            (label, name) ->
+                assertThat(after.sum(name, label) - before.sum(name, label))
+                    .as(label)
+                    .isEqualTo(1));
   }
 
   @Test

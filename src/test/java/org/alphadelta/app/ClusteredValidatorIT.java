@@ -25,6 +25,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.metrics.Scrape;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
@@ -165,6 +166,11 @@ class ClusteredValidatorIT extends OnPostgres {
             .containsPattern("adn_seat_takeovers_total [1-9]")
             .containsPattern("adn_database_answer_seconds [0-9]")
             .contains("adn_seat_epoch " + sql("SELECT epoch FROM adn.seat") + ".");
+        assertThat(
+                new Scrape(sole.metrics(node))
+                    .sum("adn_http_request_duration_seconds_count", "/readyz"))
+            .as("counted before this machine took the seat")
+            .isPositive();
         isReady(sole, node, true);
       }
       SoleValidator.command("cluster", "migrate", "--back", "--yes", "--home", home);

@@ -222,7 +222,7 @@ class SignStateIT {
     assertThat(ask(node, "/v1/node/status")).as("long before it is full").contains("is filling up");
     assertThat(ask(node, "/metrics"))
         .contains("adn_disk_free_bytes")
-        .doesNotContain("adn_warnings 0.0");
+        .contains("adn_condition{code=\"disk-low\",severity=\"warning\"} 1.0");
     Path ballast = disk.resolve("ballast");
     await().atMost(PATIENCE).until(() -> fillAndLook(ballast, node), alive -> !alive);
     assertThat(node.log())

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.api.routes.SampleMetrics;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.ExitCode;
@@ -106,6 +107,27 @@ class ReferencePagesTest {
               .formatted(code.code(), code.level(), limit + different, code.meaning()));
     }
     same("log-codes.md", page.toString());
+  }
+
+  @Test
+  void metricsPageListsEveryMetric() throws Exception {
+    same(
+        "metrics.md",
+        """
+        # Metrics
+
+        This page lists what `GET /metrics` returns. It is generated from the code. [Monitor a node](monitoring.md) shows how to use it.
+
+        Counters and histograms start at 0 with the process. They continue across an upgrade and a change of the seat (a clustered
+        validator's right to sign). Gauges with the label `genesis` have a series for each open chain, including those from before an upgrade.
+        Only a clustered validator has `adn_seat_*` and `adn_database_*`.
+
+        A node also has the usual `jvm_memory_*`, `jvm_buffer_pool_*`, `jvm_gc_collection_seconds`, `jvm_threads_current` and `process_*`.
+
+        | name | type | labels | meaning |
+        |---|---|---|---|
+        """
+            + SampleMetrics.rows());
   }
 
   @Test

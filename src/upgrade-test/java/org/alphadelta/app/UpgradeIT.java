@@ -18,6 +18,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.metrics.Scrape;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.CertificateStore;
@@ -73,6 +74,11 @@ class UpgradeIT {
       sole.until("/v1/upgrades", a -> step(a.body()).equals("completed"));
       sole.until("/readyz", a -> a.status() == 200);
       assertThat(sole.get("/network/genesis/hash").body().path("generation").asInt()).isEqualTo(1);
+      Scrape metrics = new Scrape(sole.metrics());
+      assertThat(metrics.sum("adn_upgrade_step", "completed")).isEqualTo(1);
+      assertThat(metrics.sum("adn_block_rounds_count", "alpha"))
+          .as("both generations")
+          .isGreaterThan(height);
       JsonNode steps = sole.get(SUCCESSION).body();
       assertThat(steps.toString()).contains("is blocked: parameters-missing", "resumed after");
 

@@ -2,6 +2,8 @@ package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -23,6 +25,7 @@ import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SyncRule;
 import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.GaugeShare;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -77,6 +80,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final ActorRef<ChainLedger.Taken> taken;
   private final BlockSync<PeerConnection> sync;
   private final MemberHeights heights;
+  private final GaugeShare lag;
   private ChainHead head;
   private long announcedMillis;
 
@@ -119,6 +123,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.sync =
         new BlockSync<>(
             environment.self(), peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
+    this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
     heights.stored(head.chain(), head.committee(), head.height());
     heights.opened(head.chain(), head.origin().parameters().blockIntervalMillis());
@@ -140,7 +145,16 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         }
         applyNext();
         ask();
+        lag.set(sync.lag(head));
       }
+    }
+    return this;
+  }
+
+  @Override
+  public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      lag.set(0);
     }
     return this;
   }

@@ -15,6 +15,7 @@ import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
@@ -36,6 +37,8 @@ import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.DiskMetrics;
+import org.alphadelta.metrics.NodeMetrics;
 
 /**
  * Owns one chain's blocks and state. It builds and validates blocks for consensus, and executes and
@@ -132,6 +135,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   private final SignatureVerifier verifier;
   private final InstantSource clock;
+  private final MonotonicClock monotonic;
+  private final NodeMetrics metrics;
   private final Genesis genesis;
   private final BlockStore store;
   private final SharedBlocks shared;
@@ -164,6 +169,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     super(context);
     this.verifier = environment.node().verifier();
     this.clock = environment.clock();
+    this.monotonic = environment.monotonic();
+    this.metrics = environment.node().metrics();
     this.genesis = chain.genesis();
     this.head = chain.head();
     this.store = chain.store();
@@ -300,12 +307,26 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   private void advance(LedgerStep.Applied applied, List<SignedVote> shown) {
     shared.share(head.chain(), applied.block());
-    head = applied.storeIn(store);
+    store(applied);
     executor.advanced(head);
     if (!own.in(applied.block().certificate()).isEmpty()) {
       signedHeight = head.height();
     }
     tell(applied.block().block().transactions(), shown);
+  }
+
+  private void store(LedgerStep.Applied applied) {
+    ChainHead parent = head;
+    long start = monotonic.nanos();
+    head = applied.storeIn(store);
+    metrics.disk().synced(DiskMetrics.Store.BLOCKS, monotonic.nanos() - start);
+    CertifiedBlock block = applied.block();
+    metrics
+        .chains()
+        .executed(kind(), block.certificate().round(), block.block().transactions().size());
+    if (parent.height() > 0) {
+      metrics.chains().blockInterval(kind(), head.timeMillis() - parent.timeMillis());
+    }
   }
 
   private void tell(List<SignedTransaction> included, List<SignedVote> shown) {

@@ -31,6 +31,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.RoundTimer;
+import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
@@ -79,7 +81,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   record Event(PeerConnection.Event event) implements Command {}
 
-  /** Asks for the progress of consensus, for the node's status. */
+  /** Asks for the progress of consensus, for the node's status. Sent once a second. */
   record AskProgress(ActorRef<Progress> replyTo) implements Command {}
 
   /**
@@ -127,6 +129,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       ActorRef<Mempool.Command> mempool,
       MemberHeights heights) {}
 
+  /** What the actor works with. The last two components record metrics. */
+  record Setup(Engine engine, Blocks blocks, SignatureTally signatures, RoundTimer rounds) {}
+
   /**
    * The maximum number of untrusted peers that receive this node's consensus messages. The peers
    * that connected first are chosen. Without a limit, an attacker could open many connections and
@@ -137,6 +142,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private final ChainKind kind;
   private final Engine engine;
   private final Blocks blocks;
+  private final SignatureTally signatures;
+  private final RoundTimer rounds;
   private final ActorRef<Notification> pair;
   private final TimerScheduler<Command> timers;
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
@@ -150,22 +157,22 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private final ActorRef<ChainLedger.Answer> answers;
   private long working;
 
-  static Behavior<Command> create(Engine engine, Blocks blocks, ActorRef<Notification> pair) {
+  static Behavior<Command> create(Setup setup, ActorRef<Notification> pair) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new Consensus(context, timers, engine, blocks, pair)));
+        context -> Behaviors.withTimers(timers -> new Consensus(context, timers, setup, pair)));
   }
 
   private Consensus(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      Engine engine,
-      Blocks blocks,
+      Setup setup,
       ActorRef<Notification> pair) {
     super(context);
+    this.engine = setup.engine();
     this.kind = engine.chain().kind();
-    this.engine = engine;
-    this.blocks = blocks;
+    this.blocks = setup.blocks();
+    this.signatures = setup.signatures();
+    this.rounds = setup.rounds();
     this.pair = pair;
     this.timers = timers;
     this.gathered = context.messageAdapter(Mempool.Gathered.class, Gathered::new);
@@ -197,6 +204,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
         .filter(connection -> heard.contains(connection.name()))
         .forEach(connection -> connection.validator().ifPresent(validators::add));
     heard.clear();
+    signatures.tick();
     int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
     return new Progress(round, validators, engine.awaitedVoters());
   }
@@ -204,6 +212,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private void start(Start start) {
     if (start.height() > working) {
       working = start.height();
+      signatures.started(working, start.committee());
       run(new EngineInput.StartHeight(start.height(), start.committee()));
     }
   }
@@ -232,6 +241,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private void settled(long height) {
     if (height == working) {
+      signatures.settled(height);
       run(new EngineInput.HeightSynced(height));
     }
   }
@@ -254,6 +264,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
           if (connections.containsKey(connection.name())) {
             heard.add(connection.name());
           }
+          connection.validator().ifPresent(sender -> signatures.sent(sender, frame.message()));
           run(new EngineInput.Receive(peer(connection), frame.message()));
         }
         received.done();
@@ -268,11 +279,15 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private void run(EngineInput input) {
     engine.handle(input).forEach(this::perform);
+    engine.view().ifPresent(rounds::update);
   }
 
   private void perform(Effect effect) {
     switch (effect) {
-      case Effect.Broadcast broadcast -> broadcast(broadcast.message());
+      case Effect.Broadcast broadcast -> {
+        broadcast(broadcast.message());
+        signatures.broadcast(broadcast.message());
+      }
       case Effect.Send send ->
           Optional.ofNullable(connections.get(send.to().name()))
               .ifPresent(s -> send(List.of(s), send.message()));
@@ -300,6 +315,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case Effect.Decided decided -> {
         timers.cancelAll();
         blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
+        signatures.decided(decided.certificate());
       }
       case Effect.Marked marked -> pair.tell(new Marked(kind));
       case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));

@@ -35,6 +35,9 @@ import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.ChainMetrics;
+import org.alphadelta.metrics.RoundTimer;
+import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.store.chain.ChainStart;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.SnapshotFiles;
@@ -167,7 +170,7 @@ record OpenChain(
           loaded.store(),
           head.origin(),
           spawn(
-              Consensus.create(engine(head.kind(), genesis), blocks, consensusListener),
+              Consensus.create(consensus(head.chain(), genesis, blocks), consensusListener),
               "consensus",
               head.kind(),
               "adn-agreement-dispatcher"),
@@ -218,7 +221,7 @@ record OpenChain(
               kind,
               "adn-serving-dispatcher"),
           spawn(
-              TransactionRelay.create(head.chain(), blocks.mempool(), environment.node().checks()),
+              TransactionRelay.create(head.chain(), blocks.mempool(), environment.node()),
               "relay",
               kind,
               "adn-serving-dispatcher"));
@@ -231,6 +234,15 @@ record OpenChain(
               behavior, name + "-" + kind.label(), DispatcherSelector.fromConfig(dispatcher));
       parent.watch(actor);
       return actor;
+    }
+
+    private Consensus.Setup consensus(ChainId chain, Genesis genesis, Consensus.Blocks blocks) {
+      ChainMetrics metrics = environment.node().metrics().chains();
+      return new Consensus.Setup(
+          engine(chain.kind(), genesis),
+          blocks,
+          new SignatureTally(metrics, chain, environment.self()),
+          new RoundTimer(metrics, chain.kind(), environment.monotonic()));
     }
 
     private Engine engine(ChainKind kind, Genesis genesis) {

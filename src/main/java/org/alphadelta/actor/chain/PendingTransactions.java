@@ -9,6 +9,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SignedTransaction;
@@ -19,6 +20,9 @@ import org.alphadelta.ledger.pool.TransactionPool;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.ledger.pool.TransactionTracker;
+import org.alphadelta.metrics.GaugeShare;
+import org.alphadelta.metrics.MempoolMetrics;
+import org.alphadelta.metrics.MempoolMetrics.Origin;
 import org.alphadelta.store.chain.MempoolFile;
 
 /**
@@ -33,6 +37,9 @@ final class PendingTransactions implements AutoCloseable {
   private final TransactionTracker tracker;
   private final TransactionPool pool;
   private final MempoolFile file;
+  private final ChainKind kind;
+  private final MempoolMetrics metrics;
+  private final GaugeShare size;
 
   /** Restores the transactions that clients submitted before the node last stopped. */
   PendingTransactions(
@@ -40,13 +47,11 @@ final class PendingTransactions implements AutoCloseable {
     ChainSettings settings = environment.settings();
     this.verifier = environment.node().verifier();
     this.clock = environment.monotonic();
+    this.kind = next.chain().kind();
+    this.metrics = environment.node().metrics().mempool();
+    this.size = metrics.opened(kind, settings.mempoolMaxTransactions());
     this.tracker = new TransactionTracker(settings.mempoolLifetime().toMillis(), unsaved::add);
-    this.pool =
-        new TransactionPool(
-            settings.mempoolMaxTransactions(),
-            state,
-            next,
-            (signed, reason) -> tracker.dropped(signed, reason, clock.millis()));
+    this.pool = new TransactionPool(settings.mempoolMaxTransactions(), state, next, this::dropped);
     this.file =
         new MempoolFile(
             environment.node().disk(),
@@ -60,6 +65,19 @@ final class PendingTransactions implements AutoCloseable {
       }
     }
     expire();
+  }
+
+  private void dropped(SignedTransaction signed, Rejection reason) {
+    tracker.dropped(signed, reason, clock.millis());
+    metrics.dropped(kind, reason);
+  }
+
+  /** Counts a rejection. The public port counts its own, because it has further reasons. */
+  private Check counted(Check check, Source source) {
+    if (check instanceof Check.Refused(Rejection reason) && !source.equals(Mempool.PORT)) {
+      metrics.rejected(kind, isClient(source) ? Origin.CLIENT : Origin.PEER, reason.code());
+    }
+    return check;
   }
 
   private void restore(TransactionFate.Pending before, ChainState state, Optional<PublicKey> self) {
@@ -89,7 +107,8 @@ final class PendingTransactions implements AutoCloseable {
   List<Check> screen(Mempool.Batch batch) {
     List<Check> checks = pool.check(batch.transactions(), batch.source());
     for (int i = 0; i < checks.size(); i++) {
-      if (checks.get(i) instanceof Check.Known && isClient(batch.source())) {
+      if (counted(checks.get(i), batch.source()) instanceof Check.Known
+          && isClient(batch.source())) {
         tracker.submitted(batch.transactions().get(i), true, clock.millis());
       }
     }
@@ -101,7 +120,7 @@ final class PendingTransactions implements AutoCloseable {
   Check add(SignedTransaction signed, Source source) {
     long now = clock.millis();
     if (!isClient(source) && tracker.hasJustExpired(signed, now)) {
-      return new Check.Refused(DropReasons.EXPIRED);
+      return counted(new Check.Refused(DropReasons.EXPIRED), source);
     }
     Check check =
         source.equals(Mempool.OWN)
@@ -109,12 +128,13 @@ final class PendingTransactions implements AutoCloseable {
             : pool.addVerified(signed, source);
     if (check instanceof Check.Applies) {
       tracker.added(signed, source, now);
+      size.set(pool.size());
     }
     if (isClient(source) && !(check instanceof Check.Refused)) {
       tracker.submitted(signed, check instanceof Check.Known, now);
       save();
     }
-    return check;
+    return counted(check, source);
   }
 
   private static boolean isClient(Source source) {
@@ -161,6 +181,7 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   private void save() {
+    size.set(pool.size());
     if (unsaved.isEmpty()) {
       return;
     }
@@ -174,6 +195,7 @@ final class PendingTransactions implements AutoCloseable {
 
   @Override
   public void close() {
+    size.set(0);
     file.close();
   }
 }

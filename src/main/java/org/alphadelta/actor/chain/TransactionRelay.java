@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Rejection;
@@ -28,6 +29,7 @@ import org.alphadelta.ledger.TransactionRules;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.ledger.pool.TransactionTracker;
+import org.alphadelta.metrics.MempoolMetrics;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
@@ -78,6 +80,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final ChainId chain;
   private final ActorRef<Mempool.Command> mempool;
   private final SignatureChecks checks;
+  private final MempoolMetrics metrics;
   private final TimerScheduler<Command> timers;
   private final ActorRef<Mempool.Screened> screened;
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
@@ -102,11 +105,11 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private final Set<PeerConnection> unread = new HashSet<>();
 
   static Behavior<Command> create(
-      ChainId chain, ActorRef<Mempool.Command> mempool, SignatureChecks checks) {
+      ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new TransactionRelay(context, timers, chain, mempool, checks)));
+                timers -> new TransactionRelay(context, timers, chain, mempool, node)));
   }
 
   private TransactionRelay(
@@ -114,11 +117,12 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       TimerScheduler<Command> timers,
       ChainId chain,
       ActorRef<Mempool.Command> mempool,
-      SignatureChecks checks) {
+      NodeEnvironment node) {
     super(context);
     this.chain = chain;
     this.mempool = mempool;
-    this.checks = checks;
+    this.checks = node.checks();
+    this.metrics = node.metrics().mempool();
     this.timers = timers;
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
     mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
@@ -173,11 +177,19 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
             .flatMap(signed -> TransactionRules.checkChain(signed.transaction(), chain).stream())
             .findFirst();
     if (misdirected.isPresent()) {
-      batch.invalid(misdirected.get());
+      invalid(batch, misdirected.get());
       batch.done();
     } else {
       take(batch);
     }
+  }
+
+  /** Reports a transaction that can never be valid. It may be called on any thread. */
+  private void invalid(TransactionBatch batch, Rejection reason) {
+    if (batch instanceof TransactionBatch.Gossiped) {
+      metrics.rejected(chain.kind(), MempoolMetrics.Origin.PEER, reason.code());
+    }
+    batch.invalid(reason);
   }
 
   /** Drops the queued batches of a disconnected peer, except the batch that is in progress. */
@@ -243,7 +255,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
         verification.steps(),
         verification::passes,
         result -> {
-          verification.failure().ifPresent(batch::invalid);
+          verification.failure().ifPresent(reason -> invalid(batch, reason));
           add(batch, verification.valid(result.valid().size()), mempool, self);
         });
   }

@@ -29,6 +29,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.metrics.NodeMetrics;
 
 /**
  * The {@link NodePort} implementation for a node that runs in this process. It sends most requests
@@ -64,6 +65,11 @@ public final class LiveNode implements NodePort {
   @Override
   public CompletionStage<NodeStatus> status() {
     return ask(NodeQueries.AskStatus::new);
+  }
+
+  @Override
+  public NodeMetrics metrics() {
+    return services.metrics();
   }
 
   @Override

@@ -34,6 +34,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.DiskFailure;
 import scala.concurrent.ExecutionContextExecutor;
 
@@ -60,7 +61,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       ActorRef<Peers.Command> peers,
       ActorRef<Governor.Command> governor,
       ActorRef<GenesisStore.Command> genesisStore,
-      OpenRelays relays) {}
+      OpenRelays relays,
+      NodeMetrics metrics) {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   public record Ending(Stop why, ActorRef<Done> replyTo) implements Command {}
@@ -223,7 +225,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.peers(),
                       children.governor(),
                       children.genesisStore(),
-                      children.relays()));
+                      children.relays(),
+                      setup.environment().metrics()));
       case Ending(Stop why, ActorRef<Done> replyTo) ->
           children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
       case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));

@@ -18,6 +18,7 @@ import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.metrics.NodeMetrics;
 
 /**
  * The interface of a running node for the public and admin HTTP ports. No method blocks. A returned
@@ -31,6 +32,8 @@ public interface NodePort extends ValidatorPort {
   NetworkId network();
 
   CompletionStage<NodeStatus> status();
+
+  NodeMetrics metrics();
 
   /**
    * Applies the pure function {@code question} to a read-only view of a chain's current blocks and

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.metrics.PeerMetrics;
+import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeMessage;
 import org.alphadelta.wire.PeerMessage;
@@ -111,6 +113,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final Set<ActorRef<?>> watched = new HashSet<>();
   private final RemotePeer other;
   private final ConnectionLog log;
+  private final PeerMetrics traffic;
   private boolean closing;
   private boolean ended;
 
@@ -131,6 +134,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     this.timers = timers;
     this.settings = shared.handshakes().settings();
     this.peers = shared.peers();
+    this.traffic = shared.handshakes().environment().metrics().peers();
     ActorRef<Command> self = context.getSelf();
     this.other = new RemotePeer(connection.origin(), self);
     this.log = new ConnectionLog(other);
@@ -242,6 +246,11 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   /** The callbacks through which the reader acts on this connection. */
   private final class Read implements PeerReader.Connection {
     @Override
+    public void onFrame(FrameKind kind, int bytes) {
+      traffic.received(kind, bytes);
+    }
+
+    @Override
     public void onHandshake(HandshakeMessage message) {
       handshake.receive(message);
     }
@@ -281,7 +290,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       return;
     }
     reader.sending(frame);
-    if (!writer.send(frame, written)) {
+    if (writer.send(frame, written)) {
+      traffic.sent(frame.message().frameKind(), frame.bytes().length());
+    } else {
       slow();
     }
   }

@@ -12,6 +12,7 @@ import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.Envelope;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.FrameRead;
+import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeMessage;
 import org.alphadelta.wire.PeerMessage;
@@ -24,6 +25,9 @@ import org.alphadelta.wire.WireMessage;
 final class PeerReader {
   /** The callbacks through which the reader acts on its connection. */
   interface Connection {
+    /** Reports each complete frame, before it is decoded. */
+    void onFrame(FrameKind kind, int bytes);
+
     void onHandshake(HandshakeMessage message);
 
     /** Handles a control message, such as a ping or a goodbye. */
@@ -200,6 +204,7 @@ final class PeerReader {
             connection.close(GoodbyeReason.MALFORMED, broken.rejection().sentence());
         case FrameRead.Whole whole -> {
           idle.heard();
+          connection.onFrame(whole.kind(), Frames.LENGTH_BYTES + whole.content().length());
           take(whole, receiver.takeLease());
         }
       }

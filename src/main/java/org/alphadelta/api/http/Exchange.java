@@ -63,6 +63,7 @@ final class Exchange {
   private final EndPoint plaintext;
   private final ClientConnection connection;
   private BodyState body = BodyState.UNREAD;
+  private Optional<String> route = Optional.empty();
 
   Exchange(Request request, Response response) {
     this.request = request;
@@ -95,6 +96,15 @@ final class Exchange {
 
   ClientConnection connection() {
     return connection;
+  }
+
+  /** Returns the template of the route that the request has matched, if any. */
+  Optional<String> route() {
+    return route;
+  }
+
+  void matched(Operation operation) {
+    route = Optional.of(operation.template());
   }
 
   boolean isHead() {

@@ -15,6 +15,7 @@ import org.alphadelta.config.RestKeys;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.metrics.HttpMetrics;
 
 /**
  * Passes HTTP requests to a route table. Only a few requests are processed at a time and the rest
@@ -50,6 +51,7 @@ public final class HttpGateway {
   private final RouteTable routes;
   private final Gate gate;
   private final ClientPolicy policy;
+  private final Optional<HttpMetrics> metrics;
   private final RequestSlots requests;
   private final AtomicBoolean hasReportedProxy = new AtomicBoolean();
   private final Semaphore served = new Semaphore(MOST_SERVED, true);
@@ -77,11 +79,14 @@ public final class HttpGateway {
     Optional<Answer> refuse(Optional<String> authorization);
   }
 
+  /** Creates a gateway with the standard policy and without metrics. */
   public HttpGateway(RouteTable routes, Gate gate) {
-    this(routes, gate, ClientPolicy.STANDARD);
+    this(routes, gate, ClientPolicy.STANDARD, Optional.empty());
   }
 
-  public HttpGateway(RouteTable routes, Gate gate, ClientPolicy policy) {
+  public HttpGateway(
+      RouteTable routes, Gate gate, ClientPolicy policy, Optional<HttpMetrics> metrics) {
+    this.metrics = metrics;
     this.routes = routes;
     this.gate = gate;
     this.policy = policy;
@@ -134,7 +139,7 @@ public final class HttpGateway {
 
   private Optional<EventStream.Sequel> sendFirst(Exchange exchange) throws IOException {
     try {
-      Answer answer = answer(exchange, exchange.header("Last-Event-ID"));
+      Answer answer = timedAnswer(exchange);
       // An EventSource that reconnects would take an error status as final.
       boolean isReconnecting =
           exchange.header("Last-Event-ID").isPresent()
@@ -162,6 +167,14 @@ public final class HttpGateway {
     } finally {
       large.sent(exchange);
     }
+  }
+
+  private Answer timedAnswer(Exchange exchange) throws IOException {
+    long start = MonotonicClock.system().nanos();
+    Answer answer = answer(exchange, exchange.header("Last-Event-ID"));
+    long nanos = MonotonicClock.system().nanos() - start;
+    metrics.ifPresent(http -> http.answered(exchange.route(), answer.status().code(), nanos));
+    return answer;
   }
 
   private Answer answer(Exchange exchange, Optional<String> lastEventId) throws IOException {
@@ -196,6 +209,7 @@ public final class HttpGateway {
 
   private Answer handle(Operation operation, Call call, Exchange exchange)
       throws IOException, InterruptedException {
+    exchange.matched(operation);
     if (!operation.isVital() && !requests.enter(exchange.connection())) {
       return overloaded(policy.requestsPerClient());
     }

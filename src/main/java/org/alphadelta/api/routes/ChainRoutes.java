@@ -31,6 +31,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
+import org.alphadelta.metrics.MempoolMetrics;
 import org.alphadelta.wire.Limits;
 
 /** Routes that read blocks, committees and transactions, and that submit signed transactions. */
@@ -227,11 +228,22 @@ public record ChainRoutes(NodeClient client) {
   }
 
   private CompletionStage<Answer> broadcast(Call call) {
-    SignedTransaction transaction = posted(call);
+    MempoolMetrics metrics = client.node().metrics().mempool();
+    SignedTransaction transaction;
+    try {
+      transaction = posted(call);
+    } catch (ProblemException e) {
+      metrics.malformed();
+      throw e;
+    }
     client.requireNetwork(call);
     // Blocking is cheaper here: the request's thread waits anyway, and a callback would wake two
     // more threads and start a timer.
     CommandResult result = client.node().broadcast(transaction).toCompletableFuture().join();
+    if (result instanceof CommandResult.Refused refused) {
+      metrics.rejected(
+          transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());
+    }
     return CompletableFuture.completedFuture(verdict(result));
   }
 

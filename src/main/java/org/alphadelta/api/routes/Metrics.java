@@ -16,7 +16,9 @@ import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.node.NodePhase;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.NodeStatus.ChainProgress;
@@ -24,11 +26,13 @@ import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.condition.ConditionCode;
 
 /**
- * Renders a node's status in the Prometheus text format. The values are computed for each request,
- * so there is no registry and no value goes stale.
+ * Renders the response of {@code /metrics}: the node's recorded metrics, and gauges that describe
+ * its status. The gauges are computed for each request, so none goes stale.
  */
 final class Metrics {
   private static final List<PerNode> PER_NODE =
@@ -49,19 +53,24 @@ final class Metrics {
               "adn_genesis_attestations_needed",
               "Number of attestations needed to accept a genesis (67% of the pinned governors)",
               s -> s.genesis().needed()),
-          new PerNode("adn_peers", "Number of connected peers", s -> s.peers().size()),
+          new PerNode(
+              "adn_peers",
+              "Number of connected peers, each counted once",
+              s ->
+                  (double)
+                      s.peers().stream().map(NodeStatus.ConnectedPeer::nodeKey).distinct().count()),
           new PerNode(
               "adn_evidence",
               "Number of stored proofs of validator misbehaviour",
               NodeStatus::evidence),
           new PerNode(
               "adn_disk_free_bytes",
-              "Free space on the disk of the node's home directory",
+              "Free space on the fullest volume of the node's home",
               NodeStatus::diskFreeBytes),
           new PerNode(
-              "adn_warnings",
-              "Number of conditions in the node's status",
-              s -> s.conditions().size()),
+              "adn_upgrade_activation_height",
+              "Alpha height at which a scheduled upgrade takes effect, or 0",
+              s -> s.scheduled().map(NodeStatus.ScheduledUpgrade::activation).orElse(0L)),
           new PerNode(
               "adn_upgrade_blocked",
               "1 if an upgrade is blocked and needs the operator",
@@ -70,6 +79,10 @@ final class Metrics {
   private static final List<PerChain> PER_CHAIN =
       List.of(
           new PerChain("adn_height", "Height of the latest executed block", ChainProgress::height),
+          new PerChain(
+              "adn_block_age_seconds",
+              "Age of the latest block by this node's clock, or 0 if the chain has none or is over",
+              c -> c.freshness().ageMillis() / 1000.0),
           new PerChain("adn_round", "Current consensus round", ChainProgress::round),
           new PerChain(
               "adn_signed_height",
@@ -89,7 +102,7 @@ final class Metrics {
               c -> c.concluded() ? 1 : 0),
           new PerChain(
               "adn_stalled",
-              "1 if blocks are overdue or too few validators are reachable",
+              "1 if the next block is overdue",
               c -> c.liveness().stalled() ? 1 : 0),
           new PerChain(
               "adn_missing_validators",
@@ -102,21 +115,37 @@ final class Metrics {
 
   private Metrics() {}
 
-  static Answer text(NodeStatus status) {
+  static Answer text(NodeStatus status, MetricSnapshots recorded) {
     PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
-      writer.write(out, snapshots(status), EscapingScheme.UNDERSCORE_ESCAPING);
+      writer.write(out, snapshots(status, recorded), EscapingScheme.UNDERSCORE_ESCAPING);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the metrics to a buffer", e);
     }
     return Answer.of(Status.OK, writer.getContentType(), Bytes.of(out.toByteArray()));
   }
 
-  static MetricSnapshots snapshots(NodeStatus status) {
+  private static MetricSnapshots snapshots(NodeStatus status, MetricSnapshots recorded) {
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     all.metricSnapshot(build(status));
-    all.metricSnapshot(phase(status));
+    recorded.forEach(all::metricSnapshot);
+    status
+        .validator()
+        .ifPresent(key -> all.metricSnapshot(validator(new Address(status.network(), key))));
+    all.metricSnapshot(
+        oneOf("adn_phase", "phase", List.of(NodePhase.values()), Optional.of(status.phase()))
+            .help("1 for the node's current phase, 0 for the others")
+            .build());
+    all.metricSnapshot(
+        oneOf(
+                "adn_upgrade_step",
+                "step",
+                List.of(UpgradeStep.values()),
+                status.upgrade().map(NodeStatus.UpgradeProgress::step))
+            .help("1 for the step that the latest upgrade has reached, 0 for the others")
+            .build());
+    all.metricSnapshot(conditions(status));
     all.metricSnapshot(divergent(status));
     for (PerNode metric : PER_NODE) {
       all.metricSnapshot(gauge(metric.name(), metric.help(), metric.value().applyAsDouble(status)));
@@ -191,13 +220,39 @@ final class Metrics {
         .build();
   }
 
-  private static GaugeSnapshot phase(NodeStatus status) {
+  private static InfoSnapshot validator(Address address) {
+    return InfoSnapshot.builder()
+        .name("adn_validator")
+        .help("Address of the validator for which this node signs")
+        .dataPoint(
+            InfoDataPointSnapshot.builder()
+                .labels(Labels.of("validator", address.toString()))
+                .build())
+        .build();
+  }
+
+  /** Starts a gauge that has a series for each state, and is 1 for the current state. */
+  private static <T extends Labeled> GaugeSnapshot.Builder oneOf(
+      String name, String label, List<T> states, Optional<T> current) {
+    GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name);
+    for (T state : states) {
+      gauge.dataPoint(
+          point(Labels.of(label, state.label()), current.equals(Optional.of(state)) ? 1 : 0));
+    }
+    return gauge;
+  }
+
+  private static GaugeSnapshot conditions(NodeStatus status) {
     GaugeSnapshot.Builder gauge =
         GaugeSnapshot.builder()
-            .name("adn_phase")
-            .help("1 for the node's current phase, 0 for the others");
-    for (NodePhase phase : NodePhase.values()) {
-      gauge.dataPoint(point(Labels.of("phase", phase.label()), phase == status.phase() ? 1 : 0));
+            .name("adn_condition")
+            .help("1 for each active condition, 0 for the others");
+    for (ConditionCode code : ConditionCode.values()) {
+      boolean active = status.conditions().stream().anyMatch(one -> one.code() == code);
+      gauge.dataPoint(
+          point(
+              Labels.of("code", code.label(), "severity", code.severity().label()),
+              active ? 1 : 0));
     }
     return gauge.build();
   }

@@ -96,6 +96,8 @@ public final class NodeRoutes {
   }
 
   private CompletionStage<Answer> metrics(Call call) {
-    return node.status().thenApply(Metrics::text);
+    // Waits for the status, so that the text is not rendered on a thread of the actors.
+    NodeStatus status = node.status().toCompletableFuture().join();
+    return CompletableFuture.completedFuture(Metrics.text(status, node.metrics().scrape()));
   }
 }

@@ -136,6 +136,22 @@ public final class BlockSync<P> {
   }
 
   /**
+   * Returns by how many blocks the trusted peers claim to be ahead. It takes the lower median of
+   * their claims, so a minority that lies cannot inflate the result.
+   */
+  public long lag(ChainHead head) {
+    long[] claims =
+        states.entrySet().stream()
+            .filter(peer -> !untrusted.test(peer.getKey()))
+            .mapToLong(peer -> peer.getValue().claim())
+            .sorted()
+            .toArray();
+    return claims.length == 0 || finished(head)
+        ? 0
+        : Math.max(0, claims[(claims.length - 1) / 2] - head.height());
+  }
+
+  /**
    * Returns whether this node should stop syncing the chain. It stops if this validator, or the
    * whole committee, has left the chain in an upgrade.
    */

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.BlockProposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -29,6 +31,7 @@ import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -37,6 +40,10 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.metrics.NodeMetrics;
+import org.alphadelta.metrics.RoundTimer;
+import org.alphadelta.metrics.Scrape;
+import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileConsensusLog;
@@ -53,6 +60,7 @@ class ConsensusTest extends ActorSystemTest {
   private static final Committee FOUR = Actors.committee(4, 0);
   private static final GenesisPair PAIR = Pairs.testnet(FOUR, 1000);
 
+  private final NodeMetrics metrics = new NodeMetrics();
   private TestProbe<ChainLedger.Command> ledger;
   private TestProbe<Mempool.Command> mempool;
   private TestProbe<Consensus.Notification> pair;
@@ -85,8 +93,12 @@ class ConsensusTest extends ActorSystemTest {
     consensus =
         life.kit.spawn(
             Consensus.create(
-                engine,
-                new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
+                new Consensus.Setup(
+                    engine,
+                    new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
+                    new SignatureTally(
+                        metrics.chains(), engine.chain(), Optional.of(self.publicKey())),
+                    new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system())),
                 pair.getRef()));
   }
 
@@ -223,6 +235,31 @@ class ConsensusTest extends ActorSystemTest {
     pair.expectNoMessage(ActorSystemRun.SILENCE);
   }
 
+  @Test
+  void aVoteThatArrivesAfterTheDecisionCountsAsSigned() {
+    Committee seven = Actors.committee(7, 0);
+    Block block = Pairs.chains(PAIR).alphaBlocks.getFirst().block();
+    Optional<Hash> id = Optional.of(block.hash());
+    consensus.tell(new Consensus.Start(1, seven));
+    for (int i = 2; i <= 6; i++) {
+      member(i).connects().says(frame(vote(VoteType.PRECOMMIT, i, id)));
+    }
+    KeyPair proposer = Actors.pair(Proposers.ROTATING.proposer(1, 0, seven));
+    var proposal = new BlockProposal(1, 0, block.hash(), Optional.empty(), proposer.publicKey());
+    var signed = new SignedProposal(proposal, proposer.sign(proposal.signingBytes(PAIR.id().chain(ChainKind.ALPHA))), Optional.empty());
+    member(2).says(PeerMessage.ConsensusFrame.fitting(ChainKind.ALPHA, new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical()))));
+    ledger
+        .expectMessageClass(ChainLedger.Validate.class)
+        .replyTo()
+        .tell(new ChainLedger.Validated(1, block.hash(), Optional.empty()));
+    ledger.expectMessageClass(ChainLedger.Decided.class);
+
+    member(7).connects().says(frame(vote(VoteType.PRECOMMIT, 7, id)));
+    standing();
+
+    assertThat(Scrape.of(metrics).sum("adn_signatures_made_total")).isEqualTo(6);
+  }
+
   private Consensus.Progress standing() {
     TestProbe<Consensus.Progress> probe = life.probe();
     consensus.tell(new Consensus.AskProgress(probe.getRef()));
@@ -238,7 +275,11 @@ class ConsensusTest extends ActorSystemTest {
   }
 
   private static SignedVote vote(int validator, Optional<Hash> value) {
-    Vote vote = new Vote(VoteType.PREVOTE, 1, 0, value, Actors.v(validator));
+    return vote(VoteType.PREVOTE, validator, value);
+  }
+
+  private static SignedVote vote(VoteType type, int validator, Optional<Hash> value) {
+    Vote vote = new Vote(type, 1, 0, value, Actors.v(validator));
     return new SignedVote(
         vote, Actors.pair(validator).sign(vote.signingBytes(PAIR.id().chain(ChainKind.ALPHA))));
   }

@@ -19,8 +19,6 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
-import org.alphadelta.actor.SignatureChecks;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -38,6 +36,7 @@ import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.pool.TransactionPool;
+import org.alphadelta.metrics.Scrape;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
@@ -74,7 +73,7 @@ class MempoolTest extends ActorSystemTest {
             Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);
     environment = new ChainEnvironment(node, settings);
     mempool = life.kit.spawn(Mempool.create(environment, INTERVAL));
-    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node.checks()));
+    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node));
     advance();
   }
 
@@ -130,8 +129,9 @@ class MempoolTest extends ActorSystemTest {
   /** Starts another relay, whose mempool is a probe. */
   private TestProbe<Mempool.Command> relayToProbe() {
     TestProbe<Mempool.Command> pool = life.probe();
-    SignatureChecks checks = new SignatureChecks(TestChains.VERIFIER, MonotonicClock.system());
-    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), pool.getRef(), checks));
+    relay =
+        life.kit.spawn(
+            TransactionRelay.create(chains.alpha.chain(), pool.getRef(), environment.node()));
     return pool;
   }
 
@@ -159,6 +159,29 @@ class MempoolTest extends ActorSystemTest {
     SignedTransaction forged =
         new SignedTransaction(pay(2, 0).transaction(), pay(3, 0).signature());
     assertThat(add(forged)).isEqualTo("bad-signature");
+  }
+
+  @Test
+  void metricsShowWhatWaitsAndWhatPeersSentInVain() {
+    FakePeer sloppy = peer("sloppy");
+    sloppy.says(gossip(pay(2, 0), pay(3, 7)));
+    sloppy.says(gossip(new SignedTransaction(pay(4, 0).transaction(), pay(3, 0).signature())));
+    sloppy.isClosed(GoodbyeReason.MISBEHAVED);
+    gathered(1);
+
+    Scrape before = Scrape.of(environment.node().metrics());
+    assertThat(before.sum("adn_mempool_transactions")).isEqualTo(1);
+    assertThat(before.sum("adn_transactions_rejected_total", "peer", "wrong-sequence"))
+        .isEqualTo(1);
+    assertThat(before.sum("adn_transactions_rejected_total", "peer", "bad-signature")).isEqualTo(1);
+    assertThat(before.sum("adn_transactions_rejected_total")).isEqualTo(2);
+
+    mempool.tell(new Mempool.Leave());
+    gathered(1);
+
+    Scrape after = Scrape.of(environment.node().metrics());
+    assertThat(after.sum("adn_mempool_transactions")).isZero();
+    assertThat(after.sum("adn_transactions_dropped_total", "chain-left")).isEqualTo(1);
   }
 
   @Test

@@ -53,7 +53,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
         Pairs.settings(Actors.v(1), 1_000, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
     mempool =
         life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), Duration.ofSeconds(1)));
-    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node.checks()));
+    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node));
     advance();
     settle();
   }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.HandshakeMessage;
@@ -31,6 +32,9 @@ class PeerReaderTest {
                 "a stranger", AddressRange.of(InetAddress.getLoopbackAddress())),
             TestInbox.<Peer.Command>create().getRef()),
         new PeerReader.Connection() {
+          @Override
+          public void onFrame(FrameKind kind, int bytes) {}
+
           @Override
           public void onHandshake(HandshakeMessage message) {}
 

@@ -58,7 +58,8 @@ class ClientPolicyTest {
   private HttpServer server = serve(policy);
 
   private HttpServer serve(ClientPolicy clients) {
-    HttpGateway gateway = new HttpGateway(routes, authorization -> Optional.empty(), clients);
+    HttpGateway gateway =
+        new HttpGateway(routes, authorization -> Optional.empty(), clients, Optional.empty());
     return HttpServer.listen(PROXY, 0, gateway, new ConnectionEviction(CONNECTIONS, REQUESTS))
         .serve();
   }

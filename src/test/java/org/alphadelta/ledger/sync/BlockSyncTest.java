@@ -4,6 +4,7 @@ import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
@@ -32,6 +33,19 @@ class BlockSyncTest {
   void aClaimOfSomebodyWhoIsNotConnectedCountsForNothing() {
     sync.claimed("a", 5);
     assertThat(due(genesis, START)).isEmpty();
+  }
+
+  @Test
+  void neitherStrangersNorAMinorityCanFakeALag() {
+    BlockSync<String> picky = new BlockSync<>(Optional.empty(), peer -> peer.startsWith("s"), 0);
+    List<Long> lags = new ArrayList<>();
+    for (String peer : List.of("s1", "s2", "honest", "liar")) {
+      picky.joined(peer);
+      picky.claimed(peer, peer.equals("honest") ? 7 : FAR);
+      lags.add(picky.lag(genesis));
+    }
+
+    assertThat(lags).containsExactly(0L, 0L, 7L, 7L);
   }
 
   @Test

@@ -1,0 +1,136 @@
+# Run with: promtool test rules adn.rules.test.yml
+rule_files: [adn.rules.yml]
+evaluation_interval: 5s
+
+tests:
+  - name: each condition fires its own alert within 15 s, and the alert ends with it
+    interval: 5s
+    input_series:
+      - {series: 'up{job="adn", instance="a"}', values: 1x30}
+      - {series: 'adn_condition{code="database-trouble", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="other-network", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="other-governors", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="swap-blocked", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="not-signing", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="chain-stalled", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="evidence-found", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="disk-low", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="heap-low", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="file-descriptors-low", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="clock-wrong", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="too-few-peers", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="no-committee-peers", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="genesis-missing", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="node-behind", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="preflight-failed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="genesis-differs", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="upgrade-scheduled", severity="info"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="proposal-open", severity="info"}', values: 0x11 1x5 0x5}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 55s, exp_samples: []}
+      - expr: count by (alertname, code) (ALERTS{alertstate="firing"})
+        eval_time: 75s
+        exp_samples:
+          - {labels: '{alertname="AdnDatabaseTrouble", code="database-trouble"}', value: 1}
+          - {labels: '{alertname="AdnOtherNetwork", code="other-network"}', value: 1}
+          - {labels: '{alertname="AdnOtherGovernors", code="other-governors"}', value: 1}
+          - {labels: '{alertname="AdnSwapBlocked", code="swap-blocked"}', value: 1}
+          - {labels: '{alertname="AdnNotSigning", code="not-signing"}', value: 1}
+          - {labels: '{alertname="AdnChainStalled", code="chain-stalled"}', value: 1}
+          - {labels: '{alertname="AdnEvidenceFound", code="evidence-found"}', value: 1}
+          - {labels: '{alertname="AdnDiskLow", code="disk-low"}', value: 1}
+          - {labels: '{alertname="AdnHeapLow", code="heap-low"}', value: 1}
+          - {labels: '{alertname="AdnFileDescriptorsLow", code="file-descriptors-low"}', value: 1}
+          - {labels: '{alertname="AdnClockWrong", code="clock-wrong"}', value: 1}
+          - {labels: '{alertname="AdnTooFewPeers", code="too-few-peers"}', value: 1}
+          - {labels: '{alertname="AdnNoCommitteePeers", code="no-committee-peers"}', value: 1}
+          - {labels: '{alertname="AdnGenesisMissing", code="genesis-missing"}', value: 1}
+          - {labels: '{alertname="AdnNodeBehind", code="node-behind"}', value: 1}
+          - {labels: '{alertname="AdnPreflightFailed", code="preflight-failed"}', value: 1}
+          - {labels: '{alertname="AdnGenesisDiffers", code="genesis-differs"}', value: 1}
+          - {labels: '{alertname="AdnVoteNeeded", code="vote-needed"}', value: 1}
+          - {labels: '{alertname="AdnUpgradeScheduled", code="upgrade-scheduled"}', value: 1}
+          - {labels: '{alertname="AdnProposalOpen", code="proposal-open"}', value: 1}
+      - {expr: ALERTS, eval_time: 90s, exp_samples: []}
+
+  - name: a restart fires nothing, and a node that stays down fires within 30 s
+    interval: 5s
+    input_series:
+      - {series: 'up{job="adn", instance="a"}', values: 1 0x4 1x5 0x20}
+      - {series: 'adn_condition{job="adn", instance="a", code="node-behind", severity="warning"}', values: _x6 1 1 0x3 stale}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[2m])', eval_time: 85s, exp_samples: []}
+    alert_rule_test:
+      - alertname: AdnNodeDown
+        eval_time: 90s
+        exp_alerts:
+          - exp_labels: {job: adn, instance: a, severity: critical}
+            exp_annotations:
+              summary: a does not respond.
+              next_step: Run 'systemctl status adn' on that machine, and read the last lines of the log.
+              runbook_url: docs/runbooks/README.md
+
+  - name: a full disk still fires after it has stopped the node
+    interval: 5s
+    input_series:
+      - {series: 'adn_condition{instance="a", code="disk-low", severity="warning"}', values: 0 1 stale}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="AdnDiskLow", alertstate="firing"})
+        eval_time: 5m
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]
+
+  - name: a node that restarts again and again fires, even if it is never down for long
+    interval: 1m
+    input_series:
+      - {series: 'up{job="adn", instance="a"}', values: 1x5}
+      - {series: 'process_start_time_seconds{job="adn", instance="a"}', values: 0+60x5}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 2m, exp_samples: []}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="AdnNodeRestarting"}', value: 1}]
+
+  - name: without any node, an alert says so and links to the published documents
+    external_labels: {adn_url: "https://wiki.example/adn/"}
+    alert_rule_test:
+      - alertname: AdnNoNodes
+        eval_time: 30s
+        exp_alerts:
+          - exp_labels: {job: adn, severity: warning}
+            exp_annotations:
+              summary: Prometheus scrapes no adn node, so no other alert can fire.
+              next_step: List the nodes in targets.yml, under the job 'adn'.
+              runbook_url: https://wiki.example/adn/docs/monitoring.md
+
+  - name: validators that stop voting after a minute fire within 40 s, and only our own is a warning
+    interval: 5s
+    input_series:
+      - {series: 'up{job="adn", instance="a"}', values: 1x30}
+      - {series: 'adn_validator_info{job="adn", instance="a", validator="own"}', values: 1x30}
+      - {series: 'adn_signatures_made_total{job="adn", instance="a", chain="alpha", validator="own"}', values: 0+5x12 60x17}
+      - {series: 'adn_signatures_missed_total{job="adn", instance="a", chain="alpha", validator="own"}', values: 0x12 5+5x17}
+      - {series: 'adn_signatures_made_total{job="adn", instance="a", chain="alpha", validator="other"}', values: 0+5x12 60x17}
+      - {series: 'adn_signatures_missed_total{job="adn", instance="a", chain="alpha", validator="other"}', values: 0x12 5+5x17}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 60s, exp_samples: []}
+      - expr: count by (alertname, validator) (ALERTS{alertstate="firing"})
+        eval_time: 100s
+        exp_samples:
+          - {labels: '{alertname="AdnMissedSignatures", validator="own"}', value: 1}
+          - {labels: '{alertname="AdnValidatorAbsent", validator="own"}', value: 1}
+          - {labels: '{alertname="AdnValidatorAbsent", validator="other"}', value: 1}
+
+  - name: missing every fifth height fires, and one pause of ten heights does not
+    interval: 5s
+    input_series:
+      - {series: 'up{job="adn", instance="a"}', values: 1x120}
+      - {series: 'adn_validator_info{job="adn", instance="a", validator="own"}', values: 1x120}
+      - {series: 'adn_signatures_made_total{job="adn", instance="a", chain="alpha", validator="own"}', values: 0+4x120}
+      - {series: 'adn_signatures_missed_total{job="adn", instance="a", chain="alpha", validator="own"}', values: 0+1x120}
+      - {series: 'adn_signatures_made_total{job="adn", instance="a", chain="delta", validator="own"}', values: 0+5x12 60 60 65+5x105}
+      - {series: 'adn_signatures_missed_total{job="adn", instance="a", chain="delta", validator="own"}', values: 0x12 5 10x106}
+    promql_expr_test:
+      - expr: count by (alertname, chain) (count_over_time(ALERTS{alertstate="firing"}[10m]))
+        eval_time: 10m
+        exp_samples: [{labels: '{alertname="AdnMissedSignatures", chain="alpha"}', value: 1}]

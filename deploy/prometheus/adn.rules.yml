@@ -1,0 +1,229 @@
+# Alert rules for adn nodes; see docs/monitoring.md. After a change, run: promtool test rules adn.rules.test.yml
+groups:
+  - name: adn-nodes
+    rules:
+      # An ordinary restart, or a move of a clustered validator's seat, is over before this fires.
+      - alert: AdnNodeDown
+        expr: up{job="adn"} == 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} does not respond."
+          next_step: "Run 'systemctl status adn' on that machine, and read the last lines of the log."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/README.md"
+
+      - alert: AdnNodeRestarting
+        expr: changes(process_start_time_seconds{job="adn"}[10m]) >= 3
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has restarted {{ $value }} times in ten minutes."
+          next_step: "Find the exit code in the log, and look it up in docs/exit-codes.md."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/README.md"
+
+      - alert: AdnNoNodes
+        expr: absent(up{job="adn"})
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: "Prometheus scrapes no adn node, so no other alert can fire."
+          next_step: "List the nodes in targets.yml, under the job 'adn'."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/monitoring.md"
+
+      # The node's own validator misses most heights now, or has missed a tenth of them for ten minutes.
+      # Ten more misses are allowed, so that one short pause does not fire the second part.
+      - alert: AdnMissedSignatures
+        expr: |
+          (
+            rate(adn_signatures_missed_total[30s]) > rate(adn_signatures_made_total[30s])
+            or 9 * increase(adn_signatures_missed_total[10m]) > increase(adn_signatures_made_total[10m]) + 90
+          )
+          and on (job, instance, validator) adn_validator_info
+        for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} misses votes on {{ $labels.chain }}."
+          next_step: "Check this machine's load, disk latency, clock and peers."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
+
+      # One alert for each validator, however many nodes see its absence.
+      - alert: AdnValidatorAbsent
+        expr: |
+          sum by (job, chain, validator) (rate(adn_signatures_missed_total[30s]))
+            > sum by (job, chain, validator) (rate(adn_signatures_made_total[30s]))
+        for: 15s
+        labels:
+          severity: info
+        annotations:
+          summary: "Validator {{ $labels.validator }} does not vote on {{ $labels.chain }}."
+          next_step: "Contact its operator. The chain stalls when a third of the validators are absent."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stalled-chain.md"
+
+  # One alert for each condition in docs/conditions.md. The label `severity` comes from the metric.
+  # 'adn status' on the node gives the details, such as the chain, the volume or the proposal.
+  - name: adn-conditions
+    rules:
+      - alert: AdnDatabaseTrouble
+        expr: adn_condition{code="database-trouble"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its database."
+          next_step: "Run 'adn cluster status', and check the database server."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/database.md"
+
+      - alert: AdnOtherNetwork
+        expr: adn_condition{code="other-network"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} reaches only peers of another network."
+          next_step: "Check that adn.p2p.peers, adn.network and the pin file belong to the same network."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/peers.md"
+
+      - alert: AdnOtherGovernors
+        expr: adn_condition{code="other-governors"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is offered a genesis from governors that it does not trust."
+          next_step: "Get the network's pin file from a source that you trust, compare it with yours, and restart the node."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/peers.md"
+
+      - alert: AdnSwapBlocked
+        expr: adn_condition{code="swap-blocked"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} cannot continue its upgrade."
+          next_step: "Remove the obstacle, then run 'adn upgrade retry'."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/blocked-upgrade.md"
+
+      - alert: AdnNotSigning
+        expr: adn_condition{code="not-signing"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is in the committee but does not sign."
+          next_step: "Run 'adn signer status', and check this machine's load, clock and peers."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/not-signing.md"
+
+      - alert: AdnChainStalled
+        expr: adn_condition{code="chain-stalled"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} receives no more blocks."
+          next_step: "Check this node's peers, then contact the operators of the validators that are named."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stalled-chain.md"
+
+      # The node may stop for this very reason, so the alert outlasts it by an hour.
+      - alert: AdnEvidenceFound
+        expr: last_over_time(adn_condition{code="evidence-found"}[1h]) == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has found proof that a validator signed conflicting messages."
+          next_step: "Read GET /v1/evidence. If the key is yours, stop every copy of the validator now."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/double-signing.md"
+
+      # The node may stop for this very reason, so the alert outlasts it by an hour.
+      - alert: AdnDiskLow
+        expr: last_over_time(adn_condition{code="disk-low"}[1h]) == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is running out of disk space."
+          next_step: "Free space on that volume or enlarge it. Never delete files in signing/ or journal/."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/full-disk.md"
+
+      - alert: AdnHeapLow
+        expr: adn_condition{code="heap-low"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is running out of heap."
+          next_step: "Restart the node with a larger -Xmx in ADN_JAVA_OPTS."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/resources.md"
+
+      - alert: AdnFileDescriptorsLow
+        expr: adn_condition{code="file-descriptors-low"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is running out of file descriptors."
+          next_step: "Raise the limit (LimitNOFILE in the unit, or 'ulimit -n'), and restart the node."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/resources.md"
+
+      - alert: AdnClockWrong
+        expr: adn_condition{code="clock-wrong"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has a wrong clock."
+          next_step: "Synchronize this machine's clock; 'timedatectl' shows its state."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/time.md"
+
+      - alert: AdnTooFewPeers
+        expr: adn_condition{code="too-few-peers"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has too few peers."
+          next_step: "Check adn.p2p.peers, and that firewalls let the peer port through."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/peers.md"
+
+      - alert: AdnNoCommitteePeers
+        expr: adn_condition{code="no-committee-peers"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is connected to too few validators."
+          next_step: "Check that the validators that are named run, and that firewalls let the peer port through."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/firewall.md"
+
+      - alert: AdnGenesisMissing
+        expr: adn_condition{code="genesis-missing"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} cannot get a genesis."
+          next_step: "Check the generation in the pin file, and that the pinned governors have started their nodes."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/peers.md"
+
+      - alert: AdnNodeBehind
+        expr: adn_condition{code="node-behind"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} is behind the chain."
+          next_step: "Wait while the height in 'adn status' rises. If it does not, check this node's peers and clock."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/node-behind.md"
+
+      - alert: AdnPreflightFailed
+        expr: adn_condition{code="preflight-failed"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} could not carry out an open proposal."
+          next_step: "Remove the obstacle before you vote Yes; 'adn upgrade preflight' repeats the checks."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/blocked-upgrade.md"
+
+      - alert: AdnGenesisDiffers
+        expr: adn_condition{code="genesis-differs"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} sees a Yes voter that computed another genesis."
+          next_step: "Run 'adn proposal tally ID', and compare versions with the validators that are named. 'adn status' shows the ID."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"
+
+      - alert: AdnVoteNeeded
+        expr: adn_condition{code="vote-needed"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has not voted on an open proposal."
+          next_step: "Read it with 'adn proposal show ID', then vote with 'adn proposal vote'. 'adn status' shows the ID."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"
+
+      - alert: AdnUpgradeScheduled
+        expr: adn_condition{code="upgrade-scheduled"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} expects an upgrade."
+          next_step: "Keep this node running until the upgrade is complete."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"
+
+      - alert: AdnProposalOpen
+        expr: adn_condition{code="proposal-open"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} sees an open proposal."
+          next_step: "Follow it with 'adn proposal tally ID'. 'adn status' shows the ID."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"

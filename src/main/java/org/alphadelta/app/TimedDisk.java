@@ -1,0 +1,110 @@
+package org.alphadelta.app;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.metrics.DiskMetrics;
+import org.alphadelta.metrics.DiskMetrics.Store;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFile;
+
+/** A disk that records the duration of each sync in the node's metrics. */
+record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implements Disk {
+  @Override
+  public DiskFile open(Path file) {
+    return new TimedFile(disk.open(file), store(file), this);
+  }
+
+  @Override
+  public DiskFile create(Path file) {
+    return new TimedFile(disk.create(file), store(file), this);
+  }
+
+  private static Store store(Path file) {
+    String name = String.valueOf(file.getFileName());
+    if (name.startsWith("consensus.log")) {
+      return Store.CONSENSUS_LOG;
+    }
+    return name.endsWith(".state") ? Store.SIGN_STATE : Store.OTHER;
+  }
+
+  private void time(Store store, Runnable sync) {
+    long start = clock.nanos();
+    sync.run();
+    metrics.synced(store, clock.nanos() - start);
+  }
+
+  @Override
+  public void syncDirectory(Path directory) {
+    time(Store.OTHER, () -> disk.syncDirectory(directory));
+  }
+
+  @Override
+  public boolean exists(Path path) {
+    return disk.exists(path);
+  }
+
+  @Override
+  public List<String> list(Path directory) {
+    return disk.list(directory);
+  }
+
+  @Override
+  public void mkdirs(Path directory) {
+    disk.mkdirs(directory);
+  }
+
+  @Override
+  public void rename(Path from, Path to) {
+    disk.rename(from, to);
+  }
+
+  @Override
+  public void delete(Path file) {
+    disk.delete(file);
+  }
+
+  @Override
+  public Optional<Bytes> read(Path file, int limit) {
+    return disk.read(file, limit);
+  }
+
+  private record TimedFile(DiskFile file, Store store, TimedDisk timer) implements DiskFile {
+    @Override
+    public void sync() {
+      timer.time(store, file::sync);
+    }
+
+    @Override
+    public long size() {
+      return file.size();
+    }
+
+    @Override
+    public Bytes read(long position, int length) {
+      return file.read(position, length);
+    }
+
+    @Override
+    public void write(long position, Bytes content) {
+      file.write(position, content);
+    }
+
+    @Override
+    public void append(Bytes content) {
+      file.append(content);
+    }
+
+    @Override
+    public void truncate(long size) {
+      file.truncate(size);
+    }
+
+    @Override
+    public void close() {
+      file.close();
+    }
+  }
+}

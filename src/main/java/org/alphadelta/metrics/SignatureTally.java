@@ -1,0 +1,157 @@
+package org.alphadelta.metrics;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+
+/**
+ * Counts, for each committee member of one chain, the heights at which it voted and those that it
+ * missed. Not thread-safe.
+ *
+ * <p>A commit certificate is complete with two thirds of the precommits, so it leaves out the
+ * slowest honest validators. Such a validator may even decide the block before its own precommit is
+ * due. A member therefore counts as signing if the certificate names it, or if any vote for that
+ * height arrives from it within a grace period.
+ *
+ * <p>A miss is counted only where this node would have seen the vote. For other members, these are
+ * the heights that it decided in consensus. For itself, they also include the heights that it
+ * downloaded after its first vote, because an earlier process cannot have signed those.
+ */
+public final class SignatureTally {
+  /** How long after a block a vote for it still counts, in calls of {@link #tick}. */
+  static final int GRACE_TICKS = 5;
+
+  /** How long a member may take to connect after this chain has started, in the same unit. */
+  static final int CONNECT_TICKS = 10;
+
+  /** The most heights that are remembered, both before and after the current height. */
+  static final int MAX_HEIGHTS = 256;
+
+  /** The members whose votes for a finished height are still awaited. */
+  private record Awaited(Set<PublicKey> members, long untilTick) {}
+
+  private final ChainMetrics metrics;
+  private final ChainId chain;
+  private final Optional<PublicKey> self;
+  private final Map<PublicKey, ChainMetrics.Signatures> counters = new HashMap<>();
+
+  /** The members that have voted, for each height that is not finished. */
+  private final NavigableMap<Long, Set<PublicKey>> voters = new TreeMap<>();
+
+  private final NavigableMap<Long, Awaited> awaited = new TreeMap<>();
+
+  /** The members from which this node has received a vote directly. */
+  private final Set<PublicKey> everVoted = new HashSet<>();
+
+  private Committee committee = Committee.EMPTY;
+  private long height;
+  private long finished;
+  private long ticks;
+
+  public SignatureTally(ChainMetrics metrics, ChainId chain, Optional<PublicKey> self) {
+    this.metrics = metrics;
+    this.chain = chain;
+    this.self = self;
+  }
+
+  /** Consensus has started a height. Heights must increase. */
+  public void started(long number, Committee members) {
+    height = number;
+    voters.headMap(number).clear();
+    if (!members.equals(committee)) {
+      committee = members;
+      members.keys().forEach(key -> counters.put(key, metrics.signatures(chain, key)));
+    }
+  }
+
+  /**
+   * Takes a message from a peer that has proven the key {@code sender}. Only the sender's own vote
+   * counts, so nobody can vouch for another member, and no signature needs to be verified.
+   */
+  public void sent(PublicKey sender, ConsensusMessage message) {
+    if (message instanceof ConsensusMessage.VoteMessage(SignedVote signed)
+        && signed.vote().validator().equals(sender)
+        && counters.containsKey(sender)) {
+      everVoted.add(sender);
+      voted(sender, message.height());
+    }
+  }
+
+  /** Takes a message that this node has broadcast. */
+  public void broadcast(ConsensusMessage message) {
+    self.ifPresent(key -> sent(key, message));
+  }
+
+  private void voted(PublicKey validator, long at) {
+    Awaited late = awaited.get(at);
+    if (late != null && late.members().remove(validator)) {
+      of(validator).made().inc();
+    } else if (at > finished && at >= height && at - height < MAX_HEIGHTS) {
+      voters.computeIfAbsent(at, unknown -> new HashSet<>()).add(validator);
+    }
+  }
+
+  /** Consensus has decided the current height. */
+  public void decided(CommitCertificate certificate) {
+    certificate.signatures().forEach(signed -> voted(signed.validator(), certificate.height()));
+    finish(certificate.height(), committee.keys());
+  }
+
+  /** The block at a height has been executed. It may have come from block sync. */
+  public void settled(long number) {
+    finish(number, self.filter(everVoted::contains).stream().toList());
+  }
+
+  private void finish(long number, List<PublicKey> judged) {
+    if (number != height || number == finished) {
+      return;
+    }
+    finished = number;
+    Set<PublicKey> voted = voters.getOrDefault(number, Set.of());
+    Set<PublicKey> silent = new HashSet<>();
+    for (PublicKey member : judged) {
+      if (voted.contains(member)) {
+        of(member).made().inc();
+      } else if (ticks >= CONNECT_TICKS || everVoted.contains(member)) {
+        silent.add(member);
+      }
+    }
+    if (!silent.isEmpty()) {
+      awaited.put(number, new Awaited(silent, ticks + GRACE_TICKS));
+    }
+    if (awaited.size() > MAX_HEIGHTS) {
+      giveUpOldest();
+    }
+  }
+
+  /**
+   * Advances the time. Call it once a second. Ticks stop while this process is paused, so a pause
+   * does not make the others' votes late.
+   */
+  public void tick() {
+    ticks += height > 0 ? 1 : 0;
+    while (!awaited.isEmpty() && awaited.firstEntry().getValue().untilTick() < ticks) {
+      giveUpOldest();
+    }
+  }
+
+  private void giveUpOldest() {
+    awaited.pollFirstEntry().getValue().members().forEach(member -> of(member).missed().inc());
+  }
+
+  private ChainMetrics.Signatures of(PublicKey member) {
+    return Objects.requireNonNull(counters.get(member));
+  }
+}
