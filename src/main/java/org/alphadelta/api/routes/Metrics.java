@@ -101,9 +101,7 @@ final class Metrics {
               "1 if the chain has produced its last block",
               c -> c.concluded() ? 1 : 0),
           new PerChain(
-              "adn_stalled",
-              "1 if the next block is overdue",
-              c -> c.liveness().stalled() ? 1 : 0),
+              "adn_stalled", "1 if the next block is overdue", c -> c.liveness().stalled() ? 1 : 0),
           new PerChain(
               "adn_missing_validators",
               "Number of validators from which this node receives no messages",

@@ -1,7 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import org.alphadelta.consensus.message.SignedProposal;
-import org.alphadelta.consensus.message.BlockProposal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -23,7 +21,9 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
+import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedProposal;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
@@ -246,8 +246,16 @@ class ConsensusTest extends ActorSystemTest {
     }
     KeyPair proposer = Actors.pair(Proposers.ROTATING.proposer(1, 0, seven));
     var proposal = new BlockProposal(1, 0, block.hash(), Optional.empty(), proposer.publicKey());
-    var signed = new SignedProposal(proposal, proposer.sign(proposal.signingBytes(PAIR.id().chain(ChainKind.ALPHA))), Optional.empty());
-    member(2).says(PeerMessage.ConsensusFrame.fitting(ChainKind.ALPHA, new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical()))));
+    var signed =
+        new SignedProposal(
+            proposal,
+            proposer.sign(proposal.signingBytes(PAIR.id().chain(ChainKind.ALPHA))),
+            Optional.empty());
+    member(2)
+        .says(
+            PeerMessage.ConsensusFrame.fitting(
+                ChainKind.ALPHA,
+                new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical()))));
     ledger
         .expectMessageClass(ChainLedger.Validate.class)
         .replyTo()
