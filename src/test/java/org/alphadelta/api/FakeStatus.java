@@ -44,7 +44,8 @@ final class FakeStatus {
                 "127.0.0.1:40001",
                 true,
                 Scope.FULL,
-                world.pair.id().directory(),
+                List.of(world.pair.id().directory()),
+1_790_000_000_000L,
                 false)),
         Optional.of(new NodeStatus.ScheduledUpgrade(40, false)),
         List.of(

@@ -158,13 +158,7 @@ class WallClockIT {
   private static SortedSet<String> connections(List<LiveMember> all) {
     SortedSet<String> ends = new TreeSet<>();
     for (LiveMember member : all) {
-      member
-          .ask("/v1/node/peers")
-          .ifPresent(
-              answer ->
-                  answer
-                      .path("peers")
-                      .forEach(peer -> ends.add(member.name() + " " + peer.path("address"))));
+      if (member.status().isPresent()) { member.peerAddresses().forEach(address -> ends.add(member.name() + " " + address)); }
     }
     return ends;
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.harness;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -111,6 +112,13 @@ public record LiveMember(
     return ask("/v1/journal/streams/" + stream + "/events?from=1&limit=500", EventsJson.class)
         .stream()
         .flatMap(page -> page.events().stream());
+  }
+
+  /** Returns the host and port of each peer of the running node. Only its admin port has them. */
+  public List<String> peerAddresses() {
+    return NodeHttpClient.admin(adminPort(), admin().path("token").asText())
+        .get("/v1/admin/peers")
+        .findValuesAsText("address");
   }
 
   /** Returns the admin port that the running node has chosen. */

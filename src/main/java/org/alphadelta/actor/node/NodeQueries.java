@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import java.util.Map;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;

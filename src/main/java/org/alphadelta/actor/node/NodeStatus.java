@@ -1,5 +1,9 @@
 package org.alphadelta.actor.node;
 
+import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.PeerConnection;
+import java.util.Collections;
+import com.google.common.collect.Multimaps;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeStep;
@@ -101,14 +105,51 @@ public record NodeStatus(
       Liveness liveness,
       Freshness freshness) {}
 
+  /**
+   * A connected node. If it has several connections, {@code address} and {@code inbound} describe
+   * the oldest.
+   *
+   * @param address its host and port, which only the operator may learn
+   * @param scope the widest scope of its connections
+   * @param pairs what each of its connections is for: a chain pair, or the search for a genesis
+   * @param sinceMillis when it came, in milliseconds since 1970
+   * @param stale whether it does not know of the scheduled upgrade
+   */
   public record ConnectedPeer(
       PublicKey nodeKey,
       Optional<PublicKey> validator,
       String address,
       boolean inbound,
       Scope scope,
-      String pair,
-      boolean stale) {}
+      List<String> pairs,
+      long sinceMillis,
+      boolean stale) {
+    public ConnectedPeer {
+      pairs = List.copyOf(pairs);
+    }
+
+    /** Returns one entry for each node key. */
+    public static List<ConnectedPeer> of(Peers.Connections connections) {
+      return Multimaps.asMap(Multimaps.index(connections.all(), PeerConnection::nodeKey))
+          .values()
+          .stream()
+          .map(ofOneNode -> of(ofOneNode, connections))
+          .toList();
+    }
+
+    private static ConnectedPeer of(List<PeerConnection> own, Peers.Connections all) {
+      PeerConnection oldest = own.getFirst();
+      return new ConnectedPeer(
+          oldest.nodeKey(),
+          own.stream().flatMap(c -> c.validator().stream()).findFirst(),
+          oldest.address(),
+          oldest.inbound(),
+          Collections.min(own.stream().map(PeerConnection::scope).toList()),
+          own.stream().map(c -> c.wanted().toString()).toList(),
+          all.sinceMillis().getOrDefault(oldest.nodeKey(), 0L),
+          all.upgrade().filter(u -> own.stream().anyMatch(u::isStale)).isPresent());
+    }
+  }
 
   /**
    * An upgrade of the running chain that is certain to be activated.

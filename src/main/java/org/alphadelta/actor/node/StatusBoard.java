@@ -45,7 +45,7 @@ final class StatusBoard {
   private final RecentOffenders offenders;
   private GenesisProgress genesis;
   private Peers.Connections connections =
-      new Peers.Connections(List.of(), Optional.empty(), List.of());
+      new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of());
   private boolean searching;
   private List<PublicKey> unpinned = List.of();
   private List<String> aboutProposals = List.of();
@@ -207,7 +207,7 @@ final class StatusBoard {
         current,
         genesis,
         chains.values().stream().map(c -> progress(c, self)).toList(),
-        connections.all().stream().map(c -> peer(c, connections.upgrade())).toList(),
+        ConnectedPeer.of(connections),
         connections
             .upgrade()
             .flatMap(u -> u.activation().map(height -> new ScheduledUpgrade(height, u.isStale()))),
@@ -250,18 +250,6 @@ final class StatusBoard {
         chain.view().head().concluded(),
         chain.liveness(),
         facts.freshness(chain));
-  }
-
-  private static ConnectedPeer peer(
-      PeerConnection connection, Optional<UpgradeAnnouncements> upgrade) {
-    return new ConnectedPeer(
-        connection.nodeKey(),
-        connection.validator(),
-        connection.address(),
-        connection.inbound(),
-        connection.scope(),
-        connection.wanted().toString(),
-        upgrade.filter(u -> u.isStale(connection)).isPresent());
   }
 
   /** Returns the Yes voters that computed other genesis hashes than an open proposal expects. */

@@ -262,6 +262,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         send(new PeerMessage.Pong(ping.nonce()));
       } else if (message instanceof PeerMessage.Goodbye goodbye) {
         log.goodbye(goodbye);
+        departs(new Departure(Optional.of(goodbye.reason()), true));
         end(Duration.ZERO);
       } else if (message instanceof PeerMessage.UpgradeScheduled scheduled) {
         other
@@ -299,6 +300,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   private void slow() {
     log.slow();
+    departs(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
     end(Duration.ZERO);
   }
 
@@ -334,12 +336,17 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       return; // a second goodbye would only restart the timer
     }
     log.closing(reason, text);
+    departs(Departure.byThisNode(reason));
     if (other.connection().isEmpty()) {
       end(Duration.ZERO); // the protocol has no goodbye before the handshake is complete
     } else {
       send(new PeerMessage.Goodbye(reason, Text.sentence(text)));
       end(GOODBYE_TIME);
     }
+  }
+
+  private void departs(Departure why) {
+    other.connection().ifPresent(connection -> connection.standing().departs(why));
   }
 
   private void end(Duration after) {

@@ -63,6 +63,7 @@ public record PeerConnection(
 
   /** Sends a goodbye and closes the connection. */
   public void close(GoodbyeReason reason, String text) {
+    standing.departs(Departure.byThisNode(reason));
     peer.tell(new Peer.Close(reason, text));
   }
 

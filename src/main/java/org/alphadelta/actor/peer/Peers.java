@@ -92,20 +92,25 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    */
   public record Schedule(GenesisPairId pair, long activation) implements Command {}
 
+  /** Sets who learns of the peers that come and go. {@code changes} must not block. */
+  public record Report(Consumer<PeerChange> changes) implements Command {}
+
   public record Connected(ActorRef<Connections> replyTo) implements Command {}
 
   /**
    * The established connections, in reply to {@link Connected}.
    *
+   * @param sinceMillis the time at which each peer came, by node key, in milliseconds since 1970
    * @param upgrade what the peers have announced about an upgrade of the chains that this node
    *     runs; empty if the node runs no chains yet
    * @param foreign for each configured peer that has refused this node's network or genesis, what
    *     it claims to run
    */
   public record Connections(
-      List<PeerConnection> all, Optional<UpgradeAnnouncements> upgrade, List<String> foreign) {
+      List<PeerConnection> all, Map<PublicKey, Long> sinceMillis, Optional<UpgradeAnnouncements> upgrade, List<String> foreign) {
     public Connections {
       all = List.copyOf(all);
+      sinceMillis = Map.copyOf(sinceMillis);
     }
   }
 
@@ -169,6 +174,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final Recipient<?> addresses;
   private final StaleNodes stale;
   private final UnreachablePeers unreachable;
+  private final PeerRoster roster;
+  private Consumer<PeerChange> changes = change -> {};
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
 
   /** Creates the actor. {@link PeerPort#bind} supplies the inbound connections. */
@@ -192,6 +199,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.plan = new DialPlan(settings, environment, served, book, dialing);
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
     this.connector = new PeerConnector(context, settings, environment, served, hosts);
+    this.roster = new PeerRoster(settings.clock(), this::changed);
     this.stale = new StaleNodes(settings.nodeKey());
     this.unreachable =
         new UnreachablePeers(settings.peers().keySet(), this::isReached, LogCode::log);
@@ -217,11 +225,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           connections().forEach(served::announceUpgrade);
         }
       }
+      case Report report -> changes = report.changes();
       case Connected ask ->
           ask.replyTo()
               .tell(
                   new Connections(
-                      connections(), served.announcements(connections()), unreachable.foreign()));
+                      connections(), roster.sinceMillis(), served.announcements(connections()), unreachable.foreign()));
       case Established established -> established(established.connection());
       case HungUp left -> hungUp(left.peer());
       case Ended ended -> ended(ended);
@@ -265,6 +274,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       }
     }
     return this;
+  }
+
+  private void changed(PeerChange change) {
+    changes.accept(change);
   }
 
   private long now() {
@@ -322,6 +335,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         new ConnectionSlots.Slot(
             connection, connection.standing().range().filter(r -> !hosts.isNamed(r)), now());
     ConnectionSlots.Allocation allocation = slots.allocate(slot, connections.values());
+    if (allocation.stays()) {
+      roster.opened(connection); // first, so that a peer whose connection is replaced does not leave
+    }
     for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
       PeerConnection leaving = eviction.connection();
       leaving.close(eviction.reason(), eviction.text());
@@ -340,6 +356,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     connector.handshakeEnded(peer);
     ConnectionSlots.Slot slot = connections.remove(peer);
     if (slot != null) {
+      roster.closed(slot.connection());
       served
           .recipients(slot.connection())
           .forEach(to -> to.tell(new PeerConnection.Closed(slot.connection())));

@@ -34,7 +34,7 @@ public interface NodeApi {
    *
    * @param pair the Alpha and Delta chains that the node runs; empty until it has accepted a
    *     genesis
-   * @param stalePeers the network addresses of the peers that do not know of the scheduled upgrade
+   * @param stalePeers the peers that do not know of the scheduled upgrade, each named by its validator's address or else by its node key; on the admin port, by its host and port
    * @param evidence the number of stored proofs of misbehaviour
    * @param conditions what the operator should know or do, the most urgent first; empty if healthy
    * @param seat says which machine signs; present only if the validator runs on several machines
@@ -144,16 +144,21 @@ public interface NodeApi {
   record PeersJson(List<PeerJson> peers) {}
 
   /**
-   * A connected peer. {@code address} is its host and port, and {@code pair} names the Alpha and
-   * Delta chains that it runs.
+   * A connected node, however many connections it has.
+   *
+   * @param address its host and port; present only on the admin port, because it tells an attacker
+   *     where to find a validator
+   * @param pairs what each of its connections is for: a chain pair, or the search for a genesis
+   * @param sinceMillis when it came, in milliseconds since 1970
    */
   record PeerJson(
       PublicKey nodeKey,
       Optional<Address> validator,
-      String address,
+      @JsonInclude(NON_ABSENT) Optional<String> address,
       boolean inbound,
       String scope,
-      String pair,
+      List<String> pairs,
+      @Numeric long sinceMillis,
       boolean stale) {}
 
   record UpgradesJson(List<UpgradeJson> upgrades) {}

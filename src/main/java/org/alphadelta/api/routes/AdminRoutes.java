@@ -1,5 +1,6 @@
 package org.alphadelta.api.routes;
 
+import org.alphadelta.api.json.NodeApi.PeersJson;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -67,6 +68,8 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                 call -> validator.retryUpgrade()),
             Operation.get("/v1/admin/status", "Get the node's status", this::status)
                 .named("getAdminStatus", StatusJson.class),
+            Operation.get("/v1/admin/peers", "List the peers with their addresses", this::peers)
+                .named("listAdminPeers", PeersJson.class),
             Operation.get("/v1/admin/journal/streams", "List the journal's streams", this::streams)
                 .named("listAdminStreams", StreamsJson.class),
             JournalPage.paged(
@@ -114,7 +117,11 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
   }
 
   private CompletionStage<Answer> status(Call call) {
-    return node.status().thenApply(NodeResponses::status).thenApply(Answer::ok);
+    return node.status().thenApply(NodeResponses::adminStatus).thenApply(Answer::ok);
+  }
+
+  private CompletionStage<Answer> peers(Call call) {
+    return node.status().thenApply(NodeResponses::peersWithAddresses).thenApply(Answer::ok);
   }
 
   private CompletionStage<Answer> streams(Call call) {

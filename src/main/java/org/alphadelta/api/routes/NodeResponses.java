@@ -1,5 +1,6 @@
 package org.alphadelta.api.routes;
 
+import java.util.function.Function;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,7 +60,16 @@ final class NodeResponses {
     return new VersionJson(s.version(), s.build(), Runtime.version().toString(), heapBytes);
   }
 
+  /** Returns the status for the public port, which never shows where a peer is. */
   static StatusJson status(NodeStatus s) {
+    return status(s, peer -> name(s.network(), peer));
+  }
+
+  static StatusJson adminStatus(NodeStatus s) {
+    return status(s, NodeStatus.ConnectedPeer::address);
+  }
+
+  private static StatusJson status(NodeStatus s, Function<NodeStatus.ConnectedPeer, String> peerName) {
     NodeStatus.GenesisProgress g = s.genesis();
     String source = g.source().map(GenesisSource::label).orElse("none");
     return new StatusJson(
@@ -74,7 +84,7 @@ final class NodeResponses {
         new GenesisStatusJson(g.verified(), g.have(), g.needed(), g.pinned(), g.sentence(), source),
         Json.list(s.chains(), NodeResponses::chain),
         s.peers().size(),
-        s.peers().stream().filter(peer -> peer.stale()).map(peer -> peer.address()).toList(),
+        s.peers().stream().filter(peer -> peer.stale()).map(peerName).toList(),
         s.scheduled().map(upgrade -> new ScheduledJson(upgrade.activation(), upgrade.stale())),
         s.upgrade().map(NodeResponses::upgrade),
         s.evidence(),
@@ -121,18 +131,27 @@ final class NodeResponses {
   }
 
   static PeersJson peers(NodeStatus s) {
-    return new PeersJson(Json.list(s.peers(), peer -> peer(s.network(), peer)));
+    return new PeersJson(Json.list(s.peers(), peer -> peer(s.network(), peer, Optional.empty())));
   }
 
-  private static PeerJson peer(NetworkId network, NodeStatus.ConnectedPeer p) {
+  static PeersJson peersWithAddresses(NodeStatus s) {
+    return new PeersJson(Json.list(s.peers(), peer -> peer(s.network(), peer, Optional.of(peer.address()))));
+  }
+
+  private static String name(NetworkId network, NodeStatus.ConnectedPeer p) {
+    return p.validator().map(key -> new Address(network, key).toString()).orElse(p.nodeKey().hex());
+  }
+
+  private static PeerJson peer(NetworkId network, NodeStatus.ConnectedPeer p, Optional<String> address) {
     Optional<Address> validator = p.validator().map(key -> new Address(network, key));
     return new PeerJson(
         p.nodeKey(),
         validator,
-        p.address(),
+        address,
         p.inbound(),
         p.scope().toString(),
-        p.pair(),
+        p.pairs(),
+        p.sinceMillis(),
         p.stale());
   }
 

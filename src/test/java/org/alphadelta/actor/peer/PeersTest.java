@@ -2,6 +2,11 @@ package org.alphadelta.actor.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.actor.node.NodeStatus;
+import org.alphadelta.Records;
+import java.util.concurrent.CopyOnWriteArrayList;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.security.SecureRandom;
@@ -85,6 +90,45 @@ class PeersTest extends ActorSystemTest {
   void chainLearnsOfAConnectionBeforeItsMessages() {
     serve();
     hearsOf(established());
+  }
+
+  @Test
+  void aPeerComesWithItsFirstConnectionAndLeavesWithItsLast() {
+    List<PeerChange> changes = new CopyOnWriteArrayList<>();
+    peers.tell(new Peers.Report(changes::add));
+    serve();
+    PeerConnection search = Records.with(connection(Scope.BOOTSTRAP), "wanted", new Wanted.Unknown(PAIR.id().network(), 0));
+    PeerConnection first = another(search.nodeKey());
+    PeerConnection second = another(search.nodeKey());
+    peers.tell(new Peers.Established(search));
+    peers.tell(new Peers.Established(first));
+    assertThat(connected().all()).hasSize(2);
+    assertThat(NodeStatus.ConnectedPeer.of(connected()))
+        .singleElement()
+        .satisfies(peer -> assertThat(peer.pairs()).hasSize(2))
+        .returns(Scope.FULL, NodeStatus.ConnectedPeer::scope);
+
+    peers.tell(new Peers.HungUp(search.peer()));
+    peers.tell(new Peers.Established(second));
+    assertThat(connected().all()).containsExactly(second);
+    assertThat(changes).extracting(PeerChange::departure).containsExactly(Optional.empty());
+
+    second.close(GoodbyeReason.MISBEHAVED, "");
+    peers.tell(new Peers.HungUp(second.peer()));
+    assertThat(connected().sinceMillis()).isEmpty();
+    assertThat(changes).hasSize(2);
+    assertThat(changes.getLast().departure().map(Departure::code)).contains("misbehaved");
+  }
+
+  private PeerConnection another(PublicKey nodeKey) {
+    PeerConnection connection = Records.with(connection(Scope.FULL), "nodeKey", nodeKey);
+    return Records.with(connection, "peer", life.<Peer.Command>probe().getRef());
+  }
+
+  private Peers.Connections connected() {
+    TestProbe<Peers.Connections> answer = life.probe();
+    peers.tell(new Peers.Connected(answer.getRef()));
+    return answer.receiveMessage();
   }
 
   @Test
