@@ -1,5 +1,6 @@
 package org.alphadelta.actor;
 
+import java.util.TreeMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,14 @@ public final class StreamStates {
   public LinkChain end(String stream) {
     Journaled<?, ?> state = newest.get(stream);
     return state == null ? anchored(stream) : state.chain();
+  }
+
+  /** Returns the sequence number of each stream's {@link #end}, also if no actor has replayed it. */
+  public Map<String, Long> ends() {
+    Map<String, Long> ends = new TreeMap<>();
+    atStart.newest().forEach(end -> ends.put(end.stream(), end.sequence()));
+    newest.forEach((stream, state) -> ends.put(stream, state.chain().sequence()));
+    return ends;
   }
 
   void put(Journaled<?, ?> journal) {

@@ -1,5 +1,6 @@
 package org.alphadelta.api;
 
+import org.alphadelta.api.routes.EventRoutes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,7 @@ public final class RestServer {
     all.addAll(new GovernanceRoutes(client).endpoints());
     all.addAll(new NodeRoutes(client).endpoints());
     all.addAll(new JournalRoutes(node, codecs).endpoints());
+    all.addAll(new EventRoutes(node, codecs).endpoints());
     all.add(OpenApi.endpoint(List.copyOf(all)));
     return all;
   }

@@ -19,7 +19,7 @@ public final class Streams {
   public static final String NODE = "node";
 
   /** The steps of an upgrade. The mainnet build does not write this stream. */
-  private static final String SUCCESSION = "succession";
+  public static final String SUCCESSION = "succession";
 
   private Streams() {}
 

@@ -1,5 +1,7 @@
 package org.alphadelta.api;
 
+import org.alphadelta.actor.node.NodeFeed;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,6 +60,7 @@ public final class FakeNode implements NodePort {
   final SmallWorld world = new SmallWorld();
   private final NodeMetrics metrics = new NodeMetrics();
   final List<String> commands = new ArrayList<>();
+  private final NodeFeed feed = new NodeFeed();
   volatile boolean genesisAccepted = true;
   volatile boolean silent;
 
@@ -215,6 +218,16 @@ public final class FakeNode implements NodePort {
       state = state.replay(record, ((EventReading.Known) NodeEvents.codecs().read(record)).event());
     }
     return List.of(state);
+  }
+
+  @Override
+  public Map<String, Long> journalEnds() {
+    return Map.of(Streams.GOVERNOR, 1L + votes);
+  }
+
+  @Override
+  public NodeFeed feed() {
+    return feed;
   }
 
   List<JournalRecord> records(String stream) {

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import java.util.Map;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.RecipientRef;
@@ -145,6 +146,16 @@ public final class LiveNode implements NodePort {
   @Override
   public List<Journaled<?, ?>> journalStates() {
     return states.all();
+  }
+
+  @Override
+  public Map<String, Long> journalEnds() {
+    return states.ends();
+  }
+
+  @Override
+  public NodeFeed feed() {
+    return services.feed();
   }
 
   private <T> CompletionStage<T> ask(Function<ActorRef<T>, NodeQueries.Query> query) {

@@ -62,7 +62,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       ActorRef<Governor.Command> governor,
       ActorRef<GenesisStore.Command> genesisStore,
       OpenRelays relays,
-      NodeMetrics metrics) {}
+      NodeMetrics metrics,
+      NodeFeed feed) {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   public record Ending(Stop why, ActorRef<Done> replyTo) implements Command {}
@@ -137,6 +138,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private final NodeChildren children;
   private final StatusBoard board;
   private final OpenPairs pairs = new OpenPairs();
+  private final NodeFeed feed = new NodeFeed();
   private final NodeQueries queries;
   private final PairLauncher launcher;
   private final DeferredUpgradeCommands deferred = new DeferredUpgradeCommands();
@@ -173,6 +175,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                 context.messageAdapter(Ratifier.Notification.class, FromRatifier::new),
                 context.messageAdapter(UpgradeProtocol.Notification.class, FromUpgrade::new),
                 context.messageAdapter(EvidenceKeeper.Notification.class, FromKeeper::new)));
+    children.peers().tell(new Peers.Report(feed.peers()::add));
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
     this.queries =
         new NodeQueries(
@@ -226,7 +229,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.governor(),
                       children.genesisStore(),
                       children.relays(),
-                      setup.environment().metrics()));
+                      setup.environment().metrics(),
+                      feed));
       case Ending(Stop why, ActorRef<Done> replyTo) ->
           children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
       case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
@@ -353,7 +357,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private void onPair(ChainPair.Notification notification) {
     switch (notification) {
-      case ChainPair.Advanced advanced -> board.advanced(advanced);
+      case ChainPair.Advanced advanced -> {
+        board.advanced(advanced);
+        boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
+        feed.advanced(advanced.pair(), advanced.view(), isCurrent);
+      }
       case ChainPair.AlphaMarked marked -> {
         deferred.marked(marked.pair());
         runDeferred();

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import java.util.Map;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -80,6 +81,11 @@ public interface NodePort extends ValidatorPort {
    * org.alphadelta.journal.JournalDamage} if a record is changed or missing.
    */
   CompletionStage<List<JournalRecord>> journalRecords(String stream, long fromSequence, int limit);
+
+  /** Returns the sequence number of each stream's newest durable record, without reading any. */
+  Map<String, Long> journalEnds();
+
+  NodeFeed feed();
 
   /** Evidence of a validator's misbehaviour. */
   sealed interface Offence {

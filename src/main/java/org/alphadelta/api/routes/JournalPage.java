@@ -54,7 +54,7 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
   }
 
   /** Returns as many leading records as stay within {@link #MAX_BYTES}, but at least one. */
-  static List<JournalRecord> bounded(List<JournalRecord> records) {
+  private static List<JournalRecord> bounded(List<JournalRecord> records) {
     long bytes = 0;
     int count = 0;
     for (JournalRecord record : records) {

@@ -1,5 +1,6 @@
 package org.alphadelta.api.routes;
 
+import org.alphadelta.api.http.EventStream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -96,10 +97,7 @@ public final class OpenApi {
     }
     boolean isPost = operation.method() == Operation.Method.POST;
     ObjectNode success = response(json, isPost ? "202" : "200", isPost ? "Accepted" : "OK");
-    if (!contract.responses().isEmpty()) {
-      content(success, Answer.JSON, schemas.anyOf(contract.responses()));
-    }
-    contract.mediaType().ifPresent(type -> content(success, type, raw(type)));
+    describeSuccess(contract, success, schemas);
     if (contract.responses().contains(ReadyJson.class)) {
       ObjectNode notReady = response(json, "503", "The node is not ready or did not respond");
       content(notReady, Answer.JSON, schemas.of(ReadyJson.class));
@@ -113,6 +111,18 @@ public final class OpenApi {
         response(json, "5XX", "The node is unavailable or failed"),
         Answer.PROBLEM_JSON,
         schemas.of(ProblemJson.class));
+  }
+
+  private static void describeSuccess(Operation.Contract contract, ObjectNode success, JsonSchemas schemas) {
+    if (contract.mediaType().filter(EventStream.MEDIA_TYPE::equals).isPresent()) {
+      success.put("description", "Server-sent events. The schema is that of one event's data.");
+      content(success, EventStream.MEDIA_TYPE, schemas.anyOf(contract.responses()));
+      return;
+    }
+    if (!contract.responses().isEmpty()) {
+      content(success, Answer.JSON, schemas.anyOf(contract.responses()));
+    }
+    contract.mediaType().ifPresent(type -> content(success, type, raw(type)));
   }
 
   private static ObjectNode parameter(ArrayNode parameters, String name, String location) {

@@ -42,6 +42,11 @@ public final class NodeHttpClient {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
+  /** A node sends a comment after five seconds without an event. */
+  private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
+
+  private static final String EVENT_STREAM = "text/event-stream";
+
   /** The variable that names a PEM file with more certificate authorities, as for OpenSSL. */
   private static final String AUTHORITIES = "SSL_CERT_FILE";
 
@@ -137,6 +142,26 @@ public final class NodeHttpClient {
     return json(exchange(request));
   }
 
+  /** Opens a stream of server-sent events, which continues after {@code lastId} unless that is "". */
+  public EventReader events(String path, String lastId) {
+    HttpRequest.Builder request = request(path).setHeader("Accept", EVENT_STREAM);
+    if (!lastId.isEmpty()) {
+      request.header("Last-Event-ID", lastId);
+    }
+    HttpResponse<InputStream> response = open(request.GET().build());
+    if (response.statusCode() == 200
+        && response.headers().firstValue("Content-Type").orElse("").startsWith(EVENT_STREAM)) {
+      return new EventReader(response.body(), LONGEST_SILENCE);
+    }
+    checked(whole(response));
+    throw unreachable("the response is no event stream. Check that this is the HTTP port of an adn node.");
+  }
+
+  /** Ends this client's connections and its thread. A command that makes many clients calls this. */
+  public void shutdown() {
+    client.shutdownNow();
+  }
+
   private HttpRequest.Builder request(String path) {
     URI target;
     try {
@@ -159,16 +184,25 @@ public final class NodeHttpClient {
   }
 
   private Response send(HttpRequest request) {
-    try {
-      HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
-      try (InputStream body = response.body()) {
-        byte[] content = body.readNBytes(MAX_RESPONSE_BYTES + 1);
-        if (content.length > MAX_RESPONSE_BYTES) {
-          throw unreachable(
-              "the response is larger than the limit of " + MAX_RESPONSE_BYTES + " bytes.");
-        }
-        return new Response(response.statusCode(), Bytes.of(content));
+    return whole(open(request));
+  }
+
+  private Response whole(HttpResponse<InputStream> response) {
+    try (InputStream body = response.body()) {
+      byte[] content = body.readNBytes(MAX_RESPONSE_BYTES + 1);
+      if (content.length > MAX_RESPONSE_BYTES) {
+        throw unreachable(
+            "the response is larger than the limit of " + MAX_RESPONSE_BYTES + " bytes.");
       }
+      return new Response(response.statusCode(), Bytes.of(content));
+    } catch (IOException e) {
+      throw unreachable(advice(e));
+    }
+  }
+
+  private HttpResponse<InputStream> open(HttpRequest request) {
+    try {
+      return client.send(request, BodyHandlers.ofInputStream());
     } catch (IOException e) {
       throw unreachable(advice(e));
     } catch (InterruptedException e) {

@@ -1,6 +1,7 @@
 package org.alphadelta.cli.root;
 
 import com.google.common.primitives.Primitives;
+import org.alphadelta.cli.node.WatchCommand;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -127,6 +128,7 @@ public final class Commands {
     Map<String, Supplier<Object>> all = new LinkedHashMap<>();
     all.put("init", () -> new InitCommand(context));
     all.put("status", () -> new StatusCommand(context));
+    all.put("watch", () -> new WatchCommand(context));
     all.put("version", () -> new VersionCommand(context.shell(), context.build()));
     all.put("log", () -> LogCommand.tree(context));
     all.put("config", () -> ConfigCommand.tree(context));

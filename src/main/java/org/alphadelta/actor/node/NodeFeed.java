@@ -1,0 +1,52 @@
+package org.alphadelta.actor.node;
+
+import org.alphadelta.core.chain.ChainId;
+import java.util.Comparator;
+import java.util.concurrent.ConcurrentHashMap;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.actor.chain.LedgerView;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.actor.peer.PeerChange;
+import java.util.concurrent.ThreadLocalRandom;
+/**
+ * What the event stream needs besides the journal: the newest view of each chain, and recent
+ * changes of peers and conditions. Actors write here, and HTTP threads read at their own pace. The
+ * feed knows no readers, so its size and the actors' work do not depend on them. Thread-safe.
+ */
+public final class NodeFeed {
+  private final Map<ChainId, Chain> chains = new ConcurrentHashMap<>();
+  private final RecentChanges<PeerChange> peers;
+
+  /**
+   * A chain that the node has opened.
+   *
+   * @param openedAt its height when this process opened it
+   * @param wasCurrent whether its pair has been the current pair of this process
+   */
+  public record Chain(GenesisPairId pair, LedgerView view, long openedAt, boolean wasCurrent) {}
+
+  /** Numbers changes from a random origin, so that a number from an earlier process is unknown. */
+  public NodeFeed() {
+    long origin = ThreadLocalRandom.current().nextLong(1L << 32, 1L << 48);
+    this.peers = new RecentChanges<>(origin);
+  }
+
+  public void advanced(GenesisPairId pair, LedgerView view, boolean isCurrent) {
+    chains.merge(
+        pair.chain(view.chain().kind()),
+        new Chain(pair, view, view.height(), isCurrent),
+        (old, now) -> new Chain(pair, view, old.openedAt(), old.wasCurrent() || isCurrent));
+  }
+
+  /** Returns the open chains of both kinds, those of the oldest pair first. */
+  public List<Chain> chains() {
+    return chains.values().stream()
+        .sorted(Comparator.comparing(Chain::pair, GenesisPairId.BY_SUCCESSION))
+        .toList();
+  }
+
+  public RecentChanges<PeerChange> peers() {
+    return peers;
+  }
+}

@@ -1,0 +1,256 @@
+package org.alphadelta.api.routes;
+
+import static com.google.common.base.Strings.lenientFormat;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.api.json.ChainApi.AttestReadinessJson;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.api.json.ChainApi.CastVoteJson;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.api.json.EventApi.HeadEventJson;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.actor.chain.LedgerView;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.regex.Matcher;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.actor.node.NodeFeed;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import org.alphadelta.api.json.ChainApi.PayloadJson;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.SubmitProposalJson;
+import org.alphadelta.api.json.Topic;
+import org.alphadelta.api.json.EventApi.TransactionEventJson;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransferJson;
+import org.alphadelta.api.json.ChainApi.WithdrawProposalJson;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import org.alphadelta.actor.node.NodeFeed.Chain;
+
+/**
+ * The topics {@code head} and {@code transaction}, read from the stored blocks. Each chain is a
+ * source of its own, such as {@code alpha-testnet-g0}. After an upgrade, a client gets the rest of
+ * the old chain, and the new chain from its first block.
+ */
+final class BlockEvents implements EventSource {
+  private static final Pattern SOURCE = Pattern.compile("(alpha|delta)-([a-z]+)-g([0-9]{1,9})");
+
+  /** An old chain can still grow after its successor has started, so a client follows both. */
+  private static final int FOLLOWED = 2;
+
+  /** One batch reads no further block of a chain after this many bytes. */
+  private static final int MAX_READ_BYTES = 256 * 1024;
+
+  /** What a block counts for without its transactions. */
+  private static final int EMPTY_BLOCK_BYTES = 4 * 1024;
+
+  private final NodeFeed feed;
+
+  /** All clients want the same few blocks, and a large block takes many batches. */
+  private final Cache<Place, Read> recent =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumWeight(Block.MAX_BYTES + MAX_READ_BYTES)
+          .weigher((Place place, Read read) -> read.bytes())
+          .build();
+
+  private record Place(String source, long height) {}
+
+  private record Read(Block block, HeadEventJson head, int bytes) {}
+
+  /** A chain, and the height up to which a client has it. */
+  private record Followed(String source, LedgerView view, long seen) {}
+
+  BlockEvents(NodeFeed feed) {
+    this.feed = feed;
+  }
+
+  @Override
+  public List<Topic> topics() {
+    return List.of(Topic.HEAD, Topic.TRANSACTION);
+  }
+
+  @Override
+  public void skipToEnd(EventCursor cursor) {
+    for (ChainKind kind : ChainKind.values()) {
+      followed(kind, cursor).forEach(chain -> cursor.moveTo(chain.source(), chain.view().height()));
+    }
+  }
+
+  @Override
+  public boolean hasNews(EventCursor cursor) {
+    return Stream.of(ChainKind.values())
+        .flatMap(kind -> followed(kind, cursor).stream())
+        .anyMatch(chain -> chain.view().height() > chain.seen() || !cursor.sources().contains(chain.source()));
+  }
+
+  @Override
+  public void read(EventBatch batch) {
+    for (ChainKind kind : ChainKind.values()) {
+      batch.beginShare();
+      List<Followed> chains = followed(kind, batch.cursor());
+      chains.stream()
+          .filter(chain -> !batch.cursor().sources().contains(chain.source()))
+          .forEach(chain -> batch.cursor().moveTo(chain.source(), chain.seen()));
+      for (int i = 0; i < chains.size() && readToEnd(chains.get(i), batch); i++) {
+        if (i < chains.size() - FOLLOWED) {
+          batch.cursor().forget(chains.get(i).source());
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the oldest chain of this kind that the cursor names, and all its successors. A cursor
+   * that names none dates from before the node had opened its chains, so it continues from there.
+   */
+  private List<Followed> followed(ChainKind kind, EventCursor cursor) {
+    List<Chain> open = feed.chains().stream().filter(c -> c.view().chain().kind() == kind).toList();
+    OptionalLong oldest = cursor.sources().stream().flatMapToLong(name -> rank(kind, name)).min();
+    if (oldest.isEmpty()) {
+      List<Chain> run = open.stream().filter(Chain::wasCurrent).toList();
+      return run.stream()
+          .skip(Math.max(0, run.size() - FOLLOWED))
+          .map(chain -> new Followed(source(chain), chain.view(), chain.openedAt()))
+          .toList();
+    }
+    return open.stream()
+        .filter(c -> rank(c.pair().network(), c.pair().generation()) >= oldest.getAsLong())
+        .map(chain -> new Followed(source(chain), chain.view(), cursor.of(source(chain))))
+        .toList();
+  }
+
+  private static String source(Chain chain) {
+    GenesisPairId pair = chain.pair();
+    return chain.view().chain().kind().label() + "-" + pair.network() + "-g" + pair.generation();
+  }
+
+  /** Returns the rank of the chain that a source names, or nothing if it is no such chain. */
+  private static LongStream rank(ChainKind kind, String source) {
+    Matcher name = SOURCE.matcher(source);
+    return name.matches() && name.group(1).equals(kind.label())
+        ? NetworkId.ofLabel(name.group(2)).stream()
+            .mapToLong(network -> rank(network, Digits.toLong(name.group(3))))
+        : LongStream.empty();
+  }
+
+  /** Orders chains like {@link GenesisPairId#BY_SUCCESSION}. */
+  private static long rank(NetworkId network, long generation) {
+    return generation - ((long) network.number() << Integer.SIZE);
+  }
+
+  /** Adds a chain's next blocks. Returns whether the client now has all of them. */
+  private boolean readToEnd(Followed chain, EventBatch batch) {
+    int bytes = 0;
+    for (long height = chain.seen() + 1; height <= chain.view().height(); height++) {
+      if (bytes >= MAX_READ_BYTES) {
+        return false;
+      }
+      Optional<Read> read = block(chain, height);
+      if (read.isEmpty()) {
+        skipMissing(chain, height, batch);
+        return false;
+      }
+      if (!add(chain.source(), read.get(), batch)) {
+        return false;
+      }
+      bytes += read.get().bytes();
+    }
+    return true;
+  }
+
+  private Optional<Read> block(Followed chain, long height) {
+    return Optional.ofNullable(
+        recent
+            .asMap()
+            .computeIfAbsent(
+                new Place(chain.source(), height),
+                place -> chain.view().block(height).map(BlockEvents::summary).orElse(null)));
+  }
+
+  /** Skips to the oldest stored block, which a binary search finds. */
+  private void skipMissing(Followed chain, long from, EventBatch batch) {
+    long missing = from;
+    long stored = chain.view().height() + 1;
+    while (stored - missing > 1) {
+      long middle = missing + (stored - missing) / 2;
+      if (chain.view().encoded(middle).isPresent()) {
+        stored = middle;
+      } else {
+        missing = middle;
+      }
+    }
+    String sentence =
+        lenientFormat("This node does not store the blocks %s to %s of %s.", from, missing, name(chain.view().chain()));
+    batch.skip(chain.source(), missing, topics(), sentence);
+  }
+
+  private static boolean add(String source, Read read, EventBatch batch) {
+    int transactions = batch.wants(Topic.TRANSACTION) ? read.head().transactions() : 0;
+    return batch.add(
+        source,
+        read.head().height(),
+        transactions + (batch.wants(Topic.HEAD) ? 1 : 0),
+        index ->
+            index < transactions
+                ? new EventBatch.Event(Topic.TRANSACTION, transaction(read.block(), index))
+                : new EventBatch.Event(Topic.HEAD, read.head()));
+  }
+
+  private static Read summary(CertifiedBlock certified) {
+    Block block = certified.block();
+    Header header = block.header();
+    int count = block.transactions().size();
+    HeadEventJson head =
+        new HeadEventJson(
+            ChainIdJson.of(header.chain()),
+            block.height(),
+            block.hash(),
+            new Address(header.chain().network(), header.proposer()),
+            certified.certificate().round(),
+            count,
+            header.timeMillis(),
+            lenientFormat(
+                "Block %s of %s is final: %s, with %s %s.",
+                block.height(), name(header.chain()), block.hash().brief(), count, count == 1 ? "transaction" : "transactions"));
+    return new Read(block, head, EMPTY_BLOCK_BYTES + block.canonical().length());
+  }
+
+  private static TransactionEventJson transaction(Block block, int index) {
+    TransactionJson json = TransactionJson.of(block.transactions().get(index));
+    return new TransactionEventJson(
+        json.id(),
+        json.chain(),
+        block.height(),
+        index,
+        json.sender(),
+        json.sequence(),
+        json.payload(),
+        block.header().timeMillis(),
+        lenientFormat(
+            "%s %s in block %s of %s (transaction %s).",
+            json.sender(), action(json.payload()), block.height(), name(block.header().chain()), json.id().brief()));
+  }
+
+  private static String action(PayloadJson payload) {
+    return switch (payload) {
+      case TransferJson p -> "sent " + p.amount() + " to " + p.recipient();
+      case SubmitProposalJson p -> "proposed an upgrade to " + p.terms().targetNetwork() + " g" + p.terms().targetGeneration();
+      case WithdrawProposalJson p -> "withdrew proposal " + p.proposal().brief();
+      case CastVoteJson p -> "voted " + p.ballot() + " on proposal " + p.proposal().brief();
+      case AttestReadinessJson p -> "reported readiness for proposal " + p.proposal().brief();
+    };
+  }
+
+  private static String name(ChainId chain) {
+    return chain.network() + " g" + chain.generation() + " " + chain.kind();
+  }
+}

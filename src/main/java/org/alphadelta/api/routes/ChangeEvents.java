@@ -1,0 +1,76 @@
+package org.alphadelta.api.routes;
+
+import static com.google.common.base.Strings.lenientFormat;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.actor.peer.Departure;
+import java.util.function.Function;
+import java.util.List;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.actor.node.NodePort;
+import java.util.Optional;
+import org.alphadelta.actor.peer.PeerChange;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.api.json.EventApi.PeerEventJson;
+import org.alphadelta.actor.node.RecentChanges;
+import org.alphadelta.api.json.Topic;
+
+/** The events of a topic whose recent changes the node keeps only in memory. */
+record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record> json)
+    implements EventSource {
+  private static final int MAX_CHANGES = 50;
+
+  static EventSource peers(NodePort node) {
+    return new ChangeEvents<>(Topic.PEER, node.feed().peers(), c -> peer(node.network(), c));
+  }
+
+  @Override
+  public List<Topic> topics() {
+    return List.of(topic);
+  }
+
+  @Override
+  public void skipToEnd(EventCursor cursor) {
+    cursor.moveTo(topic.label(), changes.newest());
+  }
+
+  @Override
+  public boolean hasNews(EventCursor cursor) {
+    return cursor.of(topic.label()) != changes.newest();
+  }
+
+  @Override
+  public void read(EventBatch batch) {
+    String source = topic.label();
+    long seen = batch.cursor().of(source);
+    RecentChanges.Page<T> page = changes.after(seen, MAX_CHANGES);
+    if (seen != 0 && seen != page.after()) {
+      String why = "the node has restarted or this client has fallen behind";
+      batch.skip(source, page.after(), topics(), lenientFormat("Some %s events may be missing, because %s.", topic, why));
+    }
+    long number = page.after();
+    batch.cursor().moveTo(source, number);
+    for (T change : page.changes()) {
+      number++;
+      if (!batch.add(source, number, 1, only -> new EventBatch.Event(topic, json.apply(change)))) {
+        return;
+      }
+    }
+  }
+
+  private static PeerEventJson peer(NetworkId network, PeerChange change) {
+    PeerConnection peer = change.peer();
+    Optional<Address> validator = peer.validator().map(key -> new Address(network, key));
+    Optional<Departure> departure = change.departure();
+    String name =
+        "Peer " + peer.nodeKey().brief() + validator.map(key -> " of validator " + key).orElse("");
+    return new PeerEventJson(
+        departure.isPresent() ? "disconnected" : "connected",
+        peer.nodeKey(),
+        validator,
+        peer.inbound(),
+        departure.map(Departure::code),
+        departure.filter(d -> d.goodbye().isPresent()).map(d -> d.byPeer() ? "peer" : "this-node"),
+        change.timeMillis(),
+        name + departure.map(why -> " left: " + why.sentence() + ".").orElse(" connected."));
+  }
+}

@@ -1,0 +1,17 @@
+package org.alphadelta.api.routes;
+
+import java.util.List;
+import org.alphadelta.api.json.Topic;
+/** Where the events of some topics come from. A source keeps nothing for a single client. */
+interface EventSource {
+  List<Topic> topics();
+
+  /** Moves a new client's cursor behind everything that has happened so far. */
+  void skipToEnd(EventCursor cursor);
+
+  /** Returns whether {@link #read} may move the cursor. Does not block or read the disk. */
+  boolean hasNews(EventCursor cursor);
+
+  /** Adds the next events to a batch. May block, so it runs on the request's own thread. */
+  void read(EventBatch batch);
+}

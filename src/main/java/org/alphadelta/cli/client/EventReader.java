@@ -1,0 +1,80 @@
+package org.alphadelta.cli.client;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+/** Reads server-sent events from the body of a response. */
+public final class EventReader implements AutoCloseable {
+  /** The largest event is a journal record of 8 MiB in hexadecimal. */
+  private static final int MAX_LINE_BYTES = 20 * 1024 * 1024;
+
+  private final InputStream body;
+  private final InputStream buffered;
+  private final Duration patience;
+
+  /** The fields up to a blank line. A field that was not sent is "". */
+  public record Message(String type, String id, String data) {}
+
+  /** Creates a reader that closes {@code body} if a line takes longer than {@code patience}. */
+  EventReader(InputStream body, Duration patience) {
+    this.body = body;
+    this.buffered = new BufferedInputStream(body);
+    this.patience = patience;
+  }
+
+  /**
+   * Waits for the next whole message, which may be empty.
+   *
+   * @throws IOException if the stream has ended, broken or fallen silent
+   */
+  public Message next() throws IOException {
+    Message message = new Message("", "", "");
+    for (String line = line(); !line.isEmpty(); line = line()) {
+      int colon = line.indexOf(':');
+      String value = line.substring(colon + 1).strip();
+      message =
+          switch (line.substring(0, Math.max(0, colon))) {
+            case "event" -> new Message(value, message.id(), message.data());
+            case "id" -> new Message(message.type(), value, message.data());
+            case "data" -> new Message(message.type(), message.id(), value);
+            default -> message;
+          };
+    }
+    return message;
+  }
+
+  private String line() throws IOException {
+    // The JDK's client has no timeout for a body, and a dead host closes no connection.
+    CompletableFuture<Boolean> isLate = new CompletableFuture<>();
+    var unused =
+        isLate
+            .completeOnTimeout(true, patience.toMillis(), TimeUnit.MILLISECONDS)
+            .thenAccept(late -> { if (late) { close(); } });
+    try {
+      ByteArrayOutputStream line = new ByteArrayOutputStream();
+      for (int next = buffered.read(); next != '\n'; next = buffered.read()) {
+        if (next < 0 || line.size() == MAX_LINE_BYTES) {
+          throw new IOException("the event stream has ended");
+        }
+        line.write(next);
+      }
+      return line.toString(StandardCharsets.UTF_8).stripTrailing();
+    } finally {
+      isLate.complete(false);
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      body.close();
+    } catch (IOException e) {
+      // The stream is given up either way.
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package org.alphadelta.cli.node;
+
+import org.alphadelta.cli.CliContext;
+import java.util.stream.Collectors;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.cli.ContextCommand;
+import java.time.Duration;
+import org.alphadelta.cli.client.EventReader;
+import org.alphadelta.core.ExitCode;
+import java.io.IOException;
+import org.alphadelta.api.json.Json;
+import com.fasterxml.jackson.databind.JsonNode;
+import org.alphadelta.core.Labeled;
+import java.util.List;
+import java.util.Locale;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeOption;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.cli.OutputFormat;
+import java.util.stream.Stream;
+import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.api.json.Topic;
+import java.util.Iterator;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code adn watch}: prints the events of {@code /v1/events}, one on each line. */
+@Command(
+    name = "watch",
+    description =
+        "Print a node's events as they happen, until interrupted. If the connection is lost, "
+            + "reconnect and continue after the last event. With -o json, print one object on each line.",
+    footer = {
+      "  adn watch --home node1",
+      "  adn watch --home node1 --topics proposal,vote,upgrade,condition",
+      "  adn watch --node http://127.0.0.1:4180 --topics transaction -o json"
+    })
+public final class WatchCommand extends ContextCommand {
+  private static final Duration RECONNECT_AFTER = Duration.ofSeconds(1);
+
+  @Mixin private final NodeOption nodeOption = new NodeOption();
+
+  @Option(
+      names = "--topics",
+      paramLabel = "TOPIC",
+      split = ",",
+      completionCandidates = Labels.class,
+      description = "Some of ${COMPLETION-CANDIDATES} (default: all but journal).")
+  private List<String> topics = List.of();
+
+  private String lastId = "";
+  private boolean isConnected;
+
+  /** The names of the topics. */
+  static final class Labels implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Stream.of(Topic.values()).map(Topic::label).iterator();
+    }
+  }
+
+  public WatchCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, InterruptedException {
+    String path = "/v1/events?topics=" + chosen().map(Topic::label).collect(Collectors.joining(","));
+    while (true) {
+      try {
+        if (!follow(nodeOption.publicPort(context), path)) {
+          return ExitCode.DONE;
+        }
+      } catch (OperatorError e) {
+        // A node that has never answered is more likely a wrong address than a restart.
+        if (lastId.isEmpty() || e.exitCode() != ExitCode.UNREACHABLE) {
+          throw e;
+        }
+      }
+      if (isConnected) {
+        isConnected = false;
+        shell().say("The connection to the node is lost. Trying again every second.");
+      }
+      Thread.sleep(RECONNECT_AFTER);
+    }
+  }
+
+  private Stream<Topic> chosen() {
+    return topics.isEmpty()
+        ? Stream.of(Topic.values()).filter(topic -> topic != Topic.JOURNAL)
+        : topics.stream().map(WatchCommand::topic);
+  }
+
+  private static Topic topic(String name) {
+    return Labeled.of(Topic.class, name)
+        .orElseThrow(() -> OperatorError.usage("--topics: '" + name + "' is not a topic. Use some of " + Topic.labels() + "."));
+  }
+
+  /** Prints the events of one connection. Returns false if nobody reads the output any more. */
+  private boolean follow(NodeHttpClient node, String path) {
+    try (EventReader events = node.events(path, lastId)) {
+      while (true) {
+        EventReader.Message message = events.next();
+        if (!isConnected && !message.id().isEmpty()) {
+          isConnected = true;
+          shell().say((lastId.isEmpty() ? "Watching " : "Reconnected to ") + node + ".");
+        }
+        if (!message.data().isEmpty() && !message.type().equals("position") && !show(message)) {
+          return false;
+        }
+        if (!message.id().isEmpty()) {
+          lastId = message.id();
+        }
+      }
+    } catch (IOException lost) {
+      return true;
+    } catch (IllegalArgumentException malformed) {
+      throw OperatorError.no(node + " sent a malformed event. Check that it is an adn node of this version.");
+    } finally {
+      node.shutdown();
+    }
+  }
+
+  private boolean show(EventReader.Message message) {
+    ObjectNode data = Json.parse(message.data());
+    if (format() == OutputFormat.JSON) {
+      return printLine(data.objectNode().put("topic", message.type()).setAll(data).toString());
+    }
+    JsonNode millis = data.path("time_millis");
+    String time = millis.isNumber() ? Timeline.time(millis.asLong()) : "";
+    return printLine(
+        String.format(Locale.ROOT, "%-24s  %-11s  %s", time, message.type(), data.path("sentence").asText()));
+  }
+}
