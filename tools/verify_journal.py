@@ -1302,13 +1302,15 @@ class Checkpoint:
 def read_checkpoints(path: Path, key: bytes, report: Report) -> list[Checkpoint]:
     """Reads the output of `adn journal checkpoint`, and verifies that the node's key signed each note."""
     checkpoints = []
-    notes = re.findall(r"(adn/\S+)\n(\d+)\n(\S+)\n\n((?:\u2014 .*\n)+)", path.read_text(encoding="utf-8"))
-    for origin, size, root, signatures in notes:
+    form = r"(adn/\S+)\n(\d+)\n(\S+)\n((?:adn/\S+ \d+ \S+\n)*)\n((?:\u2014 .*\n)+)"
+    notes = re.findall(form, path.read_text(encoding="utf-8"))
+    for origin, size, root, others, signatures in notes:
         identity = hashlib.sha256(f"{origin}\n".encode() + b"\1" + key).digest()[:4]
         lines = re.findall(rf"\u2014 {re.escape(origin)} (\S+)", signatures)
         signed_by = [line[4:] for line in map(base64.b64decode, lines) if line[:4] == identity]
-        if any(verifies(key, f"{origin}\n{size}\n{root}\n".encode(), signature) for signature in signed_by):
-            checkpoints.append(Checkpoint(origin, int(size), base64.b64decode(root)))
+        if any(verifies(key, f"{origin}\n{size}\n{root}\n{others}".encode(), signature) for signature in signed_by):
+            streams = [[origin, size, root], *map(str.split, others.splitlines())]
+            checkpoints += [Checkpoint(name, int(count), base64.b64decode(top)) for name, count, top in streams]
         else:
             report.file("damaged", path, 0, f"the checkpoint {origin} is not signed by {key.hex()}")
     if not notes:

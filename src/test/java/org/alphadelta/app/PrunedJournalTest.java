@@ -42,7 +42,7 @@ class PrunedJournalTest {
     KeyPair key = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
     Path note = directory.resolve("checkpoint");
     Files.writeString(
-        note, SignedNote.sign(checkpoint.text(), checkpoint.origin(), key).toString());
+        note, Checkpoint.sign(List.of(checkpoint), key).toString());
     JournalPruning pruning = new JournalPruning(new FileDisk(), home, Histories.CODECS);
     pruning.run((JournalPruning.Plan) pruning.plan(checkpoint), 1);
     assertThat(SecondVerifier.second(home.home()).verdict()).isEqualTo("ok");

@@ -34,7 +34,7 @@ final class CheckpointFile {
   static PublicKey key(Optional<String> named, Optional<Home> of) {
     try {
       return named
-          .map(PublicKey::ofHex)
+          .map(text -> text.contains("+") ? SignedNote.publicKey(text) : PublicKey.ofHex(text))
           .or(() -> of.flatMap(home -> KeyFile.publicKey(home.nodeKey())))
           .orElseThrow(
               () ->
@@ -42,7 +42,7 @@ final class CheckpointFile {
                       "Give --node-key with the public key of the node that signed the checkpoint."));
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage(
-          "--node-key: '" + named.orElse("") + "' is not 64 hexadecimal digits.");
+          "--node-key: '" + named.orElse("") + "' is neither a verifier key nor 64 hexadecimal digits.");
     }
   }
 
@@ -52,11 +52,9 @@ final class CheckpointFile {
    */
   static Checkpoint of(Path file, PublicKey key, String stream) throws IOException {
     return notes(file).stream()
-        .map(note -> Map.entry(note, checkpoint(file, note)))
-        .filter(known -> known.getValue().stream().equals(stream))
-        .filter(
-            known -> known.getKey().isSignedBy(known.getValue().origin(), key, Ed25519.verifier()))
-        .map(Map.Entry::getValue)
+        .filter(note -> isSigned(file, note, key))
+        .flatMap(note -> checkpoints(file, note).stream())
+        .filter(checkpoint -> checkpoint.stream().equals(stream))
         .findFirst()
         .orElseThrow(
             () ->
@@ -67,6 +65,7 @@ final class CheckpointFile {
                         file, stream, key)));
   }
 
+  /** Returns the file's note. A file from an earlier version has one note for each stream. */
   private static List<SignedNote> notes(Path file) throws IOException {
     // Editors and mail programs add byte order marks and blanks. No line of a checkpoint has them.
     String text = InputFile.bytes(file, MAX_BYTES).utf8().replace("\uFEFF", "");
@@ -77,18 +76,21 @@ final class CheckpointFile {
   static List<Finding> compare(Path file, PublicKey key, Journal journal) throws IOException {
     List<Finding> findings = new ArrayList<>();
     for (SignedNote note : notes(file)) {
-      Checkpoint checkpoint = checkpoint(file, note);
-      if (note.isSignedBy(checkpoint.origin(), key, Ed25519.verifier())) {
-        checkpoint.missingIn(journal.source()).ifPresent(findings::add);
+      if (isSigned(file, note, key)) {
+        checkpoints(file, note).forEach(one -> one.missingIn(journal.source()).ifPresent(findings::add));
       } else {
-        String what = "the checkpoint of " + checkpoint.stream() + " is not signed by " + key;
+        String what = "the checkpoint is not signed by " + key;
         findings.add(Finding.of(Finding.Kind.DAMAGED, file, 0, what));
       }
     }
     return findings;
   }
 
-  private static Checkpoint checkpoint(Path file, SignedNote note) {
+  private static boolean isSigned(Path file, SignedNote note, PublicKey key) {
+    return note.isSignedBy(checkpoints(file, note).getFirst().origin(), key, Ed25519.verifier());
+  }
+
+  private static List<Checkpoint> checkpoints(Path file, SignedNote note) {
     try {
       return Checkpoint.parse(note.text());
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,8 @@
 package org.alphadelta.cli.journal;
 
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.journal.Streams;
+import java.util.Comparator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Command;
     name = "checkpoint",
     description =
         "Print a checkpoint: a hash of each event stream in the journal, signed with the "
-            + "node's key (format: c2sp.org/tlog-checkpoint). Store the checkpoint on another "
+            + "node's key (format: c2sp.org/tlog-checkpoint). The verifier key goes to stderr. Store both on another "
             + "machine to prove later that the journal was not rewritten.",
     footer = {
       "  adn journal checkpoint --home node1",
@@ -49,17 +52,21 @@ final class JournalCheckpoint extends JournalVerb {
       return ExitCode.NO; // never sign a checkpoint of a damaged journal
     }
     KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context));
-    List<String> lines = new ArrayList<>();
-    record Signed(String origin, long size, Hash root, String note) {}
-    record Report(PublicKey nodeKey, List<Signed> checkpoints) {}
-    List<Signed> checkpoints = new ArrayList<>();
-    for (Checkpoint checkpoint : Checkpoint.of(journal.source())) {
-      SignedNote note = SignedNote.sign(checkpoint.text(), checkpoint.origin(), key);
-      note.toString().lines().forEach(lines::add);
-      checkpoints.add(
-          new Signed(checkpoint.origin(), checkpoint.size(), checkpoint.root(), note.toString()));
+    // The first origin names the key. Streams come and go, but the stream "node" always stays.
+    List<Checkpoint> all =
+        Checkpoint.of(journal.source()).stream()
+            .sorted(Comparator.comparing(one -> !one.stream().equals(Streams.NODE)))
+            .toList();
+    if (all.isEmpty()) {
+      throw OperatorError.no("The journal has no records yet. Start the node first.");
     }
-    print(lines, new Report(key.publicKey(), checkpoints));
+    String note = Checkpoint.sign(all, key).toString();
+    String verifierKey = SignedNote.verifierKey(all.getFirst().origin(), key.publicKey());
+    record Report(PublicKey nodeKey, String verifierKey, String note, List<Checkpoint> checkpoints) {}
+    print(note.lines().toList(), new Report(key.publicKey(), verifierKey, note, all));
+    if (format() == OutputFormat.TEXT) {
+      shell().say("verifier key: " + verifierKey);
+    }
     return ExitCode.DONE;
   }
 }

@@ -1,5 +1,13 @@
 package org.alphadelta.cli.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
+import org.alphadelta.inspect.verify.DecidedFacts.Disagreement;
+import org.alphadelta.inspect.verify.DecidedFacts.OwnVote;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Hash;
+import org.alphadelta.governance.Ballot;
+import java.util.Optional;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "diff",
     description =
         "Compare the decisions recorded in two journals, ignoring event times and order. "
+ + "Also shows where the two validators voted differently, which is no contradiction. "
             + "Exits with 3 if the journals contradict each other or if either is damaged, or 4 "
             + "if they have nothing in common.",
     footer = {
@@ -35,6 +44,13 @@ final class JournalDiff extends ContextCommand {
   @Parameters(index = "1", paramLabel = "B", description = LOCATION)
   private String other = "";
 
+  /** How the validators of the journals A and B voted on a proposal, if they voted differently. */
+  private record OwnVotes(Hash proposalId, Optional<Ballot> a, Optional<Ballot> b) {
+    static OwnVotes of(Disagreement votes) {
+      return new OwnVotes(votes.proposal(), votes.first().map(OwnVote::ballot), votes.second().map(OwnVote::ballot));
+    }
+  }
+
   JournalDiff(CliContext context) {
     super(context);
   }
@@ -48,17 +64,19 @@ final class JournalDiff extends ContextCommand {
     // Use one address format for both journals, even if they started on different networks.
     EventCodecs codecs = Story.named(Story.named(context.codecs(), ofB), ofA);
     DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
-    int exitCode = compare(facts.first(), facts.second());
+    int exitCode = compare(facts);
     boolean isAWrong = a.report(ofA, a.deletions(codecs), line -> shell().say(one + ": " + line));
     boolean isBWrong = b.report(ofB, b.deletions(codecs), line -> shell().say(other + ": " + line));
     return isAWrong || isBWrong ? ExitCode.NO : exitCode;
   }
 
-  private int compare(Map<String, Fact> first, Map<String, Fact> second) {
+  private int compare(DecidedFacts.Both facts) {
+    Map<String, Fact> first = facts.first();
+    Map<String, Fact> second = facts.second();
     List<String> lines = new ArrayList<>();
     record Difference(String about, String a, String b) {}
     record Report(
-        List<Difference> differences, List<String> onlyA, List<String> onlyB, long common) {}
+        List<Difference> differences, List<OwnVotes> ownVotes, List<String> onlyA, List<String> onlyB, long common) {}
     List<Difference> differences = new ArrayList<>();
     first.forEach(
         (about, fact) -> {
@@ -71,12 +89,13 @@ final class JournalDiff extends ContextCommand {
                 new Difference(about, fact.event().toString(), another.event().toString()));
           }
         });
+    facts.votes().forEach(votes -> lines.add(describe(votes)));
     List<String> onlyA = only(one, first, second, lines);
     List<String> onlyB = only(other, second, first, lines);
     long common = first.keySet().stream().filter(second::containsKey).count();
 
     lines.add(common + " facts in both, " + differences.size() + " of them differ");
-    print(lines, new Report(differences, onlyA, onlyB, common));
+    print(lines, new Report(differences, Json.list(facts.votes(), OwnVotes::of), onlyA, onlyB, common));
     if (!differences.isEmpty()) {
       return ExitCode.NO;
     }
@@ -95,6 +114,14 @@ final class JournalDiff extends ContextCommand {
           }
         });
     return events;
+  }
+
+  private String describe(Disagreement votes) {
+    return lenientFormat("own votes on proposal %s: %s %s, %s %s", votes.proposal().brief(), one, describe(votes.first()), other, describe(votes.second()));
+  }
+
+  private static String describe(Optional<OwnVote> vote) {
+    return vote.map(own -> "voted " + own.ballot() + " [" + own.event() + "]").orElse("has not voted");
   }
 
   private static String describe(Fact fact) {

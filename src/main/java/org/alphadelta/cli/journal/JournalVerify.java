@@ -58,7 +58,7 @@ final class JournalVerify extends ContextCommand {
       names = "--node-key",
       paramLabel = "KEY",
       description =
-          "Public key that signed the checkpoint, as 64 hexadecimal digits (default: the "
+          "Public key that signed the checkpoint, as a verifier key or 64 hexadecimal digits (default: the "
               + "home's node key).")
   private Optional<String> nodeKey = Optional.empty();
 

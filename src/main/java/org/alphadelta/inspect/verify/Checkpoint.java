@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.verify;
 
+import org.alphadelta.crypto.KeyPair;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -26,7 +28,7 @@ import org.alphadelta.journal.StreamPruned;
  */
 public record Checkpoint(String origin, long size, Hash root) {
   private static final String PREFIX = "adn/";
-  private static final int LINES = 3;
+  private static final int FIELDS = 3;
 
   /** Returns the current checkpoint of every stream. */
   public static List<Checkpoint> of(RecordSource source) {
@@ -101,28 +103,42 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   /**
-   * Parses a checkpoint from its three lines of text, without the signature lines.
+   * Signs checkpoints as one note. The first has the three lines of a transparency log checkpoint,
+   * and its origin names the key. Each other is an extension line {@code ORIGIN SIZE ROOT}.
+   */
+  public static SignedNote sign(List<Checkpoint> all, KeyPair key) {
+    StringBuilder text = new StringBuilder(all.getFirst().text("\n"));
+    all.stream().skip(1).forEach(other -> text.append(other.text(" ")));
+    return SignedNote.sign(text.toString(), all.getFirst().origin(), key);
+  }
+
+  /**
+   * Parses the text of a note from {@link #sign}.
    *
    * @throws IllegalArgumentException if the text is not a journal checkpoint
    */
-  public static Checkpoint parse(String text) {
+  public static List<Checkpoint> parse(String text) {
     List<String> lines = text.lines().toList();
-    if (lines.size() != LINES || !lines.get(0).matches(PREFIX + "[^/ +]+/[0-9a-f]{64}")) {
+    return Stream.concat(
+            Stream.of(lines.stream().limit(FIELDS).toList()),
+            lines.stream().skip(FIELDS).map(line -> List.of(line.split(" ", -1))))
+        .map(Checkpoint::ofFields)
+        .toList();
+  }
+
+  private static Checkpoint ofFields(List<String> fields) {
+    if (fields.size() != FIELDS || !fields.get(0).matches(PREFIX + "[^/ +]+/[0-9a-f]{64}")) {
       throw new IllegalArgumentException("the text is not a checkpoint of a journal stream");
     }
     return new Checkpoint(
-        lines.get(0),
-        Digits.toLong(lines.get(1)),
-        new Hash(Bytes.of(Base64.getDecoder().decode(lines.get(2)))));
+        fields.get(0),
+        Digits.toLong(fields.get(1)),
+        new Hash(Bytes.of(Base64.getDecoder().decode(fields.get(2)))));
   }
 
-  public String text() {
-    return origin
-        + "\n"
-        + size
-        + "\n"
-        + Base64.getEncoder().encodeToString(root.bytes().toArray())
-        + "\n";
+  private String text(String separator) {
+    String hash = Base64.getEncoder().encodeToString(root.bytes().toArray());
+    return origin + separator + size + separator + hash + "\n";
   }
 
   public String stream() {

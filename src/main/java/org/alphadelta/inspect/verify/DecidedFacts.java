@@ -1,5 +1,9 @@
 package org.alphadelta.inspect.verify;
 
+import org.alphadelta.core.PublicKey;
+import java.util.Optional;
+import java.util.List;
+import java.util.HashSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,8 +37,8 @@ import org.alphadelta.journal.StreamPruned;
 /**
  * Extracts from a journal the facts on which all nodes of a network must agree, so that two nodes'
  * journals can be compared. The facts are the accepted genesis hashes, proposals, votes, readiness
- * reports, proposal outcomes, upgrade steps and evidence of misbehavior. A node's own decisions are
- * ignored, and so are the time and order in which it learned of each fact.
+ * reports, proposal outcomes, upgrade steps and evidence of misbehavior. The time and order in which a
+ * node learned of each fact are ignored. Its own votes are listed apart, because they may differ.
  */
 public final class DecidedFacts {
   private static final int MAX_DETAILED = 200;
@@ -58,6 +62,15 @@ public final class DecidedFacts {
    * ends.
    */
   private final Map<Hash, SortedSet<String>> open = new HashMap<>();
+
+  private final Set<PublicKey> ownKeys = new HashSet<>();
+  private final Map<Hash, OwnVote> ownVotes = new LinkedHashMap<>();
+
+  /** The latest vote of the journal's own validator on one proposal. */
+  public record OwnVote(Ballot ballot, EventId event) {}
+
+  /** A proposal on which the two journals' validators did not vote alike. */
+  public record Disagreement(Hash proposal, Optional<OwnVote> first, Optional<OwnVote> second) {}
 
   /**
    * One fact on which the journals of all nodes must agree, such as a proposal, a vote or a
@@ -91,7 +104,7 @@ public final class DecidedFacts {
    * The facts extracted from two journals that are being compared. Each map is in journal order,
    * and its keys say what a fact is about, such as one validator's vote on one proposal.
    */
-  public record Both(Map<String, Fact> first, Map<String, Fact> second) {}
+  public record Both(Map<String, Fact> first, Map<String, Fact> second, List<Disagreement> votes) {}
 
   private DecidedFacts(EventCodecs codecs, Set<Hash> detailed) {
     this.codecs = codecs;
@@ -114,7 +127,30 @@ public final class DecidedFacts {
       first = read(one, codecs, unequal);
       second = read(other, codecs, unequal);
     }
-    return new Both(first.facts, second.facts);
+    return new Both(first.facts, second.facts, first.disagreements(second));
+  }
+
+  private List<Disagreement> disagreements(DecidedFacts other) {
+    return Stream.concat(ownVotes.keySet().stream(), other.ownVotes.keySet().stream())
+        .distinct()
+        .map(id -> new Disagreement(id, ownVote(id), other.ownVote(id)))
+        .filter(both -> !both.first().map(OwnVote::ballot).equals(both.second().map(OwnVote::ballot)))
+        .toList();
+  }
+
+  private Optional<OwnVote> ownVote(Hash proposal) {
+    return Optional.ofNullable(ownVotes.get(proposal));
+  }
+
+  /** Notes this validator's votes, also those that were signed elsewhere and only seen on chain. */
+  private void noteOwn(JournalRecord record, Object event) {
+    if (event instanceof NodeEvent.SignStateCreated e) {
+      ownKeys.add(e.key());
+    } else if (event instanceof GovernorEvent.VoteCast e) {
+      ownVotes.put(e.proposal(), new OwnVote(e.ballot(), record.id()));
+    } else if (event instanceof GovernorEvent.VoteRecorded e && ownKeys.contains(e.voter())) {
+      ownVotes.put(e.proposal(), new OwnVote(e.cast().ballot(), record.id()));
+    }
   }
 
   private static DecidedFacts read(RecordSource source, EventCodecs codecs, Set<Hash> detailed) {
@@ -143,6 +179,7 @@ public final class DecidedFacts {
 
   private void take(JournalRecord record) {
     Object event = codecs.read(record) instanceof EventReading.Known known ? known.event() : record;
+    noteOwn(record, event);
     if (event instanceof GovernorEvent e) {
       governor(record, e);
     } else if (event instanceof RatifierEvent e) {

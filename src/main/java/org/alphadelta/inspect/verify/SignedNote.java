@@ -41,6 +41,31 @@ public record SignedNote(String text, List<String> signatures) {
         text, List.of(SIGNATURE + name + " " + Base64.getEncoder().encodeToString(both)));
   }
 
+  /** Returns a key as {@code NAME+ID+KEY}, the form that verifiers of signed notes take. */
+  public static String verifierKey(String name, PublicKey key) {
+    byte[] typed = new byte[1 + PublicKey.LENGTH];
+    typed[0] = ED25519;
+    System.arraycopy(key.bytes().toArray(), 0, typed, 1, PublicKey.LENGTH);
+    return name + "+" + Bytes.of(keyId(name, key)).hex() + "+" + Base64.getEncoder().encodeToString(typed);
+  }
+
+  /**
+   * Returns the key in the output of {@link #verifierKey}.
+   *
+   * @throws IllegalArgumentException if the text has any other form
+   */
+  public static PublicKey publicKey(String verifierKey) {
+    String[] parts = verifierKey.split("\\+", 3);
+    byte[] typed = decoded(parts[parts.length - 1]);
+    if (typed.length == 1 + PublicKey.LENGTH) {
+      PublicKey key = new PublicKey(Bytes.of(Arrays.copyOfRange(typed, 1, typed.length)));
+      if (verifierKey(parts[0], key).equals(verifierKey)) {
+        return key;
+      }
+    }
+    throw new IllegalArgumentException("not a verifier key");
+  }
+
   /** Parses a sequence of notes. Their texts must not contain empty lines. */
   public static List<SignedNote> parse(List<String> lines) {
     List<SignedNote> notes = new ArrayList<>();

@@ -2,6 +2,7 @@ package org.alphadelta.cli.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,25 @@ class JournalDiffTest {
         .doesNotContain("only a");
     assertThat(diff(0, Histories.rejected().subList(0, 3), Histories.rejected()))
         .doesNotContain("only a");
+  }
+
+  @Test
+  void namesTheVotesOfAYesVoterAndANoVoterWithoutCallingThemAContradiction() throws IOException {
+    Path yes = export("a", withOwnVote(Ballot.YES), 1);
+    Path no = export("b", withOwnVote(Ballot.NO), 1);
+    assertThat(new Cli().run("journal", "diff", yes, no).exitsWith(0).out())
+        .contains(yes + " voted yes", no + " voted no");
+    JsonNode votes = new Cli().run("journal", "diff", yes, no, "-o", "json").json().path("own_votes");
+    assertThat(votes.findValuesAsText("a")).containsExactly("yes");
+    assertThat(votes.findValuesAsText("b")).containsExactly("no");
+    assertThat(new Cli().run("journal", "diff", no, no, "-o", "json").json().path("own_votes")).isEmpty();
+  }
+
+  private static List<GovernorEvent> withOwnVote(Ballot ballot) {
+    List<GovernorEvent> events = new ArrayList<>(Histories.governor());
+    events.removeIf(GovernorEvent.Own.class::isInstance);
+    events.add(new GovernorEvent.VoteCast(events.getFirst().chain(), Histories.PROPOSAL, ballot));
+    return events;
   }
 
   @Test

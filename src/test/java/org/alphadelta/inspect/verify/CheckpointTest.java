@@ -35,6 +35,9 @@ class CheckpointTest {
                 + "\n"
                 + "\u2014 PeterNeumann"
                 + " x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=\n");
+    String verifierKey = "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW";
+    assertThat(SignedNote.verifierKey("PeterNeumann", key.publicKey())).isEqualTo(verifierKey);
+    assertThat(SignedNote.publicKey(verifierKey)).isEqualTo(key.publicKey());
     assertThat(note.isSignedBy("PeterNeumann", key.publicKey(), Ed25519.verifier())).isTrue();
     assertThat(note.isSignedBy("EnochRoot", key.publicKey(), Ed25519.verifier())).isFalse();
     SignedNote changed = new SignedNote(text.replace("know", "see"), note.signatures());
@@ -48,10 +51,12 @@ class CheckpointTest {
         .containsExactly("evidence-alpha", "genesis", "governor", "ratifier");
     KeyPair key = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
     StringBuilder file = new StringBuilder();
-    ALL.forEach(one -> file.append(SignedNote.sign(one.text(), one.origin(), key)));
+    // Earlier versions wrote one note for each stream.
+    ALL.forEach(one -> file.append(Checkpoint.sign(List.of(one), key)));
     List<SignedNote> read = SignedNote.parse(file.toString().lines().toList());
-    assertThat(read.stream().map(note -> Checkpoint.parse(note.text())))
+    assertThat(read.stream().flatMap(note -> Checkpoint.parse(note.text()).stream()))
         .containsExactlyElementsOf(ALL);
+    assertThat(Checkpoint.parse(Checkpoint.sign(ALL, key).text())).isEqualTo(ALL);
   }
 
   @Test
