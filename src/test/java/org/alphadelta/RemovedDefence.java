@@ -529,6 +529,14 @@ enum RemovedDefence {
       "api.routes.GovernanceRoutesTest",
       edit("api.routes.GovernanceRoutes", ".limit(MAX_CLOSED)", "")),
 
+  EVENT_BATCHES_ARE_SMALL(
+      "api.EventTopicsTest#aLargeBlockIsReadOnceForAllClientsAndSentInSmallBatches",
+      edit("api.routes.EventBatch", "if (text.length() >= shareEnd)", "if (false)")),
+
+  PEER_CHANGES_ARE_BOUNDED(
+      "api.EventTopicsTest#aFloodOfPeersIsForgottenAndLeavesAGap",
+      edit("actor.node.RecentChanges", "if (kept.size() == CAPACITY)", "if (false)")),
+
   PROPOSAL_CHUNKS_ON_ARRIVAL(
       "actor.genesis.ProposalFilesIT#aTreeOfJunkEndsAtItsFirstChunkAndLeavesNothing",
       edit(

@@ -1,9 +1,9 @@
 package org.alphadelta.actor;
 
-import java.util.TreeMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
@@ -29,7 +29,9 @@ public final class StreamStates {
     return state == null ? anchored(stream) : state.chain();
   }
 
-  /** Returns the sequence number of each stream's {@link #end}, also if no actor has replayed it. */
+  /**
+   * Returns the sequence number of each stream's {@link #end}, also if no actor has replayed it.
+   */
   public Map<String, Long> ends() {
     Map<String, Long> ends = new TreeMap<>();
     atStart.newest().forEach(end -> ends.put(end.stream(), end.sequence()));

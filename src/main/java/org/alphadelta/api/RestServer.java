@@ -1,6 +1,5 @@
 package org.alphadelta.api;
 
-import org.alphadelta.api.routes.EventRoutes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.routes.ChainRoutes;
+import org.alphadelta.api.routes.EventRoutes;
 import org.alphadelta.api.routes.GovernanceRoutes;
 import org.alphadelta.api.routes.JournalRoutes;
 import org.alphadelta.api.routes.MappingRoutes;

@@ -1,11 +1,11 @@
 package org.alphadelta.api;
 
-import org.alphadelta.actor.node.NodeFeed;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -15,6 +15,7 @@ import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.governance.Governor;
+import org.alphadelta.actor.node.NodeFeed;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.PairName;
@@ -74,6 +75,8 @@ public final class FakeNode implements NodePort {
 
   /** Present if the node is a machine of a clustered validator. */
   public volatile Optional<SeatStatus> seat = Optional.empty();
+  /** The records that replace the usual journal. */
+  volatile Optional<List<JournalRecord>> journal = Optional.empty();
 
   /** Whether the node has pruned all its blocks. */
   volatile boolean pruned;
@@ -201,7 +204,10 @@ public final class FakeNode implements NodePort {
 
   @Override
   public CompletionStage<List<String>> journalStreams() {
-    return CompletableFuture.completedFuture(List.of(Streams.GENESIS, Streams.GOVERNOR));
+    return CompletableFuture.completedFuture(
+        journal.isPresent()
+            ? List.copyOf(journalEnds().keySet())
+            : List.of(Streams.GENESIS, Streams.GOVERNOR));
   }
 
   @Override
@@ -222,7 +228,9 @@ public final class FakeNode implements NodePort {
 
   @Override
   public Map<String, Long> journalEnds() {
-    return Map.of(Streams.GOVERNOR, 1L + votes);
+    Map<String, Long> ends = new TreeMap<>(Map.of(Streams.GOVERNOR, 1L + votes));
+    journal.ifPresent(all -> all.forEach(record -> ends.put(record.stream(), record.sequence())));
+    return ends;
   }
 
   @Override
@@ -231,6 +239,9 @@ public final class FakeNode implements NodePort {
   }
 
   List<JournalRecord> records(String stream) {
+    if (journal.isPresent()) {
+      return journal.get().stream().filter(record -> record.stream().equals(stream)).toList();
+    }
     Hash chain = world.pair.alpha().hash();
     List<GovernorEvent> events = new ArrayList<>();
     events.add(new GovernorEvent.ProposalRecorded(chain, world.proposal));

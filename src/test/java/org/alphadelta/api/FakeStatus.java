@@ -45,7 +45,7 @@ final class FakeStatus {
                 true,
                 Scope.FULL,
                 List.of(world.pair.id().directory()),
-1_790_000_000_000L,
+                1_790_000_000_000L,
                 false)),
         Optional.of(new NodeStatus.ScheduledUpgrade(40, false)),
         List.of(

@@ -340,6 +340,13 @@ class RestServerTest {
   }
 
   @Test
+  void refusesAnUnknownTopic() {
+    for (String topics : List.of("blocks", "head,heads", "head,", "")) {
+      LoopbackServers.problem(servers.get("/v1/events?topics=" + topics), 400, "unknown-topic");
+    }
+  }
+
+  @Test
   void neverSignsAtThePublicPort() {
     assertThat(servers.get("/v1/admin/status").statusCode()).isEqualTo(404);
     assertThat(

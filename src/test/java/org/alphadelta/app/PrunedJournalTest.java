@@ -16,7 +16,6 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.verify.Checkpoint;
-import org.alphadelta.inspect.verify.SignedNote;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -41,8 +40,7 @@ class PrunedJournalTest {
             .orElseThrow();
     KeyPair key = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
     Path note = directory.resolve("checkpoint");
-    Files.writeString(
-        note, Checkpoint.sign(List.of(checkpoint), key).toString());
+    Files.writeString(note, Checkpoint.sign(List.of(checkpoint), key).toString());
     JournalPruning pruning = new JournalPruning(new FileDisk(), home, Histories.CODECS);
     pruning.run((JournalPruning.Plan) pruning.plan(checkpoint), 1);
     assertThat(SecondVerifier.second(home.home()).verdict()).isEqualTo("ok");

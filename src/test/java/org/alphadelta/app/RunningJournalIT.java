@@ -11,8 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.EventClient;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,11 @@ class RunningJournalIT {
       // The command starts with the ten newest events, so wait for its first poll before adding
       // more.
       awaitStarts(followed, 1);
+      Typed watched = new Typed();
+      Thread watch =
+          Thread.startVirtualThread(
+              () -> Main.run(watched.shell(), "watch", "-o", "json", "--home", home(sole)));
+      await().atMost(SoleValidator.PATIENCE).until(() -> !watched.err().isEmpty());
       EventReader reader = new EventReader(sole);
       String proposal =
           sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
@@ -59,6 +67,10 @@ class RunningJournalIT {
       recoveredFromItsSnapshot(sole);
       awaitStarts(followed, 2);
       assertThat(followed.out()).contains("Stopped with exit code").contains("voted no");
+      sawEveryBlockAndTheVoteOnce(sole, watched);
+      watch.interrupt();
+      watch.join(SoleValidator.PATIENCE);
+      assertThat(watch.isAlive()).isFalse();
       tail.interrupt();
       tail.join(SoleValidator.PATIENCE);
       assertThat(tail.isAlive()).isFalse();
@@ -71,6 +83,35 @@ class RunningJournalIT {
       assertThat(Main.run(new Typed().shell(), "journal", "diff", export.toString(), home(sole)))
           .isZero();
     }
+  }
+
+  private static void sawEveryBlockAndTheVoteOnce(SoleValidator sole, Typed watched) {
+    sole.until("/network/alpha/height/latest", answer -> answer.body().has("height"));
+    long now = sole.get("/network/alpha/height/latest").body().path("height").asLong();
+    List<Long> heights =
+        await()
+            .atMost(SoleValidator.PATIENCE)
+            .until(() -> alphaHeights(watched), seen -> seen.contains(now + 1));
+    assertThat(heights)
+        .isEqualTo(LongStream.rangeClosed(heights.getFirst(), heights.getLast()).boxed().toList());
+    await().atMost(SoleValidator.PATIENCE).until(() -> events(watched, "vote").count() > 0);
+    assertThat(events(watched, "vote")).hasSize(1);
+    assertThat(events(watched, "transaction")).hasSize(2);
+  }
+
+  private static List<Long> alphaHeights(Typed watched) {
+    return events(watched, "head")
+        .filter(head -> head.at("/chain/chain").asText().equals("alpha"))
+        .map(head -> head.path("height").asLong())
+        .toList();
+  }
+
+  private static Stream<JsonNode> events(Typed watched, String topic) {
+    String out = watched.out();
+    return out.substring(0, out.lastIndexOf('\n') + 1)
+        .lines()
+        .<JsonNode>map(Json::parse)
+        .filter(event -> event.path("topic").asText().equals(topic));
   }
 
   private static void awaitStarts(Typed followed, int starts) {

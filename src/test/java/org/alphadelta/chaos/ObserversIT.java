@@ -58,8 +58,7 @@ class ObserversIT {
       assertThat(readiness(far).statusCode()).isEqualTo(503);
       Files.writeString(hosts, HOSTS + "127.0.0.9 near.test\n127.0.0.1 near.test\n");
       until(() -> hasLongHeardNoValidator(far) && readiness(far).statusCode() == 200);
-      assertThat(far.peerAddresses())
-          .containsOnly(name);
+      assertThat(far.peerAddresses()).containsOnly(name);
       assertThat(warnings(network, far, name)).as("unreachable, then reached").hasSize(2);
       assertThat(warnings(network, far, "itself.test")).isEmpty();
 

@@ -158,7 +158,9 @@ class WallClockIT {
   private static SortedSet<String> connections(List<LiveMember> all) {
     SortedSet<String> ends = new TreeSet<>();
     for (LiveMember member : all) {
-      if (member.status().isPresent()) { member.peerAddresses().forEach(address -> ends.add(member.name() + " " + address)); }
+      if (member.status().isPresent()) {
+        member.peerAddresses().forEach(address -> ends.add(member.name() + " " + address));
+      }
     }
     return ends;
   }

@@ -131,6 +131,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void eventsPageListsEveryTopicAndField() throws Exception {
+    same("events.md", EventsPage.of(Files.readString(DOCS.resolve("events.md"))));
+  }
+
+  @Test
   void exitCodesPageNamesEveryCode() throws Exception {
     String page = Files.readString(DOCS.resolve("exit-codes.md"));
 

@@ -31,6 +31,14 @@ public final class QuickKeys {
     }
   }
 
+  /** Gives a home without keys this node key, and a passphrase. */
+  public static void nodeKey(Path home, KeyPair key) throws IOException {
+    Path keys = Files.createDirectory(home.resolve("keys"));
+    Path passphrase = Files.writeString(keys.resolve("passphrase"), "a passphrase\n");
+    Files.setPosixFilePermissions(passphrase, PosixFilePermissions.fromString("rw-------"));
+    write(keys.resolve("node.key"), key, Passphrase.of("a passphrase"));
+  }
+
   /** Writes a key file, replacing any existing one. */
   static void write(Path file, KeyPair key, Passphrase passphrase) {
     byte[] content =

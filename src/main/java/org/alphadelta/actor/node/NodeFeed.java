@@ -1,14 +1,15 @@
 package org.alphadelta.actor.node;
 
-import org.alphadelta.core.chain.ChainId;
 import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.actor.chain.LedgerView;
 import java.util.List;
 import java.util.Map;
-import org.alphadelta.actor.peer.PeerChange;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.peer.PeerChange;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
+
 /**
  * What the event stream needs besides the journal: the newest view of each chain, and recent
  * changes of peers and conditions. Actors write here, and HTTP threads read at their own pace. The

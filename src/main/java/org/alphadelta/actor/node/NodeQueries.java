@@ -1,11 +1,11 @@
 package org.alphadelta.actor.node;
 
-import java.util.Map;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.UpgradeProtocol;

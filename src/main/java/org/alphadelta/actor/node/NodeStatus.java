@@ -1,9 +1,7 @@
 package org.alphadelta.actor.node;
 
-import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.actor.peer.PeerConnection;
-import java.util.Collections;
 import com.google.common.collect.Multimaps;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeStep;
@@ -11,6 +9,8 @@ import org.alphadelta.actor.chain.Activity;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.genesis.GenesisSource;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;

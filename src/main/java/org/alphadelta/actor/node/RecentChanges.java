@@ -3,6 +3,7 @@ package org.alphadelta.actor.node;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+
 /**
  * The newest changes of one kind, numbered consecutively, for readers that each remember how far
  * they have read. Adding never waits for a reader, and the oldest change makes room. Thread-safe.

@@ -5,8 +5,8 @@ import org.alphadelta.wire.PeerClass;
 
 /**
  * The facts about a connected peer that can change: its trust level ({@link PeerClass}), which
- * depends on the current committees, the upgrade height that it has announced, how long it has
- * been silent, and why it left. Any thread may read them.
+ * depends on the current committees, the upgrade height that it has announced, how long it has been
+ * silent, and why it left. Any thread may read them.
  */
 public final class PeerClassification {
   private final Optional<AddressRange> range;

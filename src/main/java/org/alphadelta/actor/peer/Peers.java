@@ -336,7 +336,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
             connection, connection.standing().range().filter(r -> !hosts.isNamed(r)), now());
     ConnectionSlots.Allocation allocation = slots.allocate(slot, connections.values());
     if (allocation.stays()) {
-      roster.opened(connection); // first, so that a peer whose connection is replaced does not leave
+      roster.opened(
+          connection); // first, so that a peer whose connection is replaced does not leave
     }
     for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
       PeerConnection leaving = eviction.connection();

@@ -51,7 +51,8 @@ public record Operation(
    * response.
    *
    * @param request the Java record type of the JSON request body
-   * @param responses the Java record types that a successful JSON response, or the data of a server-sent event, may have
+   * @param responses the Java record types that a successful JSON response, or the data of a
+   *     server-sent event, may have
    * @param mediaType the media type of a successful response that is not JSON
    */
   public record Contract(

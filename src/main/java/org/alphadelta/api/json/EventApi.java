@@ -1,21 +1,21 @@
 package org.alphadelta.api.json;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
-import org.alphadelta.core.chain.Address;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.governance.BallotCount;
-import org.alphadelta.api.json.ChainApi.ChainIdJson;
-import org.alphadelta.core.Hash;
-import java.util.List;
-import java.util.Optional;
-import org.alphadelta.api.json.GenesisApi.PairJson;
-import org.alphadelta.api.json.ChainApi.PayloadJson;
-import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.core.PublicKey;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.PayloadJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.BallotCount;
+import org.alphadelta.governance.ProposalStatus;
 
 /**
  * The JSON records of server-sent events, one for each {@link Topic}. Times are in milliseconds
@@ -51,8 +51,11 @@ public interface EventApi {
       @JsonPropertyDescription("The proposal's id.") Hash proposalId,
       @JsonPropertyDescription("`open`, or how it has ended.") ProposalStatus status,
       @JsonPropertyDescription("The height of the Alpha block.") long height,
-      @JsonPropertyDescription("If `tallied`, the governors' votes.") @JsonInclude(NON_ABSENT) Optional<BallotCount> governors,
-      @JsonPropertyDescription("If `tallied`, the other validators' votes.") @JsonInclude(NON_ABSENT) Optional<BallotCount> publics,
+      @JsonPropertyDescription("If `tallied`, the governors' votes.") @JsonInclude(NON_ABSENT)
+          Optional<BallotCount> governors,
+      @JsonPropertyDescription("If `tallied`, the other validators' votes.")
+          @JsonInclude(NON_ABSENT)
+          Optional<BallotCount> publics,
       @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 
@@ -61,16 +64,19 @@ public interface EventApi {
       @JsonPropertyDescription("`ballot` or `readiness`.") String kind,
       @JsonPropertyDescription("The proposal's id.") Hash proposalId,
       @JsonPropertyDescription("The validator.") Address voter,
-      @JsonPropertyDescription("The vote. It replaces an earlier one.") @JsonInclude(NON_ABSENT) Optional<Ballot> ballot,
+      @JsonPropertyDescription("The vote. It replaces an earlier one.") @JsonInclude(NON_ABSENT)
+          Optional<Ballot> ballot,
       @JsonPropertyDescription("The height of the Alpha block.") long height,
       @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 
   /** A step towards new chains. */
   record UpgradeEventJson(
-      @JsonPropertyDescription("The kind of the journal record.") String step,
-      @JsonPropertyDescription("The upgrade's proposal, if known.") @JsonInclude(NON_ABSENT) Optional<Hash> proposalId,
-      @JsonPropertyDescription("The new chains, if the step names them.") @JsonInclude(NON_ABSENT) Optional<PairJson> target,
+      @JsonPropertyDescription("The step, such as `activated` or `blocked`.") String step,
+      @JsonPropertyDescription("The upgrade's proposal, if known.") @JsonInclude(NON_ABSENT)
+          Optional<Hash> proposalId,
+      @JsonPropertyDescription("The new chains, if the step names them.") @JsonInclude(NON_ABSENT)
+          Optional<PairJson> target,
       @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 
@@ -78,10 +84,13 @@ public interface EventApi {
   record PeerEventJson(
       @JsonPropertyDescription("`connected` or `disconnected`.") String kind,
       @JsonPropertyDescription("The peer's node key.") PublicKey nodeKey,
-      @JsonPropertyDescription("The validator key that it has proven.") @JsonInclude(NON_ABSENT) Optional<Address> validator,
+      @JsonPropertyDescription("The validator key that it has proven.") @JsonInclude(NON_ABSENT)
+          Optional<Address> validator,
       @JsonPropertyDescription("Whether the peer has dialed.") boolean inbound,
       @JsonPropertyDescription("Why it has left.") @JsonInclude(NON_ABSENT) Optional<String> reason,
-      @JsonPropertyDescription("`peer` or `this-node`: who gave the reason.") @JsonInclude(NON_ABSENT) Optional<String> closedBy,
+      @JsonPropertyDescription("`peer` or `this-node`: who gave the reason.")
+          @JsonInclude(NON_ABSENT)
+          Optional<String> closedBy,
       @JsonPropertyDescription("When this node saw it.") @Numeric long timeMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 
@@ -89,5 +98,4 @@ public interface EventApi {
   record GapEventJson(
       @JsonPropertyDescription("The topics that may have lost events.") List<Topic> topics,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
-
 }

@@ -3,6 +3,7 @@ package org.alphadelta.api.json;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json.Numeric;
@@ -22,25 +23,25 @@ public interface JournalApi {
   /** A page of canonically encoded journal records, for clients that verify the hash chain. */
   record RecordsJson(String stream, long next, List<Bytes> records) {}
 
-  /**
-   * A journal record with a description for the operator.
-   *
-   * @param reading whether the payload could be decoded: "known", "unknown" (this build has no
-   *     codec for the event type) or "malformed"
-   * @param stream the name of the journal stream; present only in server-sent events
-   */
+  /** A journal record with a description for the operator. */
   record EventJson(
-      long sequence,
-      String manifest,
-      @Numeric long timeMillis,
-      Hash previous,
-      Hash link,
-      Bytes payload,
-      @JsonInclude(NON_ABSENT) Optional<String> correlation,
-      @JsonInclude(NON_ABSENT) Optional<String> cause,
-      String reading,
-      String sentence,
-      @JsonInclude(NON_ABSENT) Optional<String> stream) {}
+      @JsonPropertyDescription("The record's number in its stream, from 1.") long sequence,
+      @JsonPropertyDescription("The kind and version of the event.") String manifest,
+      @JsonPropertyDescription("When this node journaled it.") @Numeric long timeMillis,
+      @JsonPropertyDescription("The link of the record before it.") Hash previous,
+      @JsonPropertyDescription("The record's hash.") Hash link,
+      @JsonPropertyDescription("The event's canonical bytes.") Bytes payload,
+      @JsonPropertyDescription("The proposal, upgrade or joining that it is about.")
+          @JsonInclude(NON_ABSENT)
+          Optional<String> correlation,
+      @JsonPropertyDescription("The record that has caused it.") @JsonInclude(NON_ABSENT)
+          Optional<String> cause,
+      @JsonPropertyDescription("`known`, `unknown` or `malformed`: whether it decodes.")
+          String reading,
+      @JsonPropertyDescription("The event in words, which may change.") String sentence,
+      @JsonPropertyDescription("Its stream. Only server-sent events have this field.")
+          @JsonInclude(NON_ABSENT)
+          Optional<String> stream) {}
 
   record StreamStatesJson(List<StreamStateJson> streams) {}
 

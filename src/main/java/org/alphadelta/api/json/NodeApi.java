@@ -34,7 +34,8 @@ public interface NodeApi {
    *
    * @param pair the Alpha and Delta chains that the node runs; empty until it has accepted a
    *     genesis
-   * @param stalePeers the peers that do not know of the scheduled upgrade, each named by its validator's address or else by its node key; on the admin port, by its host and port
+   * @param stalePeers the peers that do not know of the scheduled upgrade, each named by its
+   *     validator's address or else by its node key; on the admin port, by its host and port
    * @param evidence the number of stored proofs of misbehaviour
    * @param conditions what the operator should know or do, the most urgent first; empty if healthy
    * @param seat says which machine signs; present only if the validator runs on several machines

@@ -1,22 +1,31 @@
 package org.alphadelta.api.json;
 
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.EventApi.HeadEventJson;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.api.json.EventApi.PeerEventJson;
 import org.alphadelta.api.json.EventApi.ProposalEventJson;
-import java.util.stream.Stream;
 import org.alphadelta.api.json.EventApi.TransactionEventJson;
 import org.alphadelta.api.json.EventApi.UpgradeEventJson;
 import org.alphadelta.api.json.EventApi.VoteEventJson;
+import org.alphadelta.core.Labeled;
+
 /** The topics of {@code /v1/events}. A topic's label is the type of its server-sent events. */
 public enum Topic implements Labeled {
   HEAD(HeadEventJson.class, "The node has executed a final block of Alpha or Delta."),
-  TRANSACTION(TransactionEventJson.class, "A transaction is in a final block. It comes before the `head` event of that block."),
-  PROPOSAL(ProposalEventJson.class, "A block has recorded an upgrade proposal, changed its tally, or ended it."),
+  TRANSACTION(
+      TransactionEventJson.class,
+      "A transaction is in a final block. It comes before the `head` event of that block."),
+  PROPOSAL(
+      ProposalEventJson.class,
+      "A block has recorded an upgrade proposal, changed its tally, or ended it."),
   VOTE(VoteEventJson.class, "A block has recorded a validator's vote or readiness report."),
-  UPGRADE(UpgradeEventJson.class, "An upgrade was approved, or this node has made a step towards new chains."),
-  PEER(PeerEventJson.class, "A node has opened its first connection to this node, or has lost its last one."),
+  UPGRADE(
+      UpgradeEventJson.class,
+      "An upgrade was approved, or this node has made a step towards new chains."),
+  PEER(
+      PeerEventJson.class,
+      "A node has opened its first connection to this node, or has lost its last one."),
   JOURNAL(JournalApi.EventJson.class, "The node has written a record to its journal.");
 
   private final Class<? extends Record> data;

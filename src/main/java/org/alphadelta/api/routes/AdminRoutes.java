@@ -1,6 +1,5 @@
 package org.alphadelta.api.routes;
 
-import org.alphadelta.api.json.NodeApi.PeersJson;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -14,6 +13,7 @@ import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.JournalApi.StreamsJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.PeersJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.ProposalRequestJson;

@@ -1,39 +1,39 @@
 package org.alphadelta.api.routes;
 
 import static com.google.common.base.Strings.lenientFormat;
-import org.alphadelta.core.chain.Address;
-import org.alphadelta.api.json.ChainApi.AttestReadinessJson;
-import org.alphadelta.ledger.Block;
-import org.alphadelta.api.json.ChainApi.CastVoteJson;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.api.json.ChainApi.ChainIdJson;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.Digits;
-import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.api.json.EventApi.HeadEventJson;
-import org.alphadelta.core.chain.Header;
-import org.alphadelta.actor.chain.LedgerView;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.regex.Matcher;
-import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.actor.node.NodeFeed;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.regex.Pattern;
-import org.alphadelta.api.json.ChainApi.PayloadJson;
-import java.util.stream.Stream;
-import org.alphadelta.api.json.ChainApi.SubmitProposalJson;
-import org.alphadelta.api.json.Topic;
-import org.alphadelta.api.json.EventApi.TransactionEventJson;
-import org.alphadelta.api.json.ChainApi.TransactionJson;
-import org.alphadelta.api.json.ChainApi.TransferJson;
-import org.alphadelta.api.json.ChainApi.WithdrawProposalJson;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.node.NodeFeed;
 import org.alphadelta.actor.node.NodeFeed.Chain;
+import org.alphadelta.api.json.ChainApi.AttestReadinessJson;
+import org.alphadelta.api.json.ChainApi.CastVoteJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.PayloadJson;
+import org.alphadelta.api.json.ChainApi.SubmitProposalJson;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransferJson;
+import org.alphadelta.api.json.ChainApi.WithdrawProposalJson;
+import org.alphadelta.api.json.EventApi.HeadEventJson;
+import org.alphadelta.api.json.EventApi.TransactionEventJson;
+import org.alphadelta.api.json.Topic;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
 
 /**
  * The topics {@code head} and {@code transaction}, read from the stored blocks. Each chain is a
@@ -89,7 +89,9 @@ final class BlockEvents implements EventSource {
   public boolean hasNews(EventCursor cursor) {
     return Stream.of(ChainKind.values())
         .flatMap(kind -> followed(kind, cursor).stream())
-        .anyMatch(chain -> chain.view().height() > chain.seen() || !cursor.sources().contains(chain.source()));
+        .anyMatch(
+            chain ->
+                chain.view().height() > chain.seen() || !cursor.sources().contains(chain.source()));
   }
 
   @Override
@@ -189,7 +191,9 @@ final class BlockEvents implements EventSource {
       }
     }
     String sentence =
-        lenientFormat("This node does not store the blocks %s to %s of %s.", from, missing, name(chain.view().chain()));
+        lenientFormat(
+            "This node does not store the blocks %s to %s of %s.",
+            from, missing, name(chain.view().chain()));
     batch.skip(chain.source(), missing, topics(), sentence);
   }
 
@@ -220,7 +224,11 @@ final class BlockEvents implements EventSource {
             header.timeMillis(),
             lenientFormat(
                 "Block %s of %s is final: %s, with %s %s.",
-                block.height(), name(header.chain()), block.hash().brief(), count, count == 1 ? "transaction" : "transactions"));
+                block.height(),
+                name(header.chain()),
+                block.hash().brief(),
+                count,
+                count == 1 ? "transaction" : "transactions"));
     return new Read(block, head, EMPTY_BLOCK_BYTES + block.canonical().length());
   }
 
@@ -237,13 +245,21 @@ final class BlockEvents implements EventSource {
         block.header().timeMillis(),
         lenientFormat(
             "%s %s in block %s of %s (transaction %s).",
-            json.sender(), action(json.payload()), block.height(), name(block.header().chain()), json.id().brief()));
+            json.sender(),
+            action(json.payload()),
+            block.height(),
+            name(block.header().chain()),
+            json.id().brief()));
   }
 
   private static String action(PayloadJson payload) {
     return switch (payload) {
       case TransferJson p -> "sent " + p.amount() + " to " + p.recipient();
-      case SubmitProposalJson p -> "proposed an upgrade to " + p.terms().targetNetwork() + " g" + p.terms().targetGeneration();
+      case SubmitProposalJson p ->
+          "proposed an upgrade to "
+              + p.terms().targetNetwork()
+              + " g"
+              + p.terms().targetGeneration();
       case WithdrawProposalJson p -> "withdrew proposal " + p.proposal().brief();
       case CastVoteJson p -> "voted " + p.ballot() + " on proposal " + p.proposal().brief();
       case AttestReadinessJson p -> "reported readiness for proposal " + p.proposal().brief();

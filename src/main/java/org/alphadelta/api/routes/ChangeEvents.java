@@ -1,18 +1,19 @@
 package org.alphadelta.api.routes;
 
 import static com.google.common.base.Strings.lenientFormat;
-import org.alphadelta.core.chain.Address;
-import org.alphadelta.actor.peer.Departure;
-import java.util.function.Function;
+
 import java.util.List;
-import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.actor.node.NodePort;
 import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.RecentChanges;
+import org.alphadelta.actor.peer.Departure;
 import org.alphadelta.actor.peer.PeerChange;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.api.json.EventApi.PeerEventJson;
-import org.alphadelta.actor.node.RecentChanges;
 import org.alphadelta.api.json.Topic;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
 
 /** The events of a topic whose recent changes the node keeps only in memory. */
 record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record> json)
@@ -45,7 +46,11 @@ record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record
     RecentChanges.Page<T> page = changes.after(seen, MAX_CHANGES);
     if (seen != 0 && seen != page.after()) {
       String why = "the node has restarted or this client has fallen behind";
-      batch.skip(source, page.after(), topics(), lenientFormat("Some %s events may be missing, because %s.", topic, why));
+      batch.skip(
+          source,
+          page.after(),
+          topics(),
+          lenientFormat("Some %s events may be missing, because %s.", topic, why));
     }
     long number = page.after();
     batch.cursor().moveTo(source, number);

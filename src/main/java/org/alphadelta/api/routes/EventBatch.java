@@ -1,13 +1,14 @@
 package org.alphadelta.api.routes;
 
-import org.alphadelta.core.Bytes;
-import org.alphadelta.api.json.EventApi.GapEventJson;
-import java.util.function.IntFunction;
-import org.alphadelta.api.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
+import org.alphadelta.api.json.EventApi.GapEventJson;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
+import org.alphadelta.core.Bytes;
+
 /** The text of some server-sent events for one client, and the position that they reach. */
 final class EventBatch {
   /**

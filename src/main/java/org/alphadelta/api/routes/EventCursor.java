@@ -1,11 +1,12 @@
 package org.alphadelta.api.routes;
 
 import java.util.Collections;
-import java.util.stream.Collectors;
-import org.alphadelta.core.Digits;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.alphadelta.core.Digits;
+
 /**
  * How far a client has read in each source of events. Its text is the id of a server-sent event,
  * such as {@code alpha-testnet-g0=41,governor=7}, so the node keeps nothing for a client.

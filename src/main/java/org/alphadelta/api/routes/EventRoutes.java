@@ -1,25 +1,26 @@
 package org.alphadelta.api.routes;
 
-import org.alphadelta.api.http.Answer;
-import org.alphadelta.api.http.Call;
 import java.util.Collections;
-import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.api.http.EventStream;
-import org.alphadelta.api.json.EventApi.GapEventJson;
-import org.alphadelta.core.Labeled;
-import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.Operation;
-import java.util.Optional;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
-import java.util.Set;
 import org.alphadelta.api.http.Status;
-import java.util.stream.Stream;
+import org.alphadelta.api.json.EventApi.GapEventJson;
 import org.alphadelta.api.json.Topic;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.journal.EventCodecs;
+
 /**
  * The route {@code /v1/events}. Each call returns one batch of server-sent events, and {@link
  * EventStream} repeats the call for as long as the client stays. See docs/events.md.

@@ -2,6 +2,7 @@ package org.alphadelta.api.routes;
 
 import java.util.List;
 import org.alphadelta.api.json.Topic;
+
 /** Where the events of some topics come from. A source keeps nothing for a single client. */
 interface EventSource {
   List<Topic> topics();

@@ -1,36 +1,37 @@
 package org.alphadelta.api.routes;
 
-import org.alphadelta.core.chain.Address;
 import java.util.ArrayList;
-import org.alphadelta.governance.Ballot;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.actor.node.NodeFeed;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.api.json.EventApi.ProposalEventJson;
+import org.alphadelta.api.json.EventApi.UpgradeEventJson;
+import org.alphadelta.api.json.EventApi.VoteEventJson;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.Topic;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
-import org.alphadelta.genesis.GenesisEvent;
-import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.governance.GovernorEvent;
-import org.alphadelta.core.Hash;
 import org.alphadelta.journal.JournalRecord;
-import java.util.List;
-import org.alphadelta.actor.node.NodeFeed;
-import org.alphadelta.actor.node.NodePort;
-import java.util.Optional;
-import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.journal.PairStarted;
-import org.alphadelta.api.json.EventApi.ProposalEventJson;
-import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.governance.RatifierEvent;
-import org.alphadelta.inspect.read.RecordSource;
-import java.util.SortedMap;
 import org.alphadelta.journal.Streams;
-import java.util.concurrent.TimeUnit;
-import org.alphadelta.inspect.read.Timeline;
-import org.alphadelta.api.json.Topic;
-import java.util.TreeMap;
-import org.alphadelta.api.json.EventApi.UpgradeEventJson;
-import org.alphadelta.api.json.EventApi.VoteEventJson;
+
 /**
  * The topics that are read from the journal. Each journal stream is a source of its own. A record
  * yields an event of the topic {@code journal}, and at most one of another topic before it.
@@ -119,14 +120,25 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     Told told = new Told(record, known.sentence());
     return switch (known.event()) {
       case GovernorEvent.ProposalRecorded e ->
-          told.proposal("submitted", e.proposal().id(), ProposalStatus.OPEN, e.proposal().createdAtHeight());
+          told.proposal(
+              "submitted", e.proposal().id(), ProposalStatus.OPEN, e.proposal().createdAtHeight());
       case GovernorEvent.TallyRecorded e -> told.tally(e);
-      case GovernorEvent.StatusRecorded e -> told.proposal("ended", e.proposal(), e.status(), e.height());
+      case GovernorEvent.StatusRecorded e ->
+          told.proposal("ended", e.proposal(), e.status(), e.height());
       case GovernorEvent.VoteRecorded e ->
-          told.vote(e.proposal(), address(e.chain(), e.voter()), Optional.of(e.cast().ballot()), e.cast().height());
+          told.vote(
+              e.proposal(),
+              address(e.chain(), e.voter()),
+              Optional.of(e.cast().ballot()),
+              e.cast().height());
       case GovernorEvent.ReadinessRecorded e ->
-          told.vote(e.proposal(), address(e.chain(), e.voter()), Optional.empty(), e.readiness().height());
-      case RatifierEvent.ProposalApproved e -> told.upgrade(Optional.of(e.proposal()), Optional.empty());
+          told.vote(
+              e.proposal(),
+              address(e.chain(), e.voter()),
+              Optional.empty(),
+              e.readiness().height());
+      case RatifierEvent.ProposalApproved e ->
+          told.upgrade(Optional.of(e.proposal()), Optional.empty());
       case GenesisEvent.GenesisAccepted e -> told.upgrade(Optional.empty(), Optional.of(e.pair()));
       default -> step(told, known.event());
     };
@@ -138,7 +150,10 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
         event instanceof PairStarted started ? Optional.of(started.target()) : Optional.empty();
     return codecs
         .subject(told.record())
-        .filter(about -> about.subject() == Correlation.Subject.UPGRADE && told.record().stream().equals(Streams.SUCCESSION))
+        .filter(
+            about ->
+                about.subject() == Correlation.Subject.UPGRADE
+                    && told.record().stream().equals(Streams.SUCCESSION))
         .flatMap(about -> told.upgrade(Optional.of(about.id()), target));
   }
 
@@ -151,21 +166,46 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   /** Builds the typed event of a record, with the record's time and sentence. */
   private record Told(JournalRecord record, String sentence) {
     Optional<EventBatch.Event> proposal(String kind, Hash id, ProposalStatus status, long height) {
-      return event(Topic.PROPOSAL, new ProposalEventJson(kind, id, status, height, Optional.empty(), Optional.empty(), record.timeMillis(), sentence));
+      return event(
+          Topic.PROPOSAL,
+          new ProposalEventJson(
+              kind,
+              id,
+              status,
+              height,
+              Optional.empty(),
+              Optional.empty(),
+              record.timeMillis(),
+              sentence));
     }
 
     Optional<EventBatch.Event> tally(GovernorEvent.TallyRecorded e) {
-      return event(Topic.PROPOSAL, new ProposalEventJson("tallied", e.proposal(), ProposalStatus.OPEN, e.height(), Optional.of(e.governors()), Optional.of(e.publics()), record.timeMillis(), sentence));
+      return event(
+          Topic.PROPOSAL,
+          new ProposalEventJson(
+              "tallied",
+              e.proposal(),
+              ProposalStatus.OPEN,
+              e.height(),
+              Optional.of(e.governors()),
+              Optional.of(e.publics()),
+              record.timeMillis(),
+              sentence));
     }
 
     Optional<EventBatch.Event> vote(Hash id, Address voter, Optional<Ballot> ballot, long height) {
       String kind = ballot.isPresent() ? "ballot" : "readiness";
-      return event(Topic.VOTE, new VoteEventJson(kind, id, voter, ballot, height, record.timeMillis(), sentence));
+      return event(
+          Topic.VOTE,
+          new VoteEventJson(kind, id, voter, ballot, height, record.timeMillis(), sentence));
     }
 
     Optional<EventBatch.Event> upgrade(Optional<Hash> id, Optional<GenesisPairId> target) {
-      String step = EventCodecs.kind(record.manifest());
-      return event(Topic.UPGRADE, new UpgradeEventJson(step, id, target.map(PairJson::of), record.timeMillis(), sentence));
+      String kind = EventCodecs.kind(record.manifest());
+      String step = record.stream().equals(Streams.GENESIS) ? "genesis-" + kind : kind;
+      return event(
+          Topic.UPGRADE,
+          new UpgradeEventJson(step, id, target.map(PairJson::of), record.timeMillis(), sentence));
     }
 
     private static Optional<EventBatch.Event> event(Topic topic, Record data) {

@@ -1,35 +1,24 @@
 package org.alphadelta.api.routes;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.Operation;
-import org.alphadelta.api.http.Problem;
-import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.JournalApi.EventJson;
 import org.alphadelta.api.json.JournalApi.EventsJson;
 import org.alphadelta.api.json.JournalApi.StreamStateJson;
 import org.alphadelta.api.json.JournalApi.StreamStatesJson;
 import org.alphadelta.api.json.JournalApi.StreamsJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
-import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StateJson;
-import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
@@ -74,7 +63,9 @@ public final class JournalRoutes {
     EventCodecs named = codecs.on(node.network());
     return JournalPage.read(node, call)
         .thenApply(
-            p -> new EventsJson(p.stream(), p.next(), Json.list(p.records(), r -> event(named, r, false))))
+            p ->
+                new EventsJson(
+                    p.stream(), p.next(), Json.list(p.records(), r -> event(named, r, false))))
         .thenApply(Answer::ok);
   }
 

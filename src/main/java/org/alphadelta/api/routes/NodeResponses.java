@@ -1,9 +1,9 @@
 package org.alphadelta.api.routes;
 
-import java.util.function.Function;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.genesis.GenesisSource;
@@ -69,7 +69,8 @@ final class NodeResponses {
     return status(s, NodeStatus.ConnectedPeer::address);
   }
 
-  private static StatusJson status(NodeStatus s, Function<NodeStatus.ConnectedPeer, String> peerName) {
+  private static StatusJson status(
+      NodeStatus s, Function<NodeStatus.ConnectedPeer, String> peerName) {
     NodeStatus.GenesisProgress g = s.genesis();
     String source = g.source().map(GenesisSource::label).orElse("none");
     return new StatusJson(
@@ -135,14 +136,16 @@ final class NodeResponses {
   }
 
   static PeersJson peersWithAddresses(NodeStatus s) {
-    return new PeersJson(Json.list(s.peers(), peer -> peer(s.network(), peer, Optional.of(peer.address()))));
+    return new PeersJson(
+        Json.list(s.peers(), peer -> peer(s.network(), peer, Optional.of(peer.address()))));
   }
 
   private static String name(NetworkId network, NodeStatus.ConnectedPeer p) {
     return p.validator().map(key -> new Address(network, key).toString()).orElse(p.nodeKey().hex());
   }
 
-  private static PeerJson peer(NetworkId network, NodeStatus.ConnectedPeer p, Optional<String> address) {
+  private static PeerJson peer(
+      NetworkId network, NodeStatus.ConnectedPeer p, Optional<String> address) {
     Optional<Address> validator = p.validator().map(key -> new Address(network, key));
     return new PeerJson(
         p.nodeKey(),

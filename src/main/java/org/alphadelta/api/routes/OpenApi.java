@@ -1,6 +1,5 @@
 package org.alphadelta.api.routes;
 
-import org.alphadelta.api.http.EventStream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
 import org.alphadelta.api.json.RequestApi.ProblemJson;
@@ -113,7 +113,8 @@ public final class OpenApi {
         schemas.of(ProblemJson.class));
   }
 
-  private static void describeSuccess(Operation.Contract contract, ObjectNode success, JsonSchemas schemas) {
+  private static void describeSuccess(
+      Operation.Contract contract, ObjectNode success, JsonSchemas schemas) {
     if (contract.mediaType().filter(EventStream.MEDIA_TYPE::equals).isPresent()) {
       success.put("description", "Server-sent events. The schema is that of one event's data.");
       content(success, EventStream.MEDIA_TYPE, schemas.anyOf(contract.responses()));

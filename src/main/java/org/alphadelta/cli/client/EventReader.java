@@ -2,12 +2,13 @@ package org.alphadelta.cli.client;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+
 /** Reads server-sent events from the body of a response. */
 public final class EventReader implements AutoCloseable {
   /** The largest event is a journal record of 8 MiB in hexadecimal. */
@@ -54,7 +55,12 @@ public final class EventReader implements AutoCloseable {
     var unused =
         isLate
             .completeOnTimeout(true, patience.toMillis(), TimeUnit.MILLISECONDS)
-            .thenAccept(late -> { if (late) { close(); } });
+            .thenAccept(
+                late -> {
+                  if (late) {
+                    close();
+                  }
+                });
     try {
       ByteArrayOutputStream line = new ByteArrayOutputStream();
       for (int next = buffered.read(); next != '\n'; next = buffered.read()) {

@@ -142,7 +142,9 @@ public final class NodeHttpClient {
     return json(exchange(request));
   }
 
-  /** Opens a stream of server-sent events, which continues after {@code lastId} unless that is "". */
+  /**
+   * Opens a stream of server-sent events, which continues after {@code lastId} unless that is "".
+   */
   public EventReader events(String path, String lastId) {
     HttpRequest.Builder request = request(path).setHeader("Accept", EVENT_STREAM);
     if (!lastId.isEmpty()) {
@@ -154,10 +156,13 @@ public final class NodeHttpClient {
       return new EventReader(response.body(), LONGEST_SILENCE);
     }
     checked(whole(response));
-    throw unreachable("the response is no event stream. Check that this is the HTTP port of an adn node.");
+    throw unreachable(
+        "the response is no event stream. Check that this is the HTTP port of an adn node.");
   }
 
-  /** Ends this client's connections and its thread. A command that makes many clients calls this. */
+  /**
+   * Ends this client's connections and its thread. A command that makes many clients calls this.
+   */
   public void shutdown() {
     client.shutdownNow();
   }

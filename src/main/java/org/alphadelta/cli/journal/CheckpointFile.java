@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.config.Home;
@@ -42,7 +41,9 @@ final class CheckpointFile {
                       "Give --node-key with the public key of the node that signed the checkpoint."));
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage(
-          "--node-key: '" + named.orElse("") + "' is neither a verifier key nor 64 hexadecimal digits.");
+          "--node-key: '"
+              + named.orElse("")
+              + "' is neither a verifier key nor 64 hexadecimal digits.");
     }
   }
 
@@ -77,7 +78,8 @@ final class CheckpointFile {
     List<Finding> findings = new ArrayList<>();
     for (SignedNote note : notes(file)) {
       if (isSigned(file, note, key)) {
-        checkpoints(file, note).forEach(one -> one.missingIn(journal.source()).ifPresent(findings::add));
+        checkpoints(file, note)
+            .forEach(one -> one.missingIn(journal.source()).ifPresent(findings::add));
       } else {
         String what = "the checkpoint is not signed by " + key;
         findings.add(Finding.of(Finding.Kind.DAMAGED, file, 0, what));

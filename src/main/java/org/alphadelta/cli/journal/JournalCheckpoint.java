@@ -1,23 +1,21 @@
 package org.alphadelta.cli.journal;
 
-import org.alphadelta.cli.OutputFormat;
-import org.alphadelta.journal.Streams;
-import java.util.Comparator;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.SignedNote;
+import org.alphadelta.journal.Streams;
 import picocli.CommandLine.Command;
 
 /**
@@ -62,7 +60,8 @@ final class JournalCheckpoint extends JournalVerb {
     }
     String note = Checkpoint.sign(all, key).toString();
     String verifierKey = SignedNote.verifierKey(all.getFirst().origin(), key.publicKey());
-    record Report(PublicKey nodeKey, String verifierKey, String note, List<Checkpoint> checkpoints) {}
+    record Report(
+        PublicKey nodeKey, String verifierKey, String note, List<Checkpoint> checkpoints) {}
     print(note.lines().toList(), new Report(key.publicKey(), verifierKey, note, all));
     if (format() == OutputFormat.TEXT) {
       shell().say("verifier key: " + verifierKey);

@@ -2,22 +2,22 @@ package org.alphadelta.cli.journal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import org.alphadelta.inspect.verify.DecidedFacts.Disagreement;
-import org.alphadelta.inspect.verify.DecidedFacts.OwnVote;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.core.Hash;
-import org.alphadelta.governance.Ballot;
-import java.util.Optional;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.verify.DecidedFacts;
+import org.alphadelta.inspect.verify.DecidedFacts.Disagreement;
 import org.alphadelta.inspect.verify.DecidedFacts.Fact;
+import org.alphadelta.inspect.verify.DecidedFacts.OwnVote;
 import org.alphadelta.journal.EventCodecs;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "diff",
     description =
         "Compare the decisions recorded in two journals, ignoring event times and order. "
- + "Also shows where the two validators voted differently, which is no contradiction. "
+            + "Also shows where the two validators voted differently, which is no contradiction. "
             + "Exits with 3 if the journals contradict each other or if either is damaged, or 4 "
             + "if they have nothing in common.",
     footer = {
@@ -47,7 +47,10 @@ final class JournalDiff extends ContextCommand {
   /** How the validators of the journals A and B voted on a proposal, if they voted differently. */
   private record OwnVotes(Hash proposalId, Optional<Ballot> a, Optional<Ballot> b) {
     static OwnVotes of(Disagreement votes) {
-      return new OwnVotes(votes.proposal(), votes.first().map(OwnVote::ballot), votes.second().map(OwnVote::ballot));
+      return new OwnVotes(
+          votes.proposal(),
+          votes.first().map(OwnVote::ballot),
+          votes.second().map(OwnVote::ballot));
     }
   }
 
@@ -76,7 +79,11 @@ final class JournalDiff extends ContextCommand {
     List<String> lines = new ArrayList<>();
     record Difference(String about, String a, String b) {}
     record Report(
-        List<Difference> differences, List<OwnVotes> ownVotes, List<String> onlyA, List<String> onlyB, long common) {}
+        List<Difference> differences,
+        List<OwnVotes> ownVotes,
+        List<String> onlyA,
+        List<String> onlyB,
+        long common) {}
     List<Difference> differences = new ArrayList<>();
     first.forEach(
         (about, fact) -> {
@@ -95,7 +102,9 @@ final class JournalDiff extends ContextCommand {
     long common = first.keySet().stream().filter(second::containsKey).count();
 
     lines.add(common + " facts in both, " + differences.size() + " of them differ");
-    print(lines, new Report(differences, Json.list(facts.votes(), OwnVotes::of), onlyA, onlyB, common));
+    print(
+        lines,
+        new Report(differences, Json.list(facts.votes(), OwnVotes::of), onlyA, onlyB, common));
     if (!differences.isEmpty()) {
       return ExitCode.NO;
     }
@@ -117,11 +126,14 @@ final class JournalDiff extends ContextCommand {
   }
 
   private String describe(Disagreement votes) {
-    return lenientFormat("own votes on proposal %s: %s %s, %s %s", votes.proposal().brief(), one, describe(votes.first()), other, describe(votes.second()));
+    return lenientFormat(
+        "own votes on proposal %s: %s %s, %s %s",
+        votes.proposal().brief(), one, describe(votes.first()), other, describe(votes.second()));
   }
 
   private static String describe(Optional<OwnVote> vote) {
-    return vote.map(own -> "voted " + own.ballot() + " [" + own.event() + "]").orElse("has not voted");
+    return vote.map(own -> "voted " + own.ballot() + " [" + own.event() + "]")
+        .orElse("has not voted");
   }
 
   private static String describe(Fact fact) {

@@ -1,27 +1,27 @@
 package org.alphadelta.cli.node;
 
-import org.alphadelta.cli.CliContext;
-import java.util.stream.Collectors;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.cli.ContextCommand;
-import java.time.Duration;
-import org.alphadelta.cli.client.EventReader;
-import org.alphadelta.core.ExitCode;
-import java.io.IOException;
-import org.alphadelta.api.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
-import org.alphadelta.core.Labeled;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.Topic;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.client.EventReader;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.cli.OutputFormat;
-import java.util.stream.Stream;
 import org.alphadelta.inspect.read.Timeline;
-import org.alphadelta.api.json.Topic;
-import java.util.Iterator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -67,7 +67,8 @@ public final class WatchCommand extends ContextCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    String path = "/v1/events?topics=" + chosen().map(Topic::label).collect(Collectors.joining(","));
+    String path =
+        "/v1/events?topics=" + chosen().map(Topic::label).collect(Collectors.joining(","));
     while (true) {
       try {
         if (!follow(nodeOption.publicPort(context), path)) {
@@ -95,7 +96,14 @@ public final class WatchCommand extends ContextCommand {
 
   private static Topic topic(String name) {
     return Labeled.of(Topic.class, name)
-        .orElseThrow(() -> OperatorError.usage("--topics: '" + name + "' is not a topic. Use some of " + Topic.labels() + "."));
+        .orElseThrow(
+            () ->
+                OperatorError.usage(
+                    "--topics: '"
+                        + name
+                        + "' is not a topic. Use some of "
+                        + Topic.labels()
+                        + "."));
   }
 
   /** Prints the events of one connection. Returns false if nobody reads the output any more. */
@@ -117,7 +125,8 @@ public final class WatchCommand extends ContextCommand {
     } catch (IOException lost) {
       return true;
     } catch (IllegalArgumentException malformed) {
-      throw OperatorError.no(node + " sent a malformed event. Check that it is an adn node of this version.");
+      throw OperatorError.no(
+          node + " sent a malformed event. Check that it is an adn node of this version.");
     } finally {
       node.shutdown();
     }
@@ -131,6 +140,7 @@ public final class WatchCommand extends ContextCommand {
     JsonNode millis = data.path("time_millis");
     String time = millis.isNumber() ? Timeline.time(millis.asLong()) : "";
     return printLine(
-        String.format(Locale.ROOT, "%-24s  %-11s  %s", time, message.type(), data.path("sentence").asText()));
+        String.format(
+            Locale.ROOT, "%-24s  %-11s  %s", time, message.type(), data.path("sentence").asText()));
   }
 }

@@ -30,6 +30,7 @@ import org.alphadelta.cli.node.SignerCommand;
 import org.alphadelta.cli.node.StatusCommand;
 import org.alphadelta.cli.node.TxCommand;
 import org.alphadelta.cli.node.VersionCommand;
+import org.alphadelta.cli.node.WatchCommand;
 import org.alphadelta.cli.proposal.ProposalCommand;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Digits;

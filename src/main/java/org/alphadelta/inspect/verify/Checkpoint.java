@@ -1,15 +1,15 @@
 package org.alphadelta.inspect.verify;
 
-import org.alphadelta.crypto.KeyPair;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredEntry;

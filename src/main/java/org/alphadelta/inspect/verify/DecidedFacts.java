@@ -1,13 +1,12 @@
 package org.alphadelta.inspect.verify;
 
-import org.alphadelta.core.PublicKey;
-import java.util.Optional;
-import java.util.List;
-import java.util.HashSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisEvent;
@@ -37,8 +37,9 @@ import org.alphadelta.journal.StreamPruned;
 /**
  * Extracts from a journal the facts on which all nodes of a network must agree, so that two nodes'
  * journals can be compared. The facts are the accepted genesis hashes, proposals, votes, readiness
- * reports, proposal outcomes, upgrade steps and evidence of misbehavior. The time and order in which a
- * node learned of each fact are ignored. Its own votes are listed apart, because they may differ.
+ * reports, proposal outcomes, upgrade steps and evidence of misbehavior. The time and order in
+ * which a node learned of each fact are ignored. Its own votes are listed apart, because they may
+ * differ.
  */
 public final class DecidedFacts {
   private static final int MAX_DETAILED = 200;
@@ -134,7 +135,8 @@ public final class DecidedFacts {
     return Stream.concat(ownVotes.keySet().stream(), other.ownVotes.keySet().stream())
         .distinct()
         .map(id -> new Disagreement(id, ownVote(id), other.ownVote(id)))
-        .filter(both -> !both.first().map(OwnVote::ballot).equals(both.second().map(OwnVote::ballot)))
+        .filter(
+            both -> !both.first().map(OwnVote::ballot).equals(both.second().map(OwnVote::ballot)))
         .toList();
   }
 

@@ -46,7 +46,11 @@ public record SignedNote(String text, List<String> signatures) {
     byte[] typed = new byte[1 + PublicKey.LENGTH];
     typed[0] = ED25519;
     System.arraycopy(key.bytes().toArray(), 0, typed, 1, PublicKey.LENGTH);
-    return name + "+" + Bytes.of(keyId(name, key)).hex() + "+" + Base64.getEncoder().encodeToString(typed);
+    return name
+        + "+"
+        + Bytes.of(keyId(name, key)).hex()
+        + "+"
+        + Base64.getEncoder().encodeToString(typed);
   }
 
   /**

@@ -86,6 +86,17 @@ class PeerOverSocketsTest {
   }
 
   @Test
+  void reportsWhyAPeerHasLeft() throws IOException {
+    TestProbe<PeerChange> changes = node.kit.createTestProbe();
+    node.peers.tell(new Peers.Report(changes.getRef()::tell));
+    Dialer polite = node.stranger(HERE);
+    assertThat(changes.receiveMessage(ListeningNode.PATIENCE).departure()).isEmpty();
+    polite.send(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "bye"));
+    assertThat(changes.receiveMessage(ListeningNode.PATIENCE).departure())
+        .contains(new Departure(Optional.of(GoodbyeReason.STOPPING), true));
+  }
+
+  @Test
   void rejectsALargeFrameOfAnUntrustedPeerOnItsFirstBytes() throws IOException {
     for (FrameKind kind : List.of(FrameKind.PROPOSAL, FrameKind.BLOCKS_RESPONSE)) {
       Dialer stranger = node.stranger(HERE);

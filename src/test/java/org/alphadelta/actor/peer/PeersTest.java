@@ -2,24 +2,24 @@ package org.alphadelta.actor.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.actor.node.NodeStatus;
-import org.alphadelta.Records;
-import java.util.concurrent.CopyOnWriteArrayList;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.node.NodeStatus;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Destination;
+import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
@@ -97,7 +97,9 @@ class PeersTest extends ActorSystemTest {
     List<PeerChange> changes = new CopyOnWriteArrayList<>();
     peers.tell(new Peers.Report(changes::add));
     serve();
-    PeerConnection search = Records.with(connection(Scope.BOOTSTRAP), "wanted", new Wanted.Unknown(PAIR.id().network(), 0));
+    PeerConnection search =
+        Records.with(
+            connection(Scope.BOOTSTRAP), "wanted", new Wanted.Unknown(PAIR.id().network(), 0));
     PeerConnection first = another(search.nodeKey());
     PeerConnection second = another(search.nodeKey());
     peers.tell(new Peers.Established(search));

@@ -72,10 +72,12 @@ class JournalDiffTest {
     Path no = export("b", withOwnVote(Ballot.NO), 1);
     assertThat(new Cli().run("journal", "diff", yes, no).exitsWith(0).out())
         .contains(yes + " voted yes", no + " voted no");
-    JsonNode votes = new Cli().run("journal", "diff", yes, no, "-o", "json").json().path("own_votes");
+    JsonNode votes =
+        new Cli().run("journal", "diff", yes, no, "-o", "json").json().path("own_votes");
     assertThat(votes.findValuesAsText("a")).containsExactly("yes");
     assertThat(votes.findValuesAsText("b")).containsExactly("no");
-    assertThat(new Cli().run("journal", "diff", no, no, "-o", "json").json().path("own_votes")).isEmpty();
+    assertThat(new Cli().run("journal", "diff", no, no, "-o", "json").json().path("own_votes"))
+        .isEmpty();
   }
 
   private static List<GovernorEvent> withOwnVote(Ballot ballot) {

@@ -1,0 +1,211 @@
+package org.alphadelta.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.alphadelta.actor.node.RecentChanges;
+import org.alphadelta.actor.peer.Departure;
+import org.alphadelta.actor.peer.PeerChange;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.EventStream;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.Topic;
+import org.alphadelta.api.routes.EventRoutes;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.Wanted;
+import org.junit.jupiter.api.Test;
+
+/** The topics of the event stream, batch by batch and without sockets. */
+class EventTopicsTest {
+  private static final Pattern EVENT = Pattern.compile("event: (.*)\nid: (.*)\ndata: (.*)\n\n");
+  private static final String ALL = "head,transaction,proposal,vote,upgrade,peer,journal";
+
+  private final FakeNode node = new FakeNode();
+  private final SmallWorld world = node.world;
+  private final AtomicInteger reads = new AtomicInteger();
+  private final Operation route = new EventRoutes(node, NodeEvents.codecs()).endpoints().getFirst();
+
+  private record Event(String type, String id, JsonNode data) {
+    String text(String field) {
+      return data.path(field).asText();
+    }
+
+    /** Returns "g0 3" for the head of height 3 in generation 0. */
+    String place() {
+      return "g" + data.at("/chain/generation") + " " + text("height");
+    }
+  }
+
+  private Answer batch(Map<String, String> query, String lastId) {
+    Call call = new Call("GET", List.of(), Map.of(), query, "", Bytes.EMPTY, Optional.of(lastId));
+    return route.handler().handle(call).toCompletableFuture().join();
+  }
+
+  private String position(String topics) {
+    return batch(Map.of("topics", topics), "").sequel().orElseThrow().lastEventId();
+  }
+
+  /** Reads batches like the server does, until nothing is new. */
+  private List<Event> after(String topics, String lastId) {
+    List<Event> events = new ArrayList<>();
+    EventStream.Sequel at = new EventStream.Sequel(lastId, () -> true);
+    while (at.hasNews().getAsBoolean()) {
+      Answer answer = batch(Map.of("topics", topics), at.lastEventId());
+      assertThat(answer.body().length()).as("what a stuck client ties up").isLessThan(64 * 1024);
+      EVENT
+          .matcher(answer.body().utf8())
+          .results()
+          .forEach(m -> events.add(new Event(m.group(1), m.group(2), Json.parse(m.group(3)))));
+      at = answer.sequel().orElseThrow();
+    }
+    return events;
+  }
+
+  private void grow(GenesisPair pair, long oldest, long height, int transfers) {
+    var view = new GrowingChain(world, pair.alpha(), oldest, height, transfers, reads);
+    node.feed().advanced(pair.id(), view, true);
+  }
+
+  private void peerLeaves() {
+    PeerConnection peer =
+        new PeerConnection(
+            null,
+            Actors.v(2),
+            Optional.of(Actors.v(2)),
+            new Wanted.Pair(world.pair.id()),
+            Scope.FULL,
+            true,
+            "10.1.2.3:4130",
+            null);
+    Departure why = new Departure(Optional.of(GoodbyeReason.STOPPING), true);
+    node.feed().peers().add(new PeerChange(peer, Optional.of(why), 1));
+  }
+
+  private void everythingHappens() {
+    node.journal = Optional.of(Histories.records());
+    grow(world.pair, 1, 0, 2);
+    grow(world.pair, 1, 2, 2);
+    peerLeaves();
+  }
+
+  @Test
+  void everyTopicHasEventsThatMatchTheirSchema() {
+    everythingHappens();
+    List<Event> events = after(ALL, "0");
+    for (Topic topic : Topic.values()) {
+      String name = topic.data().getSimpleName().replace("Json", "");
+      JsonNode schema = Json.parse("{}").put("$ref", "#/components/schemas/" + name);
+      List<Event> own = after(topic.label(), "0");
+      assertThat(own)
+          .as(name)
+          .isNotEmpty()
+          .allSatisfy(
+              e -> assertThat(ApiSchemas.PUBLIC.violations(schema, e.data().toString())).isEmpty());
+      assertThat(events.stream().filter(e -> e.type().equals(topic.label())).map(Event::data))
+          .containsExactlyElementsOf(Json.list(own, Event::data));
+    }
+    assertThat(batch(Map.of(), "0").body()).isEqualTo(batch(Map.of("topics", ALL), "0").body());
+  }
+
+  @Test
+  void governanceIsTyped() {
+    everythingHappens();
+    assertThat(after("proposal", "0"))
+        .extracting(e -> e.text("kind") + " " + e.text("status"))
+        .containsExactly("submitted open", "tallied open", "tallied open", "ended approved");
+    assertThat(after("vote", "0"))
+        .extracting(e -> e.text("ballot"))
+        .containsExactly("yes", "no", "yes", "yes", "no", "yes", "");
+    assertThat(after("upgrade", "0"))
+        .extracting(e -> e.text("step"))
+        .containsExactlyInAnyOrder("genesis-accepted", "proposal-approved");
+  }
+
+  @Test
+  void aClientResumesAfterAnyEventWithoutLossOrRepeat() {
+    everythingHappens();
+    List<Event> all = after(ALL, "0");
+    for (int i = 0; i < all.size(); i++) {
+      assertThat(Json.list(after(ALL, all.get(i).id()), Event::data))
+          .as(all.get(i).id())
+          .containsExactlyInAnyOrderElementsOf(
+              Json.list(all.subList(i + 1, all.size()), Event::data));
+    }
+  }
+
+  @Test
+  void aClientThatCameBeforeTheChainsWereOpenGetsTheBlocksSinceThen() {
+    String id = position("head");
+    assertThat(after("head", id)).isEmpty();
+    grow(world.pair, 1, 500, 0);
+    grow(world.pair, 1, 502, 0);
+    assertThat(after("head", id)).extracting(Event::place).containsExactly("g0 501", "g0 502");
+    assertThat(after("head", position("head"))).isEmpty();
+  }
+
+  @Test
+  void aSwapLosesNoBlockOfTheOldOrTheNewChain() {
+    grow(world.pair, 1, 3, 0);
+    String id = position("head");
+    grow(world.pair, 1, 4, 0);
+    grow(world.successor, 1, 2, 0); // as after a restart, when the new chain already has blocks
+    List<Event> events = after("head", id);
+    assertThat(events).extracting(Event::place).containsExactly("g0 4", "g1 1", "g1 2");
+    grow(world.pair, 1, 5, 0);
+    assertThat(after("head", events.getLast().id()))
+        .extracting(Event::place)
+        .containsExactly("g0 5");
+  }
+
+  @Test
+  void prunedBlocksAreAGap() {
+    grow(world.pair, 1_000_000, 1_000_001, 0);
+    assertThat(after("head", "alpha-testnet-g0=7"))
+        .extracting(e -> e.type() + e.text("height"))
+        .containsExactly("gap", "head1000000", "head1000001");
+  }
+
+  @Test
+  void aLargeBlockIsReadOnceForAllClientsAndSentInSmallBatches() {
+    grow(world.pair, 1, 1, 200);
+    for (int client = 0; client < 3; client++) {
+      assertThat(after("transaction", "alpha-testnet-g0=0"))
+          .extracting(e -> e.data().path("index").asInt())
+          .isEqualTo(IntStream.range(0, 200).boxed().toList());
+    }
+    assertThat(reads).hasValue(1);
+  }
+
+  @Test
+  void aFloodOfPeersIsForgottenAndLeavesAGap() {
+    String id = position("peer");
+    IntStream.range(0, RecentChanges.CAPACITY + 1).forEach(i -> peerLeaves());
+    List<Event> events = after("peer", id);
+    assertThat(events).hasSize(1 + RecentChanges.CAPACITY);
+    assertThat(events.getFirst().type()).isEqualTo("gap");
+    assertThat(events.getLast().text("reason")).isEqualTo("stopping");
+    assertThat(events.getLast().data().toString()).doesNotContain("10.1.2.3");
+  }
+
+  @Test
+  void anIdFromBeforeARestartLeavesAGapAndGetsTheChangesSinceTheStart() {
+    peerLeaves();
+    assertThat(after("peer", "peer=7")).extracting(Event::type).containsExactly("gap", "peer");
+  }
+}

@@ -1,0 +1,72 @@
+package org.alphadelta.api;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.alphadelta.Records;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+
+/**
+ * An Alpha chain whose blocks are made on demand, and each hold the same transfers.
+ *
+ * @param oldest the lowest height that is not pruned
+ * @param reads counts the blocks that were read
+ */
+record GrowingChain(
+    SmallWorld world, Genesis genesis, long oldest, long height, int transfers, AtomicInteger reads)
+    implements LedgerView {
+  @Override
+  public Optional<CertifiedBlock> block(long at) {
+    if (at < oldest || at > height) {
+      return Optional.empty();
+    }
+    reads.incrementAndGet();
+    List<SignedTransaction> transactions = Collections.nCopies(transfers, world.transfer);
+    Header header = Records.with(world.alpha.getFirst().block().header(), "chain", chain());
+    header = Records.with(header, "height", at);
+    header = Records.with(header, "transactionRoot", Block.transactionRoot(transactions));
+    return Optional.of(
+        TestChains.certify(chain(), new Block(header, transactions), List.of(Actors.v(1))));
+  }
+
+  @Override
+  public Optional<CertifiedBlock> block(Hash hash) {
+    throw new AssertionError();
+  }
+
+  @Override
+  public Hash headHash() {
+    throw new AssertionError();
+  }
+
+  @Override
+  public ChainState state() {
+    throw new AssertionError();
+  }
+
+  @Override
+  public Committee nextCommittee() {
+    throw new AssertionError();
+  }
+
+  @Override
+  public Optional<Long> heightOf(Hash transaction) {
+    throw new AssertionError();
+  }
+
+  @Override
+  public Optional<Committee> committee(Hash hash) {
+    throw new AssertionError();
+  }
+}
