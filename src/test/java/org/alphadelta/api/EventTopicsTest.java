@@ -22,6 +22,8 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Topic;
 import org.alphadelta.api.routes.EventRoutes;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.inspect.Histories;
@@ -34,7 +36,9 @@ import org.junit.jupiter.api.Test;
 /** The topics of the event stream, batch by batch and without sockets. */
 class EventTopicsTest {
   private static final Pattern EVENT = Pattern.compile("event: (.*)\nid: (.*)\ndata: (.*)\n\n");
-  private static final String ALL = "head,transaction,proposal,vote,upgrade,peer,journal";
+  private static final String ALL = "head,transaction,proposal,vote,upgrade,peer,condition,journal";
+  private static final Condition STALLED =
+      Condition.of(ConditionCode.CHAIN_STALLED, "alpha g0", 1, "no block");
 
   private final FakeNode node = new FakeNode();
   private final SmallWorld world = node.world;
@@ -101,6 +105,7 @@ class EventTopicsTest {
     node.journal = Optional.of(Histories.records());
     grow(world.pair, 1, 0, 2);
     grow(world.pair, 1, 2, 2);
+    node.feed().evaluated(List.of(STALLED), 1);
     peerLeaves();
   }
 
@@ -135,6 +140,18 @@ class EventTopicsTest {
     assertThat(after("upgrade", "0"))
         .extracting(e -> e.text("step"))
         .containsExactlyInAnyOrder("genesis-accepted", "proposal-approved");
+  }
+
+  @Test
+  void aConditionIsReportedWhenItStartsNamesOthersAndEnds() {
+    String id = position("condition");
+    node.feed().evaluated(List.of(STALLED), 1);
+    node.feed().evaluated(List.of(STALLED.with("idle_seconds", 9)), 2);
+    node.feed().evaluated(List.of(STALLED.naming(List.of(Actors.v(2)))), 3);
+    node.feed().evaluated(List.of(), 4);
+    assertThat(after("condition", id))
+        .extracting(e -> e.text("kind") + " " + e.text("time_millis"))
+        .containsExactly("started 1", "changed 3", "ended 4");
   }
 
   @Test

@@ -97,6 +97,9 @@ class RunningJournalIT {
     await().atMost(SoleValidator.PATIENCE).until(() -> events(watched, "vote").count() > 0);
     assertThat(events(watched, "vote")).hasSize(1);
     assertThat(events(watched, "transaction")).hasSize(2);
+    await()
+        .atMost(SoleValidator.PATIENCE)
+        .until(() -> events(watched, "condition").count() > 0); // the proposal is open
   }
 
   private static List<Long> alphaHeights(Typed watched) {

@@ -22,13 +22,17 @@ import org.alphadelta.log.LogLine;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.slf4j.event.Level;
 
-/** Keeps the node's conditions, and reports their starts and ends to the log and the journal. */
+/**
+ * Keeps the node's conditions, and reports their starts and ends to the log, the journal and the
+ * event stream.
+ */
 final class ConditionWatch {
   /** How often the root actor evaluates the conditions, besides for each status request. */
   static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final ConditionTracker tracker = new ConditionTracker();
   private final ActorRef<NodeJournal.Command> journal;
+  private final NodeFeed feed;
   private final MonotonicClock clock;
   private final ValidatorNames names;
   private final boolean signs;
@@ -39,7 +43,8 @@ final class ConditionWatch {
    */
   private final List<NodeEvent> unwritten = new ArrayList<>();
 
-  ConditionWatch(NodeSetup setup, ActorRef<NodeJournal.Command> journal) {
+  ConditionWatch(NodeSetup setup, ActorRef<NodeJournal.Command> journal, NodeFeed feed) {
+    this.feed = feed;
     this.journal = journal;
     this.clock = setup.peers().ticks();
     this.names = setup.names();
@@ -56,7 +61,9 @@ final class ConditionWatch {
       journal.tell(new NodeJournal.Conditions(List.copyOf(unwritten)));
       unwritten.clear();
     }
-    return tracker.active();
+    List<Condition> active = tracker.active();
+    feed.evaluated(active, facts.nowMillis());
+    return active;
   }
 
   /**

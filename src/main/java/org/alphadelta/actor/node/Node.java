@@ -179,7 +179,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
     this.queries =
         new NodeQueries(
-            context, children, pairs, board, new ConditionWatch(setup, children.journal()));
+            context, children, pairs, board, new ConditionWatch(setup, children.journal(), feed));
     this.launcher = new PairLauncher(context, setup, children, pairs, this::runDeferred);
   }
 

@@ -9,6 +9,7 @@ import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.peer.PeerChange;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.condition.Condition;
 
 /**
  * What the event stream needs besides the journal: the newest view of each chain, and recent
@@ -18,6 +19,8 @@ import org.alphadelta.core.chain.GenesisPairId;
 public final class NodeFeed {
   private final Map<ChainId, Chain> chains = new ConcurrentHashMap<>();
   private final RecentChanges<PeerChange> peers;
+  private final RecentChanges<ConditionChange> conditions;
+  private List<Condition> active = List.of();
 
   /**
    * A chain that the node has opened.
@@ -31,6 +34,7 @@ public final class NodeFeed {
   public NodeFeed() {
     long origin = ThreadLocalRandom.current().nextLong(1L << 32, 1L << 48);
     this.peers = new RecentChanges<>(origin);
+    this.conditions = new RecentChanges<>(origin);
   }
 
   public void advanced(GenesisPairId pair, LedgerView view, boolean isCurrent) {
@@ -38,6 +42,16 @@ public final class NodeFeed {
         pair.chain(view.chain().kind()),
         new Chain(pair, view, view.height(), isCurrent),
         (old, now) -> new Chain(pair, view, old.openedAt(), old.wasCurrent() || isCurrent));
+  }
+
+  /** Takes the active conditions. Unlike the log and the journal, the feed gets every change. */
+  public synchronized void evaluated(List<Condition> now, long nowMillis) {
+    ConditionChange.between(active, now, nowMillis).forEach(conditions::add);
+    active = now;
+  }
+
+  public RecentChanges<ConditionChange> conditions() {
+    return conditions;
   }
 
   /** Returns the open chains of both kinds, those of the oldest pair first. */

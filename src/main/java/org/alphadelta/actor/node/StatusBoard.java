@@ -20,6 +20,7 @@ import org.alphadelta.actor.node.NodeStatus.GenesisProgress;
 import org.alphadelta.actor.node.NodeStatus.ScheduledUpgrade;
 import org.alphadelta.actor.node.NodeStatus.UpgradeProgress;
 import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.actor.peer.UpgradeAnnouncements;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;

@@ -107,7 +107,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    *     it claims to run
    */
   public record Connections(
-      List<PeerConnection> all, Map<PublicKey, Long> sinceMillis, Optional<UpgradeAnnouncements> upgrade, List<String> foreign) {
+      List<PeerConnection> all,
+      Map<PublicKey, Long> sinceMillis,
+      Optional<UpgradeAnnouncements> upgrade,
+      List<String> foreign) {
     public Connections {
       all = List.copyOf(all);
       sinceMillis = Map.copyOf(sinceMillis);
@@ -230,7 +233,10 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
           ask.replyTo()
               .tell(
                   new Connections(
-                      connections(), roster.sinceMillis(), served.announcements(connections()), unreachable.foreign()));
+                      connections(),
+                      roster.sinceMillis(),
+                      served.announcements(connections()),
+                      unreachable.foreign()));
       case Established established -> established(established.connection());
       case HungUp left -> hungUp(left.peer());
       case Ended ended -> ended(ended);

@@ -10,6 +10,7 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.PayloadJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -91,6 +92,13 @@ public interface EventApi {
       @JsonPropertyDescription("`peer` or `this-node`: who gave the reason.")
           @JsonInclude(NON_ABSENT)
           Optional<String> closedBy,
+      @JsonPropertyDescription("When this node saw it.") @Numeric long timeMillis,
+      @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
+
+  /** A change of a condition. */
+  record ConditionEventJson(
+      @JsonPropertyDescription("`started`, `changed` or `ended`.") String kind,
+      @JsonPropertyDescription("Its newest state, as in the status.") ConditionJson condition,
       @JsonPropertyDescription("When this node saw it.") @Numeric long timeMillis,
       @JsonPropertyDescription("The event in words, which may change.") String sentence) {}
 

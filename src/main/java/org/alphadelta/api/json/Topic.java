@@ -2,6 +2,7 @@ package org.alphadelta.api.json;
 
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.EventApi.ConditionEventJson;
 import org.alphadelta.api.json.EventApi.HeadEventJson;
 import org.alphadelta.api.json.EventApi.PeerEventJson;
 import org.alphadelta.api.json.EventApi.ProposalEventJson;
@@ -26,6 +27,9 @@ public enum Topic implements Labeled {
   PEER(
       PeerEventJson.class,
       "A node has opened its first connection to this node, or has lost its last one."),
+  CONDITION(
+      ConditionEventJson.class,
+      "A [condition](conditions.md) has started or ended, or is now about other validators."),
   JOURNAL(JournalApi.EventJson.class, "The node has written a record to its journal.");
 
   private final Class<? extends Record> data;

@@ -5,15 +5,19 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.alphadelta.actor.node.ConditionChange;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.RecentChanges;
 import org.alphadelta.actor.peer.Departure;
 import org.alphadelta.actor.peer.PeerChange;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.api.json.EventApi.ConditionEventJson;
 import org.alphadelta.api.json.EventApi.PeerEventJson;
+import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.Topic;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.Condition;
 
 /** The events of a topic whose recent changes the node keeps only in memory. */
 record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record> json)
@@ -22,6 +26,11 @@ record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record
 
   static EventSource peers(NodePort node) {
     return new ChangeEvents<>(Topic.PEER, node.feed().peers(), c -> peer(node.network(), c));
+  }
+
+  static EventSource conditions(NodePort node) {
+    return new ChangeEvents<>(
+        Topic.CONDITION, node.feed().conditions(), c -> condition(node.network(), c));
   }
 
   @Override
@@ -60,6 +69,18 @@ record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record
         return;
       }
     }
+  }
+
+  private static ConditionEventJson condition(NetworkId network, ConditionChange change) {
+    Condition now = change.condition();
+    String sentence =
+        change.kind() == ConditionChange.Kind.ENDED
+            ? lenientFormat("%s (%s) has ended.", now.code().label(), now.subject())
+            : lenientFormat(
+                "%s (%s): %s. %s",
+                now.code().label(), now.severity().label(), now.sentence(), now.nextStep());
+    return new ConditionEventJson(
+        change.kind().label(), ConditionJson.of(network, now), change.timeMillis(), sentence);
   }
 
   private static PeerEventJson peer(NetworkId network, PeerChange change) {

@@ -33,7 +33,8 @@ public final class EventRoutes {
         List.of(
             new BlockEvents(node.feed()),
             new JournalEvents(node, codecs),
-            ChangeEvents.peers(node));
+            ChangeEvents.peers(node),
+            ChangeEvents.conditions(node));
   }
 
   public List<Operation> endpoints() {

@@ -28,7 +28,7 @@ class ConditionWatchTest {
             network -> {},
             stop -> {});
     TestInbox<NodeJournal.Command> journal = TestInbox.create();
-    ConditionWatch watch = new ConditionWatch(setup, journal.getRef());
+    ConditionWatch watch = new ConditionWatch(setup, journal.getRef(), new NodeFeed());
     Facts low = SampleFacts.disk(500);
     Facts lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
 

@@ -111,6 +111,9 @@ class PeersTest extends ActorSystemTest {
         .returns(Scope.FULL, NodeStatus.ConnectedPeer::scope);
 
     peers.tell(new Peers.HungUp(search.peer()));
+    while (!first.standing().silence().isSuspect()) {
+      first.standing().silence().tick(); // so that the next connection replaces it
+    }
     peers.tell(new Peers.Established(second));
     assertThat(connected().all()).containsExactly(second);
     assertThat(changes).extracting(PeerChange::departure).containsExactly(Optional.empty());
