@@ -75,6 +75,7 @@ public final class FakeNode implements NodePort {
 
   /** Present if the node is a machine of a clustered validator. */
   public volatile Optional<SeatStatus> seat = Optional.empty();
+
   /** The records that replace the usual journal. */
   volatile Optional<List<JournalRecord>> journal = Optional.empty();
 

@@ -1,7 +1,6 @@
 package org.alphadelta.cli.root;
 
 import com.google.common.primitives.Primitives;
-import org.alphadelta.cli.node.WatchCommand;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
