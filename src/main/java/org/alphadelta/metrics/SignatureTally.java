@@ -1,5 +1,6 @@
 package org.alphadelta.metrics;
 
+import com.google.common.collect.Sets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,8 +40,12 @@ public final class SignatureTally {
   /** The most heights that are remembered, both before and after the current height. */
   static final int MAX_HEIGHTS = 256;
 
-  /** The members whose votes for a finished height are still awaited. */
-  private record Awaited(Set<PublicKey> members, long untilTick) {}
+  /**
+   * The members whose votes for a finished height are still awaited.
+   *
+   * @param excused the members that may have voted before they were connected
+   */
+  private record Awaited(Set<PublicKey> members, Set<PublicKey> excused, long untilTick) {}
 
   private final ChainMetrics metrics;
   private final ChainId chain;
@@ -124,12 +129,14 @@ public final class SignatureTally {
     for (PublicKey member : judged) {
       if (voted.contains(member)) {
         of(member).made().inc();
-      } else if (ticks >= CONNECT_TICKS || everVoted.contains(member)) {
+      } else {
         silent.add(member);
       }
     }
     if (!silent.isEmpty()) {
-      awaited.put(number, new Awaited(silent, ticks + GRACE_TICKS));
+      Set<PublicKey> excused =
+          ticks < CONNECT_TICKS ? Set.copyOf(Sets.difference(silent, everVoted)) : Set.of();
+      awaited.put(number, new Awaited(silent, excused, ticks + GRACE_TICKS));
     }
     if (awaited.size() > MAX_HEIGHTS) {
       giveUpOldest();
@@ -148,7 +155,9 @@ public final class SignatureTally {
   }
 
   private void giveUpOldest() {
-    awaited.pollFirstEntry().getValue().members().forEach(member -> of(member).missed().inc());
+    Awaited oldest = awaited.pollFirstEntry().getValue();
+    Sets.difference(oldest.members(), oldest.excused())
+        .forEach(member -> of(member).missed().inc());
   }
 
   private ChainMetrics.Signatures of(PublicKey member) {
