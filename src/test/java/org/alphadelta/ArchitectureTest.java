@@ -68,21 +68,33 @@ public class ArchitectureTest {
         .isEmpty();
   }
 
-  /** An unnamed logger may get the name of an Akka class, whose INFO lines are not shown. */
   @ArchTest
-  static void actorsNameTheirLoggers(JavaClasses classes) {
-    assertThat(classes.stream().filter(type -> callsAkka(type, "log"))).isEmpty();
-    assertThat(classes.stream().filter(type -> type.isAssignableTo("akka.actor.typed.Behavior")))
-        .filteredOn(type -> callsAkka(type, "getLog") && !callsAkka(type, "setLoggerName"))
-        .isEmpty();
-  }
+  static final ArchRule everyLineOfANodeHasACode =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              in(
+                  "log",
+                  "cli",
+                  "cluster.cli",
+                  "swap.cli",
+                  "harness",
+                  "testnet",
+                  "chaos",
+                  "bench",
+                  "toolbox"))
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.describe("a line is written", ArchitectureTest::writesALine))
+          .because("only LogCode gives a line a listed code and a limit");
 
-  private static boolean callsAkka(JavaClass type, String method) {
-    return type.getMethodCallsFromSelf().stream()
-        .anyMatch(
-            call ->
-                call.getName().equals(method)
-                    && call.getTargetOwner().getPackageName().startsWith("akka.actor.typed"));
+  private static boolean writesALine(JavaAccess<?> access) {
+    String target = access.getTarget().getFullName();
+    return target.matches(
+        "org\\.slf4j\\.Logger.*|java\\.lang\\.System\\.(out|err|getLogger\\(.*)"
+            + "|java\\.util\\.logging\\.Logger\\.(?!getLogger|setLevel).*"
+            + "|akka\\..*\\.(log|getLog)\\(\\)|akka\\.event\\.Logging.*|.*\\.printStackTrace\\(\\)"
+            + "|org\\.alphadelta\\.cli\\.Shell\\.(say|out|err)\\(.*");
   }
 
   @ArchTest

@@ -103,6 +103,18 @@ enum RemovedDefence {
   OLD_BLOCK_IS_NOT_READY(
       "actor.chain.FreshnessCheckTest",
       edit("actor.chain.FreshnessCheck", "ageMillis > overdueMillis + DELAY_MILLIS", "false")),
+  LOG_LIMIT(
+      "log.LogThrottleTest#everNewKeysGainNoLinesAndHideNoValidator",
+      edit("log.LogThrottle", "window.written < limit.linesPerMinute()", "true")),
+  LOG_LIMIT_PER_PEER(
+      "log.LogThrottleTest#oneValidatorCannotUseUpTheLinesOfTheOthers",
+      edit("log.LogThrottle", "window.byPeer.getOrDefault(peer, 0) < LINES_PER_PEER", "true")),
+  LOG_ESCAPES(
+      "log.LogLineTest#escapesLineBreaksInTextFromAPeer",
+      edit("log.LogFormat", "Printable.line(entry.message())", "entry.message()")),
+  LOG_QUEUE_BOUND(
+      "log.LogQueueTest#aBlockedStreamStallsNobodyAndItsLossIsReported",
+      edit("log.LogQueue", "chars + line.length() > CAPACITY_CHARS", "false")),
   CHUNK_HASH(
       "ledger.tree.StatePartitionerTest#aPartRefusesEveryOtherChunk",
       edit("ledger.tree.StatePart", "return node.hash().equals(hash)", "return true")),

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
@@ -18,8 +19,9 @@ import org.alphadelta.log.LogLine;
  * repeat.
  *
  * @param network the network that the node runs now, which determines the form of addresses
+ * @param names replace the addresses of validators
  */
-public record JournalLog(EventCodecs codecs, Supplier<NetworkId> network)
+public record JournalLog(EventCodecs codecs, Supplier<NetworkId> network, ValidatorNames names)
     implements Consumer<JournalRecord> {
   /** The areas of the log that are not named like their journal stream. */
   private static final Map<String, String> AREAS =
@@ -52,6 +54,6 @@ public record JournalLog(EventCodecs codecs, Supplier<NetworkId> network)
                     about.subject() == Correlation.Subject.JOIN ? "genesis" : "proposal",
                     about.id().hex()))
         .orElse(line)
-        .log("{}", codecs.on(network.get()).sentence(record));
+        .log("{}", names.in(codecs.on(network.get()).sentence(record)));
   }
 }

@@ -46,6 +46,7 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PemTls;
@@ -365,9 +366,10 @@ final class NodeProcess {
             new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())::warning);
     NodeEnvironment environment =
         new NodeEnvironment(disk, home, verifier, validator, pins).with(budget).with(metrics);
+    ValidatorNames names = config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(self);
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
-            .telling(new JournalLog(context.codecs(), () -> network));
+            .telling(new JournalLog(context.codecs(), () -> network, names));
     return new NodeSetup(
         environment,
         new FollowRule(config.follow() == NodeConfig.Follow.SUCCESSION, self, context::runs),
@@ -388,7 +390,7 @@ final class NodeProcess {
         context.build().version(),
         new NodeStart(settings.digest(), recovered, anchor.before(), storage.others().seat()),
         freeSpace,
-        config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(self),
+        names,
         running -> network = running,
         shutdown::begin);
   }

@@ -117,8 +117,7 @@ final class Adn {
   /** A node process that runs until it is closed. Its output is appended to a log file. */
   static final class RunningNode implements AutoCloseable {
     private static final Pattern READY =
-        Pattern.compile(
-            " node\\.listening .*, p2p \\S+:(\\d+), rest (https?://\\S+)$", Pattern.MULTILINE);
+        Pattern.compile("node\\.listening.*, p2p \\S+:(\\d+), rest (https?://[^\\s\"]+)[\n\"]");
 
     private final Process process;
     private final Path log;

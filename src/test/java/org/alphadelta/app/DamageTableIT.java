@@ -209,6 +209,8 @@ class DamageTableIT {
       Adn.Outcome outcome = Adn.process("start", "--home", sole.home().toString());
       assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
       assertThat(outcome.err()).contains("safety stop: ", table.getParent().toString());
+      assertThat(outcome.complaints()).hasSize(1);
+      assertThat(outcome.err()).as("no stack trace").doesNotContain("|   at ");
     }
   }
 

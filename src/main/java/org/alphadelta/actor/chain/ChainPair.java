@@ -152,7 +152,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       ChainEnvironment environment,
       PairLinks links) {
     super(context);
-    context.setLoggerName(ChainPair.class);
+
     this.pair = pair;
     this.environment = environment;
     this.links = links;
