@@ -28,6 +28,7 @@ import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
+import org.alphadelta.actor.peer.PeerLog;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -175,7 +176,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                 context.messageAdapter(Ratifier.Notification.class, FromRatifier::new),
                 context.messageAdapter(UpgradeProtocol.Notification.class, FromUpgrade::new),
                 context.messageAdapter(EvidenceKeeper.Notification.class, FromKeeper::new)));
-    children.peers().tell(new Peers.Report(feed.peers()::add));
+    children.peers().tell(new Peers.Report(new PeerLog(setup.names()).andThen(feed.peers()::add)));
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
     this.queries =
         new NodeQueries(

@@ -1,0 +1,56 @@
+package org.alphadelta.actor.peer;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.log.LogLine;
+import org.alphadelta.wire.PeerClass;
+
+/** Logs the peers that come and go. */
+public record PeerLog(ValidatorNames names) implements Consumer<PeerChange> {
+  /** Strangers have codes of their own, so that they cannot use up the lines of known peers. */
+  static LogCode codeOf(PeerClass peerClass, boolean hasLeft) {
+    if (peerClass == PeerClass.STRANGER) {
+      return hasLeft ? LogCode.PEER_STRANGER_DISCONNECTED : LogCode.PEER_STRANGER_CONNECTED;
+    }
+    return hasLeft ? LogCode.PEER_DISCONNECTED : LogCode.PEER_CONNECTED;
+  }
+
+  @Override
+  public void accept(PeerChange change) {
+    PeerConnection peer = change.peer();
+    LogLine line =
+        codeOf(peer.peerClass(), change.departure().isPresent())
+            // A validator is limited by its own key, because it can make any number of node keys.
+            .with("peer", member(peer).orElse(peer.nodeKey()).hex())
+            .with("node_key", peer.nodeKey().hex())
+            .with("address", peer.address())
+            .with("inbound", peer.inbound());
+    change
+        .departure()
+        .ifPresentOrElse(
+            why ->
+                line.with("reason", why.code())
+                    .log("{} is gone: {}", describe(peer), why.sentence()),
+            () ->
+                line.log(
+                    "{} is connected ({})",
+                    describe(peer),
+                    peer.inbound() ? "inbound" : "outbound"));
+  }
+
+  /** Anybody can prove a validator key, so only a committee member's key counts. */
+  private static Optional<PublicKey> member(PeerConnection peer) {
+    return peer.validator().filter(key -> peer.peerClass() == PeerClass.MEMBER);
+  }
+
+  private String describe(PeerConnection peer) {
+    return member(peer)
+            .map(key -> "validator " + names.brief(key))
+            .orElse("node " + peer.nodeKey().brief())
+        + " at "
+        + peer.address();
+  }
+}
