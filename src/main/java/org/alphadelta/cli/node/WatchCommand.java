@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -19,7 +18,6 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.Timeline;
 import picocli.CommandLine.Command;
@@ -46,20 +44,11 @@ public final class WatchCommand extends ContextCommand {
       names = "--topics",
       paramLabel = "TOPIC",
       split = ",",
-      completionCandidates = Labels.class,
       description = "Some of ${COMPLETION-CANDIDATES} (default: all but journal).")
-  private List<String> topics = List.of();
+  private List<Topic> topics = List.of();
 
   private String lastId = "";
   private boolean isConnected;
-
-  /** The names of the topics. */
-  static final class Labels implements Iterable<String> {
-    @Override
-    public Iterator<String> iterator() {
-      return Stream.of(Topic.values()).map(Topic::label).iterator();
-    }
-  }
 
   public WatchCommand(CliContext context) {
     super(context);
@@ -91,19 +80,7 @@ public final class WatchCommand extends ContextCommand {
   private Stream<Topic> chosen() {
     return topics.isEmpty()
         ? Stream.of(Topic.values()).filter(topic -> topic != Topic.JOURNAL)
-        : topics.stream().map(WatchCommand::topic);
-  }
-
-  private static Topic topic(String name) {
-    return Labeled.of(Topic.class, name)
-        .orElseThrow(
-            () ->
-                OperatorError.usage(
-                    "--topics: '"
-                        + name
-                        + "' is not a topic. Use some of "
-                        + Topic.labels()
-                        + "."));
+        : topics.stream();
   }
 
   /** Prints the events of one connection. Returns false if nobody reads the output any more. */

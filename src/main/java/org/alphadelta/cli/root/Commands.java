@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.Topic;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
@@ -34,6 +35,7 @@ import org.alphadelta.cli.proposal.ProposalCommand;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -192,6 +194,8 @@ public final class Commands {
         Hash.class, text -> read(text, Hash::ofHex, "a whole hash of 64 hexadecimal digits"));
     root.registerConverter(
         HashPrefix.class, text -> read(text, HashPrefix::parse, "4 to 64 hexadecimal digits"));
+    root.registerConverter(
+        Topic.class, text -> known(text, name -> Labeled.of(Topic.class, name), Topic.labels()));
     root.registerConverter(Address.class, Commands::address);
     for (Class<Integer> type : List.of(Integer.class, int.class)) {
       root.registerConverter(type, text -> read(text, Digits::toInt, "a whole number"));

@@ -31,9 +31,9 @@ class JournalCheckpointTest {
       adn/node/7b0b0b090964af8343190d4f0d37868a138e28e5217a47ed9b452cb4fa0eafac
       1
       cg4Ch+hAWl55Ql1YlyzH2m+gBDHgUtCWjaYnHtXjqKE=
-      adn/governor/4ef05672d230d649ed08e1c6f2870c89feb92eef4d938df59f7a974153baa338 1 MldbmjK09wKdQEcR6W91BG46CPT0KqNfws1O56YtPGA=
+      adn/governor/65148f3e7b198da87e3a9cc39e194b75b3b43a4854db448e5d7d48be84564722 1 wXu9TZccpf7gLeG6ViAPBlUwa02fzKGJv/XgAcfLdoU=
 
-      \u2014 adn/node/7b0b0b090964af8343190d4f0d37868a138e28e5217a47ed9b452cb4fa0eafac +FsuqV0Yvd7Zy0mhkrQqJx2fepsND4dV2vuIEru65TA8np9rm1fXMDW7rogRysXKVEbdP1qV5Embqc9yhWKlmA/8YAQ=
+      \u2014 adn/node/7b0b0b090964af8343190d4f0d37868a138e28e5217a47ed9b452cb4fa0eafac +FsuqXZcQx9oRsh+vaVwuJuGr63joMK1ZOYk0blhojXCe5yfzhDmTUTCdtT/lUsArfzjVv6BPhNM2A9FrWHYsho3xA8=
       """;
 
   private static final String VERIFIER_KEY =
