@@ -600,6 +600,21 @@ enum RemovedDefence {
   PROPOSAL_CLOSED_FORGOTTEN(
       "governance.GovernorStateTest",
       edit("governance.GovernorState", "pinned.minusAll(unused)", "pinned")),
+  RESTORED_KEY_IS_NOT_LOADED(
+      "app.BackupTest#aRestoredHomeSignsNothingUntilBothWatermarksAreRaised",
+      edit("cli.HomeFiles", "SigningHold.of(layout(config.home())).requireNone();", "")),
+  RESTORE_KEEPS_THE_HIGHER_STATE(
+      "app.BackupTest#aRestoreKilledAtAnyFileOperationSignsNothingAndLowersNoSigningState",
+      edit("backup.Restore", "SignStates::merge", "(own, older) -> older")),
+  MOVE_USES_UP_ITS_TICKET(
+      "app.BackupTest#aMoveRetiresTheOldHomeAndLetsOneHomeSignOnce",
+      edit("backup.Restore", "hold.ticket().clear();", "")),
+  BACKUP_PATHS_STAY_IN_THE_HOME(
+      "app.BackupTest#aResealedArchiveWithOtherPathsOrContentIsRefused",
+      edit("backup.BackupArchive", "!Contents.allows(entry.path()) ||", "")),
+  FORGOTTEN_VOTE_IS_ADOPTED(
+      "actor.governance.GovernorTest#aRestoredJournalDoesNotUndoAVoteThatCameAfterIt",
+      edit("actor.governance.ForgottenVotes", "return adopted;", "return List.of();")),
   ;
 
   private final String test;

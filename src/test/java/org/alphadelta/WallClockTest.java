@@ -36,6 +36,8 @@ class WallClockTest {
   private static final Map<String, String> READERS =
       Map.ofEntries(
           Map.entry("org.alphadelta.actor.chain.BlockFetcher", "comparing clocks with the peers"),
+          Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
+          Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),
           Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),
           Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),
           Map.entry("org.alphadelta.actor.chain.PairMonitor", "the age of the newest block"),

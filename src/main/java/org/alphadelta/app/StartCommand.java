@@ -41,6 +41,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.signing.SigningHold;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,6 +85,7 @@ final class StartCommand extends AdnCommand {
     LogAppender.use(
         ConfigLoader.peek(new Home(home.path()), shell().environment(), ConfigKeys.LOG_FORMAT));
     HomeFiles.requireAccess(home.path());
+    SigningHold.of(new HomeLayout(home.path())).requireWhole();
     LateFiles.requireHome(new Home(home.path()));
     HomeLayout layout = HomeFiles.layout(home.existing());
     LateFiles.awaitUnlocked(layout, LogCode.NODE_WAITING::log);
@@ -101,6 +103,9 @@ final class StartCommand extends AdnCommand {
     NodeConfig config = HomeFiles.config(existing, context);
     Optional<GenesisPairId> handedOver = Takeover.handedOver(disk, layout);
     requireBuild(config, handedOver);
+    if (config.role() == NodeRole.VALIDATOR) {
+      SigningHold.of(layout).requireNone(); // before the keys, which a retired home may have lost
+    }
     LateFiles.requireSecrets(config);
     if (config.clustered() && handedOver.filter(takeover(layout)::isDue).isPresent()) {
       leaveCluster(config);

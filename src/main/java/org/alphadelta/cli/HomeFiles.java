@@ -37,6 +37,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.signing.SigningHold;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and creates the files in a node's home directory. It never overwrites an existing file. */
@@ -152,17 +153,26 @@ public final class HomeFiles {
 
   /**
    * Locks a node's home directory so that a command can change it. Fails with exit code 10 if
-   * another process holds the lock.
+   * another process holds the lock, or if a restore of the home is unfinished.
    */
   public static HomeLock lock(Home home) {
-    return HomeLock.require(layout(home));
+    HomeLock lock = HomeLock.require(layout(home));
+    try {
+      SigningHold.of(layout(home)).requireWhole();
+      return lock;
+    } catch (OperatorError unfinished) {
+      lock.close();
+      throw unfinished;
+    }
   }
 
   public static KeyPair nodeKey(NodeConfig config) throws KeyFileException {
     return KeyFile.read(config.nodeKeyFile(), Passphrase.read(config.passphraseFile()));
   }
 
+  /** Reads the key for signing. Fails with exit code 10 in a restored or retired home. */
   public static KeyPair validatorKey(NodeConfig config) throws KeyFileException {
+    SigningHold.of(layout(config.home())).requireNone();
     return KeyFile.read(config.home().validatorKey(), Passphrase.read(config.passphraseFile()));
   }
 

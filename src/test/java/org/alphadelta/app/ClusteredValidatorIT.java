@@ -17,6 +17,8 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.backup.SignStates;
+import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.cluster.PositionText;
 import org.alphadelta.cluster.RollbackDetector;
@@ -177,6 +179,29 @@ class ClusteredValidatorIT extends OnPostgres {
       assertThat(Adn.run("journal", "show", "--home", home, "-o", "json").out())
           .contains("SeatTaken");
       signsOn(sole, sole.start());
+    }
+  }
+
+  @Test
+  void aMachineIsBackedUpWhileItSignsAndItsRestoredHomeSignsFromTheDatabase() throws IOException {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      String home = sole.home().toString();
+      String backup = directory.resolve("m0.zip").toString();
+      join(sole.home(), 0);
+      try (Adn.RunningNode node = holding(sole)) {
+        SoleValidator.command("backup", "create", backup, "--home", home);
+        // The database keeps only the newest blocks, and this validator has no peer with the rest.
+        node.kill();
+      }
+      SoleValidator.command("backup", "verify", backup);
+      Path lost = Files.move(sole.home(), directory.resolve("lost"));
+      SoleValidator.command("backup", "restore", backup, "--home", home);
+      assertThat(SignStates.of(new HomeLayout(sole.home()))).isEmpty();
+      assertThat(SharedRecords.isMachine(new HomeLayout(sole.home()))).isTrue();
+      Files.move(lost.resolve("keys"), sole.home().resolve("keys"));
+      try (Adn.RunningNode node = holding(sole)) {
+        signsOn(sole, node);
+      }
     }
   }
 

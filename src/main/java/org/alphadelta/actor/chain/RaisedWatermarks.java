@@ -12,11 +12,11 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * The signing states whose watermark an operator has raised, for the node's status. They are read
- * once, because an operator can only raise a watermark while the node is stopped.
+ * The signing states whose watermark an operator has raised, for status and governance. They are
+ * read once, because an operator can only raise a watermark while the node is stopped.
  */
-record RaisedWatermarks(List<SignRecord> records) {
-  static RaisedWatermarks read(HomeLayout home, Optional<PublicKey> self) {
+public record RaisedWatermarks(List<SignRecord> records) {
+  public static RaisedWatermarks read(HomeLayout home, Optional<PublicKey> self) {
     return new RaisedWatermarks(
         new SigningFolder(home)
             .entries().stream()
@@ -27,7 +27,7 @@ record RaisedWatermarks(List<SignRecord> records) {
   }
 
   /** Returns the last height at which the validator may not vote in the first round, or 0. */
-  long withheldHeight(ChainId chain) {
+  public long withheldHeight(ChainId chain) {
     return records.stream()
         .filter(record -> record.chain().equals(chain))
         .map(SignRecord::watermark)

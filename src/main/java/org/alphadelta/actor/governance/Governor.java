@@ -105,6 +105,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private final NodeEnvironment environment;
   private final GovernorDuties duties;
   private final FollowUpEvents followUps;
+  private final ForgottenVotes forgotten;
 
   /** The newest state of each local Alpha chain, least recently updated first. */
   private final BoundedMap<Hash, Observe> chains = new BoundedMap<>(MAX_CHAINS);
@@ -146,9 +147,10 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     this.timers = timers;
     this.selfRef = context.getSelf();
     this.links = links;
+    this.forgotten = ForgottenVotes.of(environment);
     this.duties =
         new GovernorDuties(
-            environment.validator().map(Signer::publicKey),
+            forgotten,
             links,
             context.messageAdapter(
                 GenesisStore.Report.class,
@@ -338,6 +340,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       }
       case GovernorDecision.Decided decided -> {
         List<GovernorEvent> events = new ArrayList<>(decided.events());
+        events.addAll(forgotten.adopted(journal.state(), events, snapshots()));
         events.addAll(followUps.of(journal.state(), events, snapshots()));
         yield persist(
             journal,

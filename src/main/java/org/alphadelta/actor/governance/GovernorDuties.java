@@ -34,14 +34,15 @@ final class GovernorDuties {
 
   private Optional<GenesisStore.Track> tracked = Optional.empty();
   private final Optional<PublicKey> validator;
+  private final ForgottenVotes forgotten;
 
   /**
    * Creates the helper that performs the {@link Governor}'s side effects. {@code parameters} is
    * notified when a requested parameter file has been stored.
    */
-  GovernorDuties(
-      Optional<PublicKey> validator, Links links, ActorRef<GenesisStore.Report> parameters) {
-    this.validator = validator;
+  GovernorDuties(ForgottenVotes forgotten, Links links, ActorRef<GenesisStore.Report> parameters) {
+    this.validator = forgotten.self();
+    this.forgotten = forgotten;
     this.links = links;
     this.parameters = parameters;
   }
@@ -135,7 +136,7 @@ final class GovernorDuties {
 
   private void send(Observe chain, Payload payload) {
     long height = chain.snapshot().height();
-    if (sent.isDue(payload, height)) {
+    if (!forgotten.areAhead(chain.snapshot()) && sent.isDue(payload, height)) {
       sent.sent(payload, height);
       chain.replyTo().tell(new Submission(payload, Optional.empty()));
     }

@@ -75,14 +75,18 @@ public final class RemoteGenesis {
     return pair;
   }
 
+  /** Fetches the node's upgrade certificates, without verifying them. */
+  public static List<UpgradeCertificate> upgrades(NodeHttpClient node) {
+    return node.find(CERTIFICATE_PATH, GenesisCertificateJson.class).stream()
+        .flatMap(json -> json.upgrades().stream())
+        .limit(2L * Succession.MAX_UPGRADES)
+        .map(json -> decoded(json.canonical(), UpgradeCertificate.CODEC))
+        .toList();
+  }
+
   /** Follows the node's upgrade certificates from the pinned governors to those of {@code pair}. */
   private static Pins successors(NodeHttpClient node, GenesisPair pair, Pins pinned) {
-    List<UpgradeCertificate> certificates =
-        node.find(CERTIFICATE_PATH, GenesisCertificateJson.class).stream()
-            .flatMap(json -> json.upgrades().stream())
-            .limit(2L * Succession.MAX_UPGRADES)
-            .map(json -> decoded(json.canonical(), UpgradeCertificate.CODEC))
-            .toList();
+    List<UpgradeCertificate> certificates = upgrades(node);
     return switch (Succession.longest(
         pinned, Optional.empty(), certificates, new VerifiedSignatures(Ed25519.verifier()))) {
       case Succession.Contradiction both ->

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
@@ -18,13 +20,17 @@ import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.tree.StateKey;
@@ -43,6 +49,7 @@ final class CertifiedHeights {
   private final long beganMillis = System.currentTimeMillis();
   private final Shell shell;
   private final PublicKey key;
+  private final Set<Hash> newBlocks = new HashSet<>();
 
   /**
    * Fetches the genesis from each node and verifies it against the pin file. A node that fails,
@@ -71,19 +78,35 @@ final class CertifiedHeights {
   }
 
   /**
+   * Returns whether {@link #pair} directly follows {@code source}, and the key has not stayed
+   * there. A node can lie about the second part only to make the validator sign less.
+   */
+  boolean succeeds(GenesisPairId source) {
+    return pair().alpha().header().predecessor().equals(Optional.of(source.alpha()))
+        && RemoteGenesis.upgrades(nodes.getFirst()).stream()
+            .filter(upgrade -> UpgradeCertificates.source(upgrade).equals(source))
+            .anyMatch(upgrade -> !upgrade.stayers().contains(key));
+  }
+
+  /**
    * Polls the nodes until each chain has made a block without the key, or is known to need it, or
    * until {@code patience} has passed.
    *
+   * @param blocks how many new blocks to inspect if there is time. A certificate holds only a
+   *     quorum, so one block does not show that the key is out of use.
    * @throws OperatorError with exit code 10 if a new block carries the key's signature
    */
-  List<ChainTip> watch(List<ChainKind> kinds, Duration patience) throws InterruptedException {
+  List<ChainTip> watch(List<ChainKind> kinds, Duration patience, int blocks)
+      throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.millis() + patience.toMillis();
     while (true) {
       for (ChainKind kind : kinds) {
         poll(kind);
       }
-      if (tips.values().stream().allMatch(tip -> tip.advancesWithoutKey() || tip.needsKey())
+      boolean seenEnough = newBlocks.size() >= blocks;
+      if (tips.values().stream()
+              .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey())
           || clock.millis() >= end) {
         return List.copyOf(tips.values());
       }
@@ -117,12 +140,16 @@ final class CertifiedHeights {
             .filter(header -> before.filter(tip -> header.height() > tip.height()).isPresent())
             .filter(header -> header.timeMillis() >= beganMillis);
     made.ifPresent(header -> requireUnsigned(node, latest, header));
-    return ChainTip.of(
-        latest.trust().chain(),
-        latest.height(),
-        latest.trust().committee(latest.height() + 1, latest.split()),
-        key,
-        made.isPresent());
+    Committee next = latest.trust().committee(latest.height() + 1, latest.split());
+    if (latest.split().isPresent() && !next.contains(key)) {
+      // The node would repeat the upgrade, and then sign the new chains from their first height.
+      throw OperatorError.no(
+          lenientFormat(
+              "%s runs %s, which has been upgraded and continues without this validator."
+                  + " Name a node of the new chains.",
+              node, pair().id()));
+    }
+    return ChainTip.of(latest.trust().chain(), latest.height(), next, key, made.isPresent());
   }
 
   private void requireUnsigned(NodeHttpClient node, ProvenEntry latest, Header header) {
@@ -131,7 +158,9 @@ final class CertifiedHeights {
     CommitCertificate certificate =
         ProvenEntry.canonical(block.path("certificate"), CommitCertificate.CODEC, node);
     ProvenEntry.require(latest.trust().checkHeader(header, certificate, latest.split()), node);
-    if (!new OwnSignatures(Optional.of(key)).in(certificate).isEmpty()) {
+    newBlocks.add(header.hash());
+    if (header.proposer().equals(key)
+        || !new OwnSignatures(Optional.of(key)).in(certificate).isEmpty()) {
       throw new OperatorError(
           ExitCode.SAFETY_STOP,
           lenientFormat(

@@ -9,6 +9,7 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -16,6 +17,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
+import org.alphadelta.store.signing.SigningHold;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,6 +75,9 @@ public final class SignerCommand extends CommandGroup {
       SigningReport report =
           new SigningReport(
               SharedRecords.readSigning(home.existing(), context, SignerCommand::seen));
+      SigningHold.of(HomeFiles.layout(home.existing()))
+          .reason()
+          .ifPresent(reason -> shell().say("note: " + reason));
       print(report.text(), report.json());
       return report.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
@@ -37,6 +38,7 @@ import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningFolder;
+import org.alphadelta.store.signing.SigningHold;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,6 +59,9 @@ import picocli.CommandLine.Option;
       "  adn signer watermark raise --home node1 --chain delta --height 9000 --unchecked"
     })
 final class WatermarkRaise extends ContextCommand {
+  /** The home from which a backup was made may still be running, so look for its signatures. */
+  private static final int BLOCKS_AFTER_RESTORE = 12;
+
   @Mixin private final HomeOption home = new HomeOption();
 
   @Option(
@@ -101,7 +106,8 @@ final class WatermarkRaise extends ContextCommand {
       names = "--unchecked",
       description =
           "Set --height without asking any node. Too low a height can sign twice, and too "
-              + "high a height can stop the chain for ever.")
+              + "high a height can stop the chain for ever. In a restored home, "
+              + "--accept-double-signing in place of --height continues where the backup ends.")
   private boolean unchecked;
 
   @Option(
@@ -139,6 +145,12 @@ final class WatermarkRaise extends ContextCommand {
     HomeLayout layout = HomeFiles.layout(existing);
     Optional<Position> given = givenHeight.map(this::position);
     SharedRecords.requireNone(layout);
+    SigningHold.of(layout).requireWhole();
+    SigningHold.of(layout).requireNotRetired();
+    RestoredHome restored = new RestoredHome(layout);
+    if (unchecked && acceptsRisk && given.isEmpty() && nodes.isEmpty() && restored.isHeld()) {
+      return continueFromBackup(existing, restored);
+    }
     requireOptions(layout);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       List<Change> changes =
@@ -158,14 +170,38 @@ final class WatermarkRaise extends ContextCommand {
       for (Change change : changes) {
         stored.add(change.raises() ? store(layout, change) : change.before());
       }
-      record Report(List<Record> signStates) {}
-      print(
-          stored.stream()
-              .map(record -> record.chain() + "  " + SigningReport.position(record.watermark()))
-              .toList(),
-          new Report(stored.stream().map(SigningReport::json).toList()));
+      if (restored.isHeld() && !restored.establish(stored)) {
+        shell().say("note: this restored home signs nothing until the other chain is raised too.");
+      }
+      report(stored);
     }
     return ExitCode.DONE;
+  }
+
+  /** Lifts the hold without a new watermark, for a validator that has nobody to ask. */
+  private int continueFromBackup(Home existing, RestoredHome restored) {
+    if (only.isPresent() || genesis.isPresent() || round.isPresent() || step.isPresent()) {
+      throw OperatorError.usage("--chain, --genesis, --round and --step require --height here.");
+    }
+    try (HomeLock lock = HomeFiles.lock(existing)) {
+      List<SignRecord> states = List.copyOf(SignStates.of(restored.home()).values());
+      confirmation.require(
+          shell(),
+          "The key will continue where the backup ends. If it has signed since the backup was"
+              + " made, it will sign those heights twice, which can fork the chain.");
+      restored.release();
+      report(states);
+    }
+    return ExitCode.DONE;
+  }
+
+  private void report(List<SignRecord> stored) {
+    record Report(List<Record> signStates) {}
+    print(
+        stored.stream()
+            .map(record -> record.chain() + "  " + SigningReport.position(record.watermark()))
+            .toList(),
+        new Report(stored.stream().map(SigningReport::json).toList()));
   }
 
   private void requireOptions(HomeLayout layout) {
@@ -216,12 +252,14 @@ final class WatermarkRaise extends ContextCommand {
                             + " is missing or unreadable. Restore it from your backup first."));
     List<NodeHttpClient> clients = nodes.stream().map(NodeHttpClient::at).toList();
     var heights = new CertifiedHeights(clients, existing.pinFile(), key, shell());
-    requireOwn(layout, heights.pair(), key);
+    RestoredHome restored = new RestoredHome(layout);
+    requireOwn(restored, heights, key);
     List<Change> changes = new ArrayList<>();
     for (ChainTip tip :
         heights.watch(
             only.map(List::of).orElse(List.of(ChainKind.values())),
-            Duration.ofSeconds(waitSeconds))) {
+            Duration.ofSeconds(waitSeconds),
+            restored.isHeld() ? BLOCKS_AFTER_RESTORE : 1)) {
       Position watermark = tip.watermark(given, acceptsRisk);
       var state = new FileSignState(new FileDisk(), layout, tip.chain(), key);
       try {
@@ -234,17 +272,23 @@ final class WatermarkRaise extends ContextCommand {
     return changes;
   }
 
-  private static void requireOwn(HomeLayout layout, GenesisPair pair, PublicKey key) {
+  private static void requireOwn(RestoredHome restored, CertifiedHeights heights, PublicKey key) {
+    HomeLayout layout = restored.home();
+    GenesisPair pair = heights.pair();
+    boolean isRestoredKey = restored.isOf(key);
     Optional<GenesisPairId> other =
-        new ChainPointer(new FileDisk(), layout).read().filter(own -> !own.equals(pair.id()));
-    if (other.isPresent()) {
+        new ChainPointer(new FileDisk(), layout)
+            .read()
+            .or(restored::imported)
+            .filter(own -> !own.equals(pair.id()));
+    if (other.isPresent() && !(isRestoredKey && heights.succeeds(other.get()))) {
       throw OperatorError.no(
           lenientFormat(
               "This home runs %s, but the nodes run %s. Name other nodes. If the validator has moved"
                   + " since this copy was made, start from an empty home; see docs/damage.md.",
               other.get(), pair.id()));
     }
-    if (!pair.committee().contains(key)) {
+    if (!pair.committee().contains(key) && !isRestoredKey) {
       throw OperatorError.no(
           lenientFormat(
               "The key in %s is not a validator of %s. Restore the keys from your backup first.",

@@ -18,6 +18,7 @@ import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HelpSections;
 import org.alphadelta.cli.HomeDefault;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.backup.BackupCommand;
 import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.cli.genesis.GenesisCommandGroup;
 import org.alphadelta.cli.journal.JournalCommand;
@@ -142,6 +143,7 @@ public final class Commands {
     all.put("tx", () -> TxCommand.tree(context));
     all.put("journal", () -> JournalCommand.tree(context));
     all.put("signer", () -> SignerCommand.tree(context));
+    all.put("backup", () -> BackupCommand.tree(context));
     return all;
   }
 

@@ -161,6 +161,15 @@ public record SignRecord(
     return new SignRecord(chain, key, watermark, last, ordinal, Optional.of(mark));
   }
 
+  /** Returns a record that also refuses to sign at every height up to {@code height}. */
+  public SignRecord covering(long height) {
+    if (height < 1) {
+      return this;
+    }
+    Position end = new Position(height, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
+    return end.compareTo(watermark) > 0 ? raisedTo(end) : this;
+  }
+
   /**
    * Returns a record that refuses to sign at or below the height, round and step {@code raised}.
    * This is used at the operator's request.

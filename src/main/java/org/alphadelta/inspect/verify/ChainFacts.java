@@ -114,13 +114,17 @@ final class ChainFacts {
   /**
    * Checks that every vote of this validator in the chain state has a matching {@code VoteCast}
    * event in the journal. The node always writes that event before it sends a vote.
+   *
+   * @param raised the height of a raised watermark; a restored journal may lack votes up to there
    */
-  void compareOwn(GovernanceState state, PublicKey own, SemanticCheck.Objections objections) {
+  void compareOwn(
+      GovernanceState state, PublicKey own, long raised, SemanticCheck.Objections objections) {
     state
         .votes()
         .forEach(
             (key, counted) -> {
               if (key.voter().equals(own)
+                  && counted.height() > raised
                   && counted.height() <= observed
                   && !cast.getOrDefault(key.proposal(), Set.of()).contains(counted.ballot())) {
                 objections.wrong(

@@ -234,7 +234,13 @@ final class HomeComparison implements SemanticCheck {
     facts.compare(state, StoredBlocks.height(alpha), objections);
     KeyFile.publicKey(home.validatorKey())
         .filter(key -> signing.isFirst())
-        .ifPresent(key -> facts.compareOwn(state, key, objections));
+        .ifPresent(
+            key ->
+                facts.compareOwn(
+                    state,
+                    key,
+                    signing.raised(pair.pair().chain(ChainKind.ALPHA), key),
+                    objections));
   }
 
   private void vote(

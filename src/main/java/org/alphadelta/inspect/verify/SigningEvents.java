@@ -96,6 +96,13 @@ final class SigningEvents {
     return isFirst;
   }
 
+  /** Returns the height up to which an operator has raised a watermark, or 0. */
+  long raised(ChainId chain, PublicKey key) {
+    return Optional.ofNullable(states.get(home.signState(chain, key)))
+        .map(Known::raised)
+        .orElse(0L);
+  }
+
   void compare(SemanticCheck.Objections objections) {
     List<SigningFolder.Entry> entries = new SigningFolder(home).entries();
     Map<Path, SigningFolder.Entry> found = new TreeMap<>();

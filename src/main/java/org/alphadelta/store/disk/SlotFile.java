@@ -46,12 +46,17 @@ public final class SlotFile implements AutoCloseable {
       throw new DiskFailure(
           "create", path, "the file already exists and must not be created again");
     }
+    overwrite(disk, path, slotBytes, first);
+    return new SlotFile(path, disk.open(path), slotBytes, new Slot(1, first));
+  }
+
+  /** Creates or replaces the whole file with a first value, atomically and durably. */
+  public static void overwrite(Disk disk, Path path, int slotBytes, Bytes first) {
     Slot slot = new Slot(1, first);
     byte[] whole = new byte[2 * slotBytes];
     byte[] written = form(slot, slotBytes).toArray();
     System.arraycopy(written, 0, whole, place(slot, slotBytes), written.length);
     new AtomicFile(disk, path).replace(Bytes.of(whole));
-    return new SlotFile(path, disk.open(path), slotBytes, slot);
   }
 
   /** Opens the file, or returns empty if it does not exist. */

@@ -70,8 +70,7 @@ public final class Volumes {
     Map<Object, Path> first = new LinkedHashMap<>();
     for (Path folder : dataFolders(home)) {
       if (Files.isDirectory(folder)) {
-        // Directories with their own quota share a device, but report different sizes.
-        first.putIfAbsent(List.of(device(folder), folder.toFile().getTotalSpace()), folder);
+        first.putIfAbsent(identity(folder), folder);
       }
     }
     return List.copyOf(first.values());
@@ -140,7 +139,14 @@ public final class Volumes {
     }
   }
 
-  private static Path nearestExisting(Path path) {
+  /** Returns a value that is equal for existing directories that share their free space. */
+  public static Object identity(Path folder) {
+    // Directories with their own quota share a device, but report different sizes.
+    return List.of(device(folder), folder.toFile().getTotalSpace());
+  }
+
+  /** Returns the path itself if it exists, and otherwise its nearest ancestor that does. */
+  public static Path nearestExisting(Path path) {
     Path at = path.toAbsolutePath();
     while (!Files.exists(at) && at.getParent() != null) {
       at = AtomicFile.directory(at);

@@ -42,6 +42,15 @@ public final class FileSignState implements SignState {
     this.use = new FailureLatch(path);
   }
 
+  /**
+   * Creates or replaces the file of a stopped node, atomically and durably. Unlike {@link #store},
+   * this may drop the last signature at an unchanged watermark. The caller must not lower it.
+   */
+  public static void overwrite(Disk disk, HomeLayout home, SignRecord record) {
+    Path file = home.signState(record.chain(), record.key());
+    SlotFile.overwrite(disk, file, SLOT_BYTES, record.canonical());
+  }
+
   /** Returns whether the file exists. */
   public boolean exists() {
     return disk.exists(path);

@@ -24,11 +24,13 @@ import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.Submission;
 import org.alphadelta.actor.genesis.GenesisStore;
+import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
@@ -39,6 +41,7 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.store.signing.FileSignState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -213,6 +216,46 @@ class GovernorTest extends RestartedActorTest {
                 TARGET.delta().hash(),
                 true),
             new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.YES));
+  }
+
+  @Test
+  void aRestoredJournalDoesNotUndoAVoteThatCameAfterIt() {
+    observe();
+    cast(proposal, Ballot.NO);
+    orders();
+    // The backup ends here. The validator goes on, and its vote changes on the chain.
+    Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.NO));
+    long raised = Pairs.snapshot(SOURCE, chains).height() + 2;
+    FileSignState.overwrite(
+        environment.disk(),
+        environment.home(),
+        SignRecord.fresh(SOURCE.id().chain(ChainKind.ALPHA), Actors.v(SELF)).covering(raised));
+    restart();
+    Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.ABSTAIN));
+    observe();
+    chains.alphaBlock();
+    observe();
+    assertThat(orders()).noneMatch(Submission.class::isInstance);
+    assertThat(life.journal(Streams.GOVERNOR))
+        .contains(new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.ABSTAIN));
+  }
+
+  @Test
+  void aRestoredJournalSendsNoVoteBelowTheWatermark() {
+    observe();
+    cast(proposal, Ballot.NO);
+    orders();
+    long raised = Pairs.snapshot(SOURCE, chains).height() + 1;
+    FileSignState.overwrite(
+        environment.disk(),
+        environment.home(),
+        SignRecord.fresh(SOURCE.id().chain(ChainKind.ALPHA), Actors.v(SELF)).covering(raised));
+    restart();
+    observe();
+    assertThat(orders()).noneMatch(Submission.class::isInstance);
+    chains.alphaBlock();
+    observe();
+    assertThat(orders()).anyMatch(Submission.class::isInstance);
   }
 
   @Test

@@ -1,0 +1,84 @@
+package org.alphadelta.backup;
+
+import com.google.common.base.Splitter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.FileDisk;
+
+/**
+ * The paths that a backup may hold. The same list chooses the files of a new backup and limits what
+ * a restore writes. It names what is included, so no key, password or token can get into a backup,
+ * wherever the configuration keeps it.
+ */
+final class Contents {
+  /** The entries at the top of a home that a restore replaces as a whole. */
+  static final List<String> DATA =
+      List.of(
+          "chains",
+          "journal",
+          "snapshots",
+          "mempool",
+          "params",
+          "state",
+          "genesis.cache",
+          "upgrade-info.json",
+          "format",
+          "archive");
+
+  /** A name cannot start with a dot, so a path cannot leave the home. */
+  private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,199}");
+
+  private static final int MAX_DEPTH = 8;
+  private static final Pattern FILE =
+      Pattern.compile(
+          "(archive/|follower/)?("
+              + "config/(adn\\.conf|pins\\.json|database-ca\\.pem)"
+              + "|signing/(journal\\.anchor|restored|[^/]+\\.(state|slot)|certificates/[^/]+)"
+              + "|(journal|mempool|params|state)/[^/]+"
+              + "|chains/(current|[^/]+/(genesis\\.pair|attestations))"
+              + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/[^/]+)"
+              + "|genesis\\.cache|upgrade-info\\.json|format)");
+
+  private Contents() {}
+
+  /** Returns whether a backup may hold a file with this path, relative to the home. */
+  static boolean allows(String path) {
+    return isPlain(path)
+        && FILE.matcher(path).matches()
+        && !AtomicFile.isLeftover(path)
+        && !path.endsWith("/LOCK");
+  }
+
+  private static boolean isPlain(String path) {
+    List<String> names = Splitter.on('/').splitToList(path);
+    return names.size() <= MAX_DEPTH && names.stream().allMatch(PLAIN_NAME.asMatchPredicate());
+  }
+
+  /** Returns the allowed files at or below {@code path} in a home, sorted. It follows links. */
+  static List<String> below(Path home, String path) {
+    Path at = home.resolve(path);
+    if (!Files.isDirectory(at)) {
+      return allows(path) && Files.isRegularFile(at) ? List.of(path) : List.of();
+    }
+    return new FileDisk()
+        .list(at).stream()
+            .map(name -> path + "/" + name)
+            .filter(Contents::isPlain)
+            .flatMap(child -> below(home, child).stream())
+            .toList();
+  }
+
+  /** Returns all allowed files of a home. Those that keep it from signing come first. */
+  static List<String> of(Path home) {
+    return Stream.of(List.of("signing", "follower"), DATA, List.of("config"))
+        .flatMap(List::stream)
+        .flatMap(top -> below(home, top).stream())
+        .sorted(Comparator.comparing(path -> !path.equals("signing/restored")))
+        .toList();
+  }
+}

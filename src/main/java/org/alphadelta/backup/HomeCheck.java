@@ -1,0 +1,98 @@
+package org.alphadelta.backup;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.StartCheck;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.inspect.verify.HomeFindings;
+import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+
+/**
+ * Checks a copy of a home as {@code adn start} and {@code adn journal verify} would. Like a start,
+ * it removes incomplete writes from the copy.
+ */
+public record HomeCheck(JournalVerifier verifier) {
+  /** Returns the problems of the copy, the gravest first. */
+  List<Finding> findings(HomeLayout copy, BackupManifest.Origin origin) {
+    List<Finding> found = new ArrayList<>();
+    try {
+      start(new FileDisk(), copy, origin);
+      found.addAll(origin.clustered() ? ofMachine(copy.follower()) : ofWhole(copy));
+    } catch (StoreDamage damage) {
+      found.add(Finding.of(Finding.Kind.DAMAGED, damage.file(), damage.offset(), damage.what()));
+    }
+    found.sort(Comparator.comparing(HomeCheck::isDoubt));
+    return found;
+  }
+
+  /** Returns whether a finding says only that something could not be checked. */
+  static boolean isDoubt(Finding finding) {
+    return finding.kind() == Finding.Kind.UNKNOWN || finding.kind() == Finding.Kind.TORN;
+  }
+
+  /** Describes a finding, with the path of its file relative to the home. */
+  static String sentence(Finding finding, HomeLayout copy) {
+    return finding
+        .file()
+        .map(file -> copy.home().relativize(file) + ": " + finding.what())
+        .orElseGet(finding::sentence);
+  }
+
+  /** Runs the start check, which needs the validator's key file to miss a signing state. */
+  static void start(Disk disk, HomeLayout home, BackupManifest.Origin origin) {
+    StartCheck.run(disk, origin.clustered() ? home.follower() : home);
+    if (origin.clustered() || origin.validator().isEmpty()) {
+      return;
+    }
+    for (GenesisSummary pair : GenesisFiles.read(disk, home).pairs()) {
+      for (ChainKind kind : ChainKind.values()) {
+        Path state = home.signState(pair.pair().chain(kind), origin.validator().get());
+        if (!disk.exists(state)) {
+          throw new StoreDamage(state, 0, "the signing state is missing");
+        }
+      }
+    }
+  }
+
+  /** The journal of a machine's follower need not mention the chains that it ran as the holder. */
+  private static List<Finding> ofMachine(HomeLayout follower) {
+    List<Finding> found = new ArrayList<>(HomeFindings.ofStopped(follower));
+    if (StoppedJournal.read(follower) instanceof StoppedJournal.Read(StoppedJournal journal)) {
+      found.addAll(journal.findings(follower));
+    }
+    return found;
+  }
+
+  private List<Finding> ofWhole(HomeLayout home) {
+    List<Finding> found = new ArrayList<>(HomeFindings.ofStopped(home));
+    if (!(StoppedJournal.read(home) instanceof StoppedJournal.Read(StoppedJournal journal))) {
+      return found;
+    }
+    found.addAll(journal.findings(home));
+    return verifier.verify(journal.source(), found, home, pins(home)).findings();
+  }
+
+  /** Reads a home's pin file, if it has one. */
+  static Optional<Pins> pins(HomeLayout home) {
+    try {
+      return Files.exists(home.pins()) ? Optional.of(PinFile.read(home.pins())) : Optional.empty();
+    } catch (ConfigException e) {
+      throw new StoreDamage(home.pins(), 0, "the pin file is invalid");
+    }
+  }
+}

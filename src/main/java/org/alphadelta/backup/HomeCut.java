@@ -1,0 +1,157 @@
+package org.alphadelta.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.leveldb.LevelCopy;
+import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.signing.FileSignState;
+
+/**
+ * Copies a home whose node may be running. It only reads files, so it cannot hold up consensus.
+ *
+ * <p>A node writes a fact after the facts that it refers to, so the copy goes the other way: the
+ * journal's anchor, the journal, the signing states, the other small files, Delta's blocks, and
+ * Alpha's blocks last. Every reference then finds its target. The few rules that lead the other way
+ * can still be broken, so the caller must check the copy and call {@link #update} again.
+ */
+record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
+  /** Large folders whose files rarely change. */
+  private static final List<String> UNCHANGING = List.of("params", "state", "archive");
+
+  /** Copies the bulk of the data ahead, so that the next {@link #update} takes little time. */
+  void prepare() throws IOException {
+    copyBlocks(from, to);
+    for (String folder : UNCHANGING) {
+      copyFiles(folder);
+    }
+  }
+
+  /** Brings the copy up to date. */
+  void update() throws IOException {
+    if (origin.clustered()) {
+      new FileDisk().mkdirs(to.follower().records());
+      copyJournal(from.follower(), to.follower());
+      copyFiles("follower/signing/certificates");
+      copyFiles("follower/genesis.cache");
+      copyFiles("signing/certificates");
+    } else {
+      copyJournal(from, to);
+      copyFiles("signing");
+    }
+    for (String entry :
+        List.of("upgrade-info.json", "chains", "genesis.cache", "format", "config")) {
+      copyFiles(entry);
+    }
+    prepare();
+    copyJournal(from.archive(), to.archive());
+    copyBlocks(from.archive(), to.archive());
+    if (origin.moveTo().isPresent()) {
+      copyFiles("mempool");
+    } else {
+      coverStoredBlocks();
+    }
+  }
+
+  private static void copyJournal(HomeLayout source, HomeLayout target) throws IOException {
+    copy(source.journalAnchor(), target.journalAnchor());
+    copyDatabase(StoppedJournal.directory(source), target.journal());
+  }
+
+  private static void copyBlocks(HomeLayout source, HomeLayout target) throws IOException {
+    for (String pair : new FileDisk().list(target.chains())) {
+      if (!Files.exists(source.chains().resolve(pair))) {
+        new FileTree(new FileDisk(), target.chains().resolve(pair)).delete(); // archived meanwhile
+      }
+    }
+    for (String pair : new FileDisk().list(source.chains())) {
+      for (ChainKind kind : List.of(ChainKind.DELTA, ChainKind.ALPHA)) {
+        copyDatabase(source.blocks(pair, kind), target.blocks(pair, kind));
+      }
+    }
+  }
+
+  /** A database that has lost its file {@code CURRENT} must not pass for one that never existed. */
+  private static void copyDatabase(Path source, Path target) throws IOException {
+    if (LevelCopy.isDatabase(source)) {
+      new LevelCopy(source, target).update();
+    } else {
+      LevelFiles.checkBeforeOpening(source).requireUndamaged();
+      new FileTree(new FileDisk(), target).delete();
+    }
+  }
+
+  /** Makes the plain files at or below a path equal to the home's. */
+  private void copyFiles(String path) throws IOException {
+    Set<String> files = new LinkedHashSet<>(Contents.below(to.home(), path));
+    files.addAll(Contents.below(from.home(), path));
+    for (String file : files) {
+      Path source = from.home().resolve(file);
+      Path target = to.home().resolve(file);
+      // A name without a suffix is the hash of the content.
+      boolean copied =
+          file.matches("(archive/)?(params|state)/[^.]*")
+              && Files.exists(source)
+              && Files.exists(target)
+              && source.toFile().length() == target.toFile().length();
+      if (isPlainFile(file) && !copied) {
+        copy(source, target);
+      }
+    }
+  }
+
+  /**
+   * Leaves out what other steps write. A machine's consensus logs are left out too, because they
+   * are outdated copies of its database.
+   */
+  private boolean isPlainFile(String file) {
+    return !file.matches("(archive/)?(journal/.*|chains/.*/blocks/.*|signing/journal\\.anchor)")
+        && !file.equals("signing/restored")
+        && !(origin.clustered() && file.endsWith("/consensus.log"));
+  }
+
+  private static void copy(Path source, Path target) throws IOException {
+    try (InputStream in = Files.newInputStream(source)) {
+      Files.createDirectories(target.resolveSibling(".").normalize());
+      Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
+    } catch (NoSuchFileException absent) {
+      Files.deleteIfExists(target);
+    }
+  }
+
+  /**
+   * Raises each copied signing state to the newest copied block, which may carry later signatures.
+   * A consensus log is useless without the signature that belongs to it, and is dropped.
+   */
+  private void coverStoredBlocks() throws IOException {
+    Map<Path, SignRecord> states = SignStates.of(to);
+    for (GenesisSummary pair : GenesisFiles.read(new FileDisk(), to).pairs()) {
+      for (SignRecord record : states.values()) {
+        ChainKind kind = record.chain().kind();
+        if (record.chain().equals(pair.pair().chain(kind))) {
+          SignRecord covering = record.covering(StoredBlocks.height(to.blocks(pair.pair(), kind)));
+          FileSignState.overwrite(new FileDisk(), to, covering);
+          if (covering.last().isEmpty()) {
+            Files.deleteIfExists(to.consensusLog(pair.pair(), kind));
+          }
+        }
+      }
+    }
+  }
+}

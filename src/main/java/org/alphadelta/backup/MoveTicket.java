@@ -1,0 +1,50 @@
+package org.alphadelta.backup;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.alphadelta.core.Bech32m;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningHold;
+
+/**
+ * A random name for one move of a validator. The new home makes the ticket, the old home writes it
+ * into its last backup, and the restore uses it up. Only one home can therefore take a backup for
+ * the validator's newest state, and only once. A ticket is no secret.
+ *
+ * @param text the ticket in Bech32m, whose checksum reveals a typing error
+ */
+public record MoveTicket(String text) {
+  /** After this time, the validator may have been restored elsewhere from the same backup. */
+  static final Duration LIFETIME = Duration.ofHours(24);
+
+  private static final String PREFIX = "move";
+  private static final int BYTES = 16;
+
+  /**
+   * Parses a ticket.
+   *
+   * @throws OperatorError with exit code 2 if it is mistyped
+   */
+  public static MoveTicket parse(String text) {
+    if (Bech32m.decode(text).filter(decoded -> decoded.prefix().equals(PREFIX)).isEmpty()) {
+      throw OperatorError.usage(
+          "'" + text + "' is not a ticket. Copy it from 'adn backup ticket' on the new machine.");
+    }
+    return new MoveTicket(text.toLowerCase(Locale.ROOT));
+  }
+
+  /** Returns the home's unused ticket, or stores a new one. The caller must hold the lock. */
+  public static MoveTicket issue(HomeLayout home, SecureRandom random) {
+    SigningHold.Marker stored = SigningHold.of(home).ticket();
+    if (stored.lines().isEmpty()) {
+      byte[] name = new byte[BYTES];
+      random.nextBytes(name);
+      stored.set(List.of(Bech32m.encode(PREFIX, Bytes.of(name))));
+    }
+    return parse(stored.lines().getFirst());
+  }
+}

@@ -1,0 +1,239 @@
+package org.alphadelta.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.home.HomeFormat;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.Quarantine;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningHold;
+
+/**
+ * A restore that has been checked and has not yet changed anything.
+ *
+ * <p>The first write sets the marker {@code restoring} and the last write clears it, so a home that
+ * is half restored does not run. The restore can then be repeated. Data that the home held before
+ * goes to its quarantine. Its keys and configuration stay, and its signing states never fall.
+ */
+public final class Restore {
+  /** The line in the marker once the old data is safe. Any data is then from this restore. */
+  private static final String WRITING = "writing";
+
+  /** What a restored home may do next. */
+  public enum Outcome {
+    /** The validator has moved here, and may sign at once. */
+    MOVED,
+    /** The validator signs nothing until its watermarks have been raised. */
+    HELD,
+    /** The home is an observer, or a machine whose database decides what it may sign. */
+    READY
+  }
+
+  private final Disk disk;
+  private final BackupArchive archive;
+  private final HomeLayout home;
+  private final SigningHold hold;
+  private final List<SignRecord> states = new ArrayList<>();
+  private final Room room = new Room();
+  private Optional<String> notAMove = Optional.empty();
+
+  private Restore(Disk disk, BackupArchive archive, HomeLayout home) {
+    this.disk = disk;
+    this.archive = archive;
+    this.home = home;
+    this.hold = new SigningHold(disk, home);
+  }
+
+  /**
+   * Checks that a backup can be restored. The plan holds only while the home is locked.
+   *
+   * @param scratch an empty directory for a few small files
+   * @throws OperatorError with exit code 3 if the backup does not fit the destination, 10 if the
+   *     destination is retired, or 12 if it is too full
+   */
+  public static Restore plan(
+      Disk disk, BackupArchive archive, Destination to, Path scratch, Instant now)
+      throws IOException {
+    Restore restore = new Restore(disk, archive, to.home());
+    HomeLayout saved = new HomeLayout(scratch);
+    archive.extract(
+        path -> isSignState(path) || Set.of("config/pins.json", "format").contains(path), saved);
+    HomeFormat.requireKnown(to.home());
+    try {
+      HomeFormat.requireKnown(saved);
+      SignStates.of(saved);
+      HomeCheck.pins(saved);
+    } catch (StoreDamage damage) {
+      throw archive.invalid(damage.what());
+    }
+    to.requireFits(archive.manifest(), saved);
+    restore.planSigning(SignStates.of(saved), now);
+    if (restore.outcome() != Outcome.MOVED) {
+      restore.hold.requireNotRetired();
+    }
+    restore.planRoom();
+    return restore;
+  }
+
+  private static boolean isSignState(String path) {
+    return path.startsWith("signing/") && path.endsWith(".state");
+  }
+
+  private void planSigning(Map<Path, SignRecord> saved, Instant now) {
+    Map<Path, SignRecord> merged = new TreeMap<>(SignStates.of(home));
+    saved.forEach((path, record) -> merged.merge(path, record, SignStates::merge));
+    states.addAll(merged.values());
+    BackupManifest.Origin origin = archive.manifest().origin();
+    if (origin.moveTo().isEmpty()) {
+      return;
+    }
+    Duration age = Duration.between(Instant.parse(origin.created()), now).abs();
+    if (!hold.ticket().lines().equals(List.of(origin.moveTo().get()))) {
+      notAMove = Optional.of("its ticket is for another home, or has been used");
+    } else if (age.compareTo(MoveTicket.LIFETIME) > 0) {
+      notAMove = Optional.of("it was not made within 24 hours of this machine's time");
+    } else if (!merged.equals(saved)) {
+      notAMove = Optional.of("this home has later signatures");
+    }
+  }
+
+  private void planRoom() {
+    boolean repeated = isWriting();
+    for (BackupManifest.Entry entry : archive.manifest().files()) {
+      Path path = home.home().resolve(entry.path());
+      if (!isKept(entry.path())) {
+        room.add(path, Math.max(0, entry.size() - (repeated ? path.toFile().length() : 0)));
+      }
+    }
+    Path quarantined = home.quarantine().resolve("data");
+    for (Path old : replaced()) {
+      room.add(quarantined, new FileTree(disk, old).bytesNeededAt(quarantined));
+    }
+    room.require();
+  }
+
+  public Outcome outcome() {
+    BackupManifest.Origin origin = archive.manifest().origin();
+    if (origin.clustered() || origin.validator().isEmpty()) {
+      return Outcome.READY;
+    }
+    return origin.moveTo().isPresent() && notAMove.isEmpty() ? Outcome.MOVED : Outcome.HELD;
+  }
+
+  /** Returns why the backup of a move counts only as an ordinary backup here. */
+  public Optional<String> notAMove() {
+    return notAMove;
+  }
+
+  /** Returns the files and folders that the restore will move to the home's quarantine. */
+  public List<Path> replaced() {
+    return isWriting() ? List.of() : data();
+  }
+
+  private boolean isWriting() {
+    return hold.restoring().lines().contains(WRITING);
+  }
+
+  private List<Path> data() {
+    HomeLayout follower = home.follower();
+    return Stream.concat(
+            Contents.DATA.stream().map(home.home()::resolve),
+            Stream.of(
+                home.journalAnchor(),
+                follower.journal(),
+                follower.journalAnchor(),
+                follower.snapshots(),
+                follower.laterGenesisCache(),
+                follower.certificates()))
+        .filter(path -> new FileTree(disk, path).holdsFile())
+        .toList();
+  }
+
+  /** Returns whether the home has its own version of a file, which the backup does not replace. */
+  private boolean isKept(String path) {
+    return isPermanent(path) && disk.exists(home.home().resolve(path));
+  }
+
+  private static boolean isPermanent(String path) {
+    return path.startsWith("config/")
+        || (path.startsWith("signing/") && !path.equals("signing/journal.anchor"));
+  }
+
+  /** Restores the backup, durably. The caller must have held the home's lock since the plan. */
+  public void run() throws IOException {
+    try {
+      makeWay();
+      writeFiles();
+      HomeCheck.start(disk, home, archive.manifest().origin());
+      if (outcome() == Outcome.MOVED) {
+        hold.retired().clear();
+        hold.restored().clear();
+        hold.ticket().clear();
+      }
+      hold.restoring().clear();
+    } catch (DiskFailure failure) {
+      room.explain(failure);
+      throw failure;
+    }
+  }
+
+  private void makeWay() {
+    boolean repeated = isWriting();
+    if (!repeated) {
+      hold.restoring().set(List.of());
+    }
+    if (archive.manifest().origin().clustered()) {
+      disk.mkdirs(home.follower().records());
+    } else {
+      hold.restored().set(List.of());
+    }
+    for (Path old : data()) {
+      if (repeated) {
+        new FileTree(disk, old).delete();
+      } else {
+        new Quarantine(disk, home).take(old);
+      }
+    }
+    hold.restoring().set(List.of(WRITING));
+  }
+
+  private void writeFiles() throws IOException {
+    states.forEach(state -> FileSignState.overwrite(disk, home, state));
+    Set<Path> folders = new TreeSet<>();
+    for (BackupManifest.Entry entry : archive.manifest().files()) {
+      if (!isKept(entry.path())) {
+        Path path = home.home().resolve(entry.path());
+        write(entry, path);
+        folders.add(path.resolveSibling(".").normalize());
+      }
+    }
+    folders.forEach(disk::syncDirectory);
+  }
+
+  /** A repeated restore keeps a permanent file, so such a file must appear whole or not at all. */
+  private void write(BackupManifest.Entry entry, Path path) throws IOException {
+    if (isPermanent(entry.path())) {
+      Path beside = path.resolveSibling(path.getFileName() + ".new");
+      disk.delete(beside);
+      archive.extract(entry, disk, beside);
+      disk.rename(beside, path);
+    } else {
+      archive.extract(entry, disk, path);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package org.alphadelta.backup;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.Volumes;
+
+/**
+ * Adds up what a command is about to write on each volume, so that it can refuse before it starts.
+ * It leaves twice the space below which a node stops, because a node may share the volume.
+ */
+final class Room {
+  private static final long SPARE_MIB = 2 * FreeSpaceCheck.FLOOR_MIB;
+
+  private record Need(Path folder, long bytes) {}
+
+  private final Map<Object, Need> volumes = new LinkedHashMap<>();
+
+  /** Plans to write {@code bytes} at a path, which need not exist yet. */
+  Room add(Path path, long bytes) {
+    Path folder = Volumes.nearestExisting(path.toAbsolutePath().resolve("..").normalize());
+    if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+      throw OperatorError.usage(
+          folder + " is not a directory that this user can write. Check the path and its owner.");
+    }
+    volumes.merge(
+        Volumes.identity(folder),
+        new Need(folder, bytes),
+        (one, other) -> new Need(one.folder(), one.bytes() + other.bytes()));
+    return this;
+  }
+
+  /** Fails with exit code 12 if a volume is too full. */
+  void require() {
+    for (Need need : volumes.values()) {
+      long neededMib = (need.bytes() >> 20) + spareMib(need);
+      long freeMib = Volumes.freeBytes(need.folder()) >> 20;
+      if (freeMib < neededMib) {
+        throw new OperatorError(
+            ExitCode.NO_ROOM,
+            lenientFormat(
+                "The disk of %s has %s MiB free, but %s MiB are needed. Free some space, or use"
+                    + " another disk.",
+                need.folder(), freeMib, neededMib));
+      }
+    }
+  }
+
+  /** A small volume for a few files, such as {@code signing/}, need only satisfy the node. */
+  private static long spareMib(Need need) {
+    return need.bytes() >> 20 == 0 ? FreeSpaceCheck.FLOOR_MIB + 1 : SPARE_MIB;
+  }
+
+  /** Fails with exit code 12 if a write has failed because a planned volume has filled up since. */
+  void explain(Exception failure) {
+    for (Need need : volumes.values()) {
+      if (Volumes.freeBytes(need.folder()) >> 20 == 0) {
+        throw new OperatorError(
+            ExitCode.NO_ROOM,
+            lenientFormat(
+                "The disk of %s is full (%s). Free some space, and run the command again.",
+                need.folder(), failure.getMessage()));
+      }
+    }
+  }
+}

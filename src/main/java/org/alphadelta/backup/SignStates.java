@@ -1,0 +1,59 @@
+package org.alphadelta.backup;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningFolder;
+
+/** Reads and merges the signing states of homes. */
+public final class SignStates {
+  private SignStates() {}
+
+  /**
+   * Returns a home's signing states by their paths relative to the home.
+   *
+   * @throws StoreDamage if a signing state or an attestation is damaged
+   */
+  public static Map<Path, SignRecord> of(HomeLayout home) {
+    Map<Path, SignRecord> states = new TreeMap<>();
+    for (SigningFolder.Entry entry : new SigningFolder(home).entries()) {
+      switch (entry) {
+        case SigningFolder.State(Path path, SignRecord record) ->
+            states.put(home.home().relativize(path), record);
+        case SigningFolder.Attested attested -> {}
+        case SigningFolder.Damaged damaged -> throw damaged.damage();
+      }
+    }
+    return states;
+  }
+
+  /** Returns a home's validator key. If the key file does not name it, the signing states do. */
+  public static Optional<PublicKey> validator(HomeLayout home) {
+    return KeyFile.publicKey(home.validatorKey())
+        .or(() -> of(home).values().stream().map(SignRecord::key).findFirst());
+  }
+
+  /**
+   * Returns the state that forbids everything that either state forbids. It keeps a last signature
+   * only from the backup, because only the backup's consensus log is restored.
+   */
+  static SignRecord merge(SignRecord existing, SignRecord saved) {
+    int order = saved.watermark().compareTo(existing.watermark());
+    SignRecord higher =
+        order > 0 || (order == 0 && saved.last().equals(existing.last()))
+            ? saved
+            : new SignRecord(
+                saved.chain(),
+                saved.key(),
+                existing.watermark(),
+                Optional.empty(),
+                0,
+                saved.lastHeight());
+    return existing.lastHeight().map(higher::stoppedAfter).orElse(higher);
+  }
+}

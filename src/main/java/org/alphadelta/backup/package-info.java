@@ -1,0 +1,8 @@
+/**
+ * Backups of a home, and moves of a validator. Read {@link org.alphadelta.backup.Backup} and {@link
+ * org.alphadelta.backup.Restore} first. The design is in ADR 105.
+ */
+@NullMarked
+package org.alphadelta.backup;
+
+import org.jspecify.annotations.NullMarked;

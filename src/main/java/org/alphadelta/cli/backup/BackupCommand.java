@@ -1,0 +1,123 @@
+package org.alphadelta.cli.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.backup.BackupArchive;
+import org.alphadelta.backup.Destination;
+import org.alphadelta.backup.HomeCheck;
+import org.alphadelta.backup.MoveTicket;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.ScratchFolder;
+import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn backup}: saves and restores a home, and moves a validator to another machine. */
+@Command(
+    name = "backup",
+    description =
+        "Back up a node's home without its keys, restore it, or move a validator to another "
+            + "machine.",
+    footer = {
+      "  adn backup create node1.zip --home node1",
+      "  adn backup restore node1.zip --home node1"
+    })
+public final class BackupCommand extends CommandGroup {
+  private BackupCommand() {}
+
+  public static CommandLine tree(CliContext context) {
+    return new CommandLine(new BackupCommand())
+        .addSubcommand(new BackupCreate(context))
+        .addSubcommand(new Verify(context))
+        .addSubcommand(new BackupRestore(context))
+        .addSubcommand(new Ticket(context));
+  }
+
+  static HomeCheck check(CliContext context) {
+    return new HomeCheck(
+        new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks()));
+  }
+
+  @Command(
+      name = "verify",
+      description =
+          "Verify a backup's hashes, then unpack it to a temporary directory and check it like "
+              + "'adn start' and 'adn journal verify'. Exits with 3 if it is damaged.",
+      footer = "  adn backup verify node1.zip")
+  static final class Verify extends ContextCommand {
+    @Parameters(paramLabel = "FILE", description = "The backup.")
+    private Path file = Path.of("");
+
+    @Option(
+        names = "--scratch",
+        paramLabel = "DIR",
+        description = "Directory with room for the unpacked backup (default: the temporary one).")
+    private Optional<Path> scratch = Optional.empty();
+
+    Verify(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws IOException {
+      try (BackupArchive archive = BackupArchive.open(file);
+          ScratchFolder folder = new ScratchFolder(newFolder())) {
+        archive
+            .rehearse(folder.path(), check(context))
+            .forEach(doubt -> shell().say("note: " + doubt));
+        BackupReport report = BackupReport.of(file, archive.manifest(), "");
+        print(report.lines("ok: " + file), report);
+      }
+      return ExitCode.DONE;
+    }
+
+    private Path newFolder() throws IOException {
+      return scratch.isPresent()
+          ? Files.createTempDirectory(scratch.get(), "adn")
+          : Files.createTempDirectory("adn");
+    }
+  }
+
+  @Command(
+      name = "ticket",
+      description =
+          "Prepare a home to receive a validator, and print its ticket for 'adn backup create "
+              + "--move-to'. Only this home can then take over without raising its watermarks.",
+      footer = "  adn backup ticket --home node2")
+  static final class Ticket extends ContextCommand {
+    @Mixin private final HomeOption home = new HomeOption();
+
+    Ticket(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws IOException {
+      HomeLayout layout = new HomeLayout(home.path());
+      HomeFiles.requireAccess(layout.home());
+      Destination.requireHomeOrNew(layout);
+      SharedRecords.requireNone(layout);
+      HomeFiles.privateDirectory(layout.home());
+      try (HomeLock lock = HomeLock.require(layout)) {
+        record Report(String ticket) {}
+        String ticket = MoveTicket.issue(layout, shell().random()).text();
+        print(ticket, new Report(ticket));
+      }
+      return ExitCode.DONE;
+    }
+  }
+}

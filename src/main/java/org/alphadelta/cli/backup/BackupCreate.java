@@ -1,0 +1,119 @@
+package org.alphadelta.cli.backup;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import org.alphadelta.backup.Backup;
+import org.alphadelta.backup.BackupManifest;
+import org.alphadelta.backup.MoveTicket;
+import org.alphadelta.backup.SignStates;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.ScratchFolder;
+import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.signing.SigningHold;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn backup create}: writes a backup, and with {@code --move-to} retires the home. */
+@Command(
+    name = "create",
+    description =
+        "Write a checked backup of a home to a ZIP file. The node may be running. The backup holds "
+            + "no keys or passwords, so save keys/ separately.",
+    footer = {
+      "  adn backup create node1.zip --home node1",
+      "  adn backup create move.zip --home node1 --move-to TICKET"
+    })
+final class BackupCreate extends ContextCommand {
+  @Mixin private final HomeOption home = new HomeOption();
+
+  @Parameters(paramLabel = "FILE", description = "File to create. It must not exist.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--move-to",
+      paramLabel = "TICKET",
+      description =
+          "Move the validator to the home that printed this ticket ('adn backup ticket'). The "
+              + "node must be stopped. This home is retired and signs no more.")
+  private Optional<String> moveTo = Optional.empty();
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  BackupCreate(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    Home existing = home.existing();
+    HomeLayout layout = HomeFiles.layout(existing);
+    Volumes.requireLinksResolve(layout);
+    SigningHold.of(layout).requireWhole();
+    requireNewFile();
+    var origin =
+        new BackupManifest.Origin(
+            Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+            HomeFiles.config(existing, context).network(),
+            SignStates.validator(layout),
+            SharedRecords.isMachine(layout),
+            moveTo.map(MoveTicket::parse).map(MoveTicket::text));
+    Backup backup = new Backup(new FileDisk(), layout, origin, BackupCommand.check(context));
+    if (moveTo.isEmpty()) {
+      write(
+          backup,
+          origin.clustered()
+              ? "The validator's journal and signing state are in its database. Back that up too."
+              : "");
+      return ExitCode.DONE;
+    }
+    try (HomeLock lock = HomeFiles.lock(existing)) {
+      backup.requireMovable();
+      confirmation.require(shell(), existing + " will be retired, and will sign no more.");
+      write(backup, existing + " is retired. Restore the file in the new home within 24 hours.");
+    }
+    return ExitCode.DONE;
+  }
+
+  private void requireNewFile() throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new FileAlreadyExistsException(file.toString());
+    }
+    if (!Files.isDirectory(folder()) || !Files.isWritable(folder())) {
+      throw OperatorError.usage(
+          folder() + " is not a directory that this user can write. Choose another file.");
+    }
+  }
+
+  private Path folder() {
+    return Objects.requireNonNull(file.toAbsolutePath().getParent());
+  }
+
+  private void write(Backup backup, String next) throws IOException {
+    backup.requireRoom(file);
+    try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(folder())) {
+      BackupReport report = BackupReport.of(file, backup.writeTo(file, scratch.path()), next);
+      print(report.lines("created " + file), report);
+    }
+  }
+}

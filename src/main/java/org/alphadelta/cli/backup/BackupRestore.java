@@ -1,0 +1,125 @@
+package org.alphadelta.cli.backup;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.alphadelta.backup.BackupArchive;
+import org.alphadelta.backup.Destination;
+import org.alphadelta.backup.Restore;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.ScratchFolder;
+import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn backup restore}: restores a backup into a new directory or over a stopped home. */
+@Command(
+    name = "restore",
+    description =
+        "Restore a backup into a new directory, or over a stopped home. Keys and configuration "
+            + "that are there stay, and no signing state is lowered. A validator then signs nothing "
+            + "until 'adn signer watermark raise' has run, unless it has moved here with a ticket.",
+    footer = "  adn backup restore node1.zip --home node1")
+final class BackupRestore extends ContextCommand {
+  @Mixin private final HomeOption home = new HomeOption();
+
+  @Parameters(paramLabel = "FILE", description = "The backup.")
+  private Path file = Path.of("");
+
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  BackupRestore(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    HomeLayout layout = new HomeLayout(home.path());
+    HomeFiles.requireAccess(layout.home());
+    Destination.requireHomeOrNew(layout);
+    Optional<HomeLock.InUse> running =
+        HomeLock.heldBy(layout).or(() -> HomeLock.heldBy(layout.archive()));
+    if (running.isPresent()) {
+      throw OperatorError.of(ExitCode.SAFETY_STOP, running.get());
+    }
+    try (BackupArchive archive = BackupArchive.open(file)) {
+      // Taking the lock creates files, so a first plan finds the reasons to refuse.
+      if (!plan(archive, layout).replaced().isEmpty()) {
+        confirmation.require(
+            shell(),
+            "The chains and the journal that are there will move to " + layout.quarantine() + ".");
+      }
+      HomeFiles.privateDirectory(layout.home());
+      try (HomeLock lock = HomeLock.require(layout)) {
+        restore(archive, layout);
+      }
+    }
+    return ExitCode.DONE;
+  }
+
+  private void restore(BackupArchive archive, HomeLayout layout)
+      throws IOException, ConfigException {
+    Restore restore = plan(archive, layout);
+    boolean configured = Files.exists(layout.config());
+    restore.run();
+    if (configured) {
+      shell().say("note: " + layout.config() + " was already there, and is unchanged.");
+    }
+    restore
+        .notAMove()
+        .ifPresent(
+            why ->
+                shell()
+                    .say(
+                        "note: this backup was made for a move, but "
+                            + why
+                            + ". Make sure that no other home runs this validator."));
+    BackupReport report = BackupReport.of(file, archive.manifest(), next(restore, layout));
+    print(report.lines("restored " + layout.home()), report);
+  }
+
+  private Restore plan(BackupArchive archive, HomeLayout layout)
+      throws IOException, ConfigException {
+    Home existing = new Home(layout.home());
+    var to =
+        new Destination(
+            layout,
+            existing.exists()
+                ? Optional.of(HomeFiles.config(existing, context).network())
+                : Optional.empty(),
+            SharedRecords.isMachine(layout));
+    try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
+      return Restore.plan(new FileDisk(), archive, to, scratch.path(), Instant.now());
+    }
+  }
+
+  private static String next(Restore restore, HomeLayout layout) {
+    String first =
+        Files.exists(layout.nodeKey()) ? "Next, " : "Next, copy keys/ into the home and ";
+    return switch (restore.outcome()) {
+      case MOVED -> "The validator has moved here. " + first + "run 'adn start'.";
+      case READY -> first + "run 'adn start'.";
+      case HELD ->
+          lenientFormat(
+              "The validator signs nothing yet. %srun 'adn signer watermark raise --home %s --node"
+                  + " URL'.",
+              first, layout.home());
+    };
+  }
+}

@@ -1,0 +1,85 @@
+package org.alphadelta.store.leveldb;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.store.disk.FileDisk;
+
+/**
+ * Copies a LevelDB that another process may be writing, without locking or changing it. The copy is
+ * the database as a crash could have left it at some moment during the call.
+ *
+ * <p>The manifest is copied first, then the logs that it needs, and then the tables that it lists.
+ * A compaction may delete one of these files in between, and the steps are then repeated. Tables
+ * never change, so each is copied only once, also by later calls with the same target.
+ */
+public record LevelCopy(Path from, Path to) {
+  private static final String CURRENT = "CURRENT";
+  private static final int ATTEMPTS = 20;
+
+  /** Returns whether a directory holds a LevelDB. */
+  public static boolean isDatabase(Path directory) {
+    return Files.exists(directory.resolve(CURRENT));
+  }
+
+  /** Creates or updates the copy. The copy of a damaged database is damaged too. */
+  public void update() throws IOException {
+    Files.createDirectories(to);
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      copyLiveFiles();
+      if (isDatabase(to) && LevelFiles.checkBeforeOpening(to).damages().isEmpty()) {
+        return;
+      }
+    }
+  }
+
+  private void copyLiveFiles() throws IOException {
+    Set<Path> kept = new HashSet<>();
+    copy(from.resolve(CURRENT), kept);
+    for (String name : new FileDisk().list(from)) {
+      if (name.startsWith("MANIFEST-")) {
+        copy(from.resolve(name), kept);
+      }
+    }
+    Optional<LevelManifest> live = LevelDirectory.live(to);
+    if (live.isEmpty()) {
+      return;
+    }
+    for (Path log : LevelDirectory.logs(from, live.get())) {
+      copy(log, kept);
+      if (!Files.exists(to.resolve(from.relativize(log)))) {
+        // Without its newest log, the copy would look intact but be older than this call.
+        Files.delete(to.resolve(CURRENT));
+        return;
+      }
+    }
+    for (LevelManifest.Table table : live.get().tables().values()) {
+      if (table.in(to).toFile().length() == table.size()) {
+        kept.add(table.in(to));
+      } else {
+        copy(table.in(from), kept);
+      }
+    }
+    for (String name : new FileDisk().list(to)) {
+      if (!kept.contains(to.resolve(name))) {
+        Files.delete(to.resolve(name));
+      }
+    }
+  }
+
+  private void copy(Path file, Set<Path> kept) throws IOException {
+    Path copy = to.resolve(from.relativize(file));
+    try (InputStream in = Files.newInputStream(file)) {
+      Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
+      kept.add(copy);
+    } catch (NoSuchFileException compacted) {
+      Files.deleteIfExists(copy);
+    }
+  }
+}

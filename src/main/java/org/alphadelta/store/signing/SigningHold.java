@@ -1,0 +1,125 @@
+package org.alphadelta.store.signing;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+
+/**
+ * The marker files that keep a home from signing after a restore or a move. A marker counts by its
+ * existence, so damage to its content cannot lift it. Changes are durable on return, and the caller
+ * must hold the home's lock to make them.
+ */
+public record SigningHold(Disk disk, HomeLayout home) {
+  private static final int LIMIT = 4096;
+
+  /** A marker file with a few lines of text. */
+  public record Marker(Disk disk, Path path) {
+    public boolean isSet() {
+      return disk.exists(path);
+    }
+
+    /** Returns the marker's lines, or an empty list if it is not set. */
+    public List<String> lines() {
+      return new ReadOnlyDisk().read(path, LIMIT).orElse(Bytes.EMPTY).utf8().lines().toList();
+    }
+
+    public void set(List<String> lines) {
+      String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+      new AtomicFile(disk, path).replace(Bytes.utf8(text));
+    }
+
+    public void clear() {
+      new FileTree(disk, path).delete();
+    }
+  }
+
+  public static SigningHold of(HomeLayout home) {
+    return new SigningHold(new FileDisk(), home);
+  }
+
+  /** Returns the marker that is set from the first write of a restore to its last. */
+  public Marker restoring() {
+    return new Marker(disk, home.home().resolve("restoring"));
+  }
+
+  /**
+   * Returns the marker of a home whose key may have signed more than the home knows. Its lines are
+   * the genesis hashes of the chains whose watermark has been raised since.
+   */
+  public Marker restored() {
+    return new Marker(disk, home.signing().resolve("restored"));
+  }
+
+  /** Returns the marker of a home whose validator has moved away. Its line is the move's ticket. */
+  public Marker retired() {
+    return new Marker(disk, home.signing().resolve("retired"));
+  }
+
+  /** Returns the marker of a home that awaits a moving validator. Its line is the move's ticket. */
+  public Marker ticket() {
+    return new Marker(disk, home.signing().resolve("ticket"));
+  }
+
+  /** Returns one line that says why the home must not sign, or empty if it may. */
+  public Optional<String> reason() {
+    return unfinished().or(this::moved).or(this::behind);
+  }
+
+  /** Fails with exit code 10 if the home must not sign. */
+  public void requireNone() {
+    refuse(reason());
+  }
+
+  /** Fails with exit code 10 if a restore has written only a part of the home. */
+  public void requireWhole() {
+    refuse(unfinished());
+  }
+
+  /** Fails with exit code 10 if the validator has moved to another home. */
+  public void requireNotRetired() {
+    refuse(moved());
+  }
+
+  /** Fails with exit code 10 if the home does not know its key's last signatures. */
+  public void requireNotRestored() {
+    refuse(behind());
+  }
+
+  private Optional<String> unfinished() {
+    return when(restoring(), "holds an unfinished restore. Run 'adn backup restore' again.");
+  }
+
+  private Optional<String> moved() {
+    return when(
+        retired(),
+        "is retired, because its validator has moved to another home. Run the validator there;"
+            + " see docs/runbooks/move.md.");
+  }
+
+  private Optional<String> behind() {
+    return when(
+        restored(),
+        "was restored from a backup, and does not know what its key has signed since. Run 'adn"
+            + " signer watermark raise' first; see docs/runbooks/restore.md.");
+  }
+
+  private Optional<String> when(Marker marker, String what) {
+    return marker.isSet() ? Optional.of(home.home() + " " + what) : Optional.empty();
+  }
+
+  private static void refuse(Optional<String> reason) {
+    if (reason.isPresent()) {
+      throw new OperatorError(ExitCode.SAFETY_STOP, reason.get());
+    }
+  }
+}
