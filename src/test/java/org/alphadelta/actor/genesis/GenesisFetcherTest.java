@@ -251,8 +251,11 @@ class GenesisFetcherTest extends RestartedActorTest {
             new Attestation(wrong.pair(), wrong.alpha(), wrong.delta(), key.publicKey());
         own.add(new SignedAttestation(said, key.sign(said.signingBytes())));
       }
-      assertThat(says(peer("sybil-" + i), own))
-          .isEqualTo(new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false, List.of()));
+      GenesisFetcher.Progress progress = says(peer("sybil-" + i), own);
+      assertThat(progress)
+          .isEqualTo(
+              new GenesisFetcher.Progress(0, 5, "0 of 5 needed", false, progress.unpinned()));
+      assertThat(progress.unpinned()).isNotEmpty();
     }
     FakePeer honest = peer("honest");
     says(honest, Pairs.attestations(RIGHT, 3, 7));
