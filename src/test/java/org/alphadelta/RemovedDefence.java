@@ -545,6 +545,10 @@ enum RemovedDefence {
       "api.EventTopicsTest#aLargeBlockIsReadOnceForAllClientsAndSentInSmallBatches",
       edit("api.routes.EventBatch", "if (text.length() >= shareEnd)", "if (false)")),
 
+  PEER_ADDRESSES_ARE_PRIVATE(
+      "api.RestServerTest#onlyTheAdminPortShowsWhereAPeerIs",
+      edit("api.routes.NodeRoutes", "NodeResponses::peers)", "NodeResponses::peersWithAddresses)")),
+
   PEER_CHANGES_ARE_BOUNDED(
       "api.EventTopicsTest#aFloodOfPeersIsForgottenAndLeavesAGap",
       edit("actor.node.RecentChanges", "if (kept.size() == CAPACITY)", "if (false)")),

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.alphadelta.Records;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.Journaled;
 import org.alphadelta.actor.chain.LedgerView;
@@ -79,6 +80,9 @@ public final class FakeNode implements NodePort {
   /** The records that replace the usual journal. */
   volatile Optional<List<JournalRecord>> journal = Optional.empty();
 
+  /** Whether the node's peer does not know of the scheduled upgrade. */
+  volatile boolean stalePeer;
+
   /** Whether the node has pruned all its blocks. */
   volatile boolean pruned;
 
@@ -87,6 +91,7 @@ public final class FakeNode implements NodePort {
     commands.clear();
     fates = List.of();
     pruned = false;
+    stalePeer = false;
     genesisAccepted = true;
     silent = false;
     refusal = Optional.empty();
@@ -102,12 +107,18 @@ public final class FakeNode implements NodePort {
     return silent
         ? CompletableFuture.failedFuture(new TimeoutException("no answer"))
         : CompletableFuture.completedFuture(
-            genesisAccepted ? FakeStatus.running(world, seat) : FakeStatus.waiting(world));
+            genesisAccepted ? running() : FakeStatus.waiting(world));
   }
 
   @Override
   public NodeMetrics metrics() {
     return metrics;
+  }
+
+  private NodeStatus running() {
+    NodeStatus status = FakeStatus.running(world, seat);
+    return Records.with(
+        status, "peers", List.of(Records.with(status.peers().getFirst(), "stale", stalePeer)));
   }
 
   @Override

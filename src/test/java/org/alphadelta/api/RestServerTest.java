@@ -340,6 +340,16 @@ class RestServerTest {
   }
 
   @Test
+  void onlyTheAdminPortShowsWhereAPeerIs() {
+    servers.node.stalePeer = true;
+    for (String route : List.of("peers", "status")) {
+      assertThat(servers.get("/v1/node/" + route).body()).doesNotContain("127.0.0.1");
+      assertThat(servers.send(servers.authorized("/v1/admin/" + route)).body())
+          .contains("127.0.0.1:40001");
+    }
+  }
+
+  @Test
   void refusesAnUnknownTopic() {
     for (String topics : List.of("blocks", "head,heads", "head,", "")) {
       LoopbackServers.problem(servers.get("/v1/events?topics=" + topics), 400, "unknown-topic");
