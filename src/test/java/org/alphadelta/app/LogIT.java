@@ -39,7 +39,7 @@ class LogIT {
       sole.vote(proposal, "no");
       await()
           .atMost(SoleValidator.PATIENCE)
-          .until(() -> first.log().contains("governance.tally-recorded"));
+          .until(() -> first.log().matches("(?s).*vote-recorded.*tally-recorded.*"));
       sole.stop();
 
       assertThat(codes(first.log()))
@@ -53,6 +53,7 @@ class LogIT {
       assertThat(first.log()).contains("\"proposal\":\"" + proposal + "\"");
 
       Adn.RunningNode second = sole.start(INFO);
+await().atMost(SoleValidator.PATIENCE).until(() -> second.log().contains("node.started"));
       sole.stop();
 
       assertThat(codes(second.log()))
