@@ -53,7 +53,7 @@ class LogIT {
       assertThat(first.log()).contains("\"proposal\":\"" + proposal + "\"");
 
       Adn.RunningNode second = sole.start(INFO);
-await().atMost(SoleValidator.PATIENCE).until(() -> second.log().contains("node.started"));
+      await().atMost(SoleValidator.PATIENCE).until(() -> second.log().contains("node.started"));
       sole.stop();
 
       assertThat(codes(second.log()))

@@ -147,7 +147,7 @@ class NodeShutdownTest {
 
   private static int run(NodeProcess node) {
     try {
-      return node.run(List.of());
+      return node.runToEnd(List.of()).exitCode();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
