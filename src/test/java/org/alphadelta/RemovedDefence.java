@@ -616,6 +616,21 @@ enum RemovedDefence {
   BACKUP_PATHS_STAY_IN_THE_HOME(
       "app.BackupTest#aResealedArchiveWithOtherPathsOrContentIsRefused",
       edit("backup.BackupArchive", "!Contents.allows(entry.path()) ||", "")),
+  MOVE_RETIRES_BEFORE_THE_SEAL(
+      "app.BackupTest#aMoveKilledAtAnyFileOperationLeavesNoValidArchiveBesideAHomeThatSigns",
+      edit(
+          "backup.Backup",
+          "origin.moveTo().ifPresent(this::retire);",
+          "ArchiveWriter.seal(disk, packed); origin.moveTo().ifPresent(this::retire);")),
+  MOVE_EXPIRES(
+      "app.BackupTest#aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup",
+      edit("backup.Restore", "age.compareTo(MoveTicket.LIFETIME) > 0", "false")),
+  RESTORE_BARS_OTHER_CHAINS(
+      "app.BackupTest#theKeyIsBarredFromTheChainsThatNobodyHasRaised",
+      edit("cli.node.RestoredHome", "other.covering(FOR_EVER)", "other")),
+  NO_VOTE_BELOW_THE_WATERMARK(
+      "actor.governance.GovernorTest#aRestoredJournalSendsNoVoteBelowTheWatermark",
+      edit("actor.governance.ForgottenVotes", "snapshot.height() < watermark(snapshot)", "false")),
   FORGOTTEN_VOTE_IS_ADOPTED(
       "actor.governance.GovernorTest#aRestoredJournalDoesNotUndoAVoteThatCameAfterIt",
       edit("actor.governance.ForgottenVotes", "return adopted;", "return List.of();")),
