@@ -16,7 +16,7 @@ public final class GaugeShare {
 
   public void set(long now) {
     if (now != value) {
-      sum.inc(now - value);
+      sum.inc((double) (now - value));
       value = now;
     }
   }

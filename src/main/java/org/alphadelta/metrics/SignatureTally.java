@@ -149,13 +149,13 @@ public final class SignatureTally {
    */
   public void tick() {
     ticks += height > 0 ? 1 : 0;
-    while (!awaited.isEmpty() && awaited.firstEntry().getValue().untilTick() < ticks) {
+    while (!awaited.isEmpty() && awaited.values().iterator().next().untilTick() < ticks) {
       giveUpOldest();
     }
   }
 
   private void giveUpOldest() {
-    Awaited oldest = awaited.pollFirstEntry().getValue();
+    Awaited oldest = Objects.requireNonNull(awaited.pollFirstEntry()).getValue();
     Sets.difference(oldest.members(), oldest.excused())
         .forEach(member -> of(member).missed().inc());
   }
