@@ -183,17 +183,19 @@ class ClusteredValidatorIT extends OnPostgres {
   }
 
   @Test
+  @Tag("full")
   void aMachineIsBackedUpWhileItSignsAndItsRestoredHomeSignsFromTheDatabase() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       String home = sole.home().toString();
       String backup = directory.resolve("m0.zip").toString();
       join(sole.home(), 0);
       try (Adn.RunningNode node = holding(sole)) {
-        SoleValidator.command("backup", "create", backup, "--home", home);
-        // The database keeps only the newest blocks, and this validator has no peer with the rest.
-        node.kill();
+        SoleValidator.command("backup", "create", backup + ".running", "--home", home);
+        signsOn(sole, node);
       }
-      SoleValidator.command("backup", "verify", backup);
+      SoleValidator.command("backup", "verify", backup + ".running");
+      // The database keeps only the newest blocks, and this validator has no peer with the rest.
+      SoleValidator.command("backup", "create", backup, "--home", home);
       Path lost = Files.move(sole.home(), directory.resolve("lost"));
       SoleValidator.command("backup", "restore", backup, "--home", home);
       assertThat(SignStates.of(new HomeLayout(sole.home()))).isEmpty();
