@@ -31,6 +31,7 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,10 +87,18 @@ public final class StatusCommand extends ContextCommand {
   /** Returns the keys that only a home can fill: its path, and the directory of its chains. */
   private static Record place(Optional<Home> home) {
     record Place(Optional<String> home, Optional<String> pair) {}
-    return new Place(
-        home.map(Home::toString),
-        home.flatMap(one -> new ChainPointer(new FileDisk(), HomeFiles.layout(one)).read())
-            .map(GenesisPairId::directory));
+    return new Place(home.map(Home::toString), home.flatMap(StatusCommand::pairOf));
+  }
+
+  private static Optional<String> pairOf(Home home) {
+    try {
+      return new ChainPointer(new FileDisk(), HomeFiles.layout(home))
+          .read()
+          .map(GenesisPairId::directory);
+    } catch (StoreDamage damage) {
+      return Optional
+          .empty(); // a running node does not need the file, and repairs it at its next start
+    }
   }
 
   private static boolean isRunning(Path home) throws IOException {

@@ -1,0 +1,213 @@
+package org.alphadelta.app;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.collect.ImmutableList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.toolbox.CommandTree;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * Runs the examples of {@code --help} on a real node, first while it runs and then when it is
+ * stopped. Each must succeed in one of these states, and print JSON with the same keys in both.
+ */
+@Tag("full")
+class HelpExamplesIT {
+  /**
+   * Examples that never end, or need a database, an upgrade or a second machine. They are only
+   * parsed.
+   */
+  private static final Pattern NOT_RUN =
+      Pattern.compile(
+          "^adn (start|cluster|certificate|testnet|bench|chaos (?!twins|simulate)|backup (restore|ticket))|watch( |$)| -f |--move-to|raise .*--node");
+
+  /** The input that a command creates, and that must therefore not exist. */
+  private static final Map<String, String> CREATES =
+      Map.of(
+          "adn init",
+          "node1",
+          "adn backup create",
+          "node1.zip",
+          "adn genesis create",
+          "genesis0",
+          "adn genesis export",
+          "genesis.pair",
+          "adn genesis fetch",
+          "genesis.pair",
+          "adn proposal draft",
+          "upgrade.terms");
+
+  /**
+   * Examples to which this node may answer no, with the exit code. It has an open proposal already.
+   */
+  private static final Map<String, Integer> REFUSED =
+      Map.of(
+          "adn journal grep",
+          3,
+          "adn journal explain height",
+          3,
+          "adn journal explain stall",
+          3,
+          "adn journal explain conditions disk-low",
+          3,
+          "adn proposal submit",
+          3,
+          "adn upgrade retry",
+          3,
+          "adn upgrade preflight",
+          31);
+
+  private final CommandTree tree = new CommandTree();
+  private final Map<String, Path> files = new TreeMap<>();
+  private final Map<String, String> words = new TreeMap<>();
+  private final Map<String, List<Cli.Outcome>> outcomes = new LinkedHashMap<>();
+  private final Map<String, Set<List<String>>> keys = new LinkedHashMap<>();
+  private final SoftAssertions softly = new SoftAssertions();
+
+  @TempDir private Path directory;
+  private Path workingDirectory = Path.of("");
+
+  @Test
+  void everyExampleWorks() throws IOException {
+    tree.root().registerConverter(Path.class, name -> workingDirectory.resolve(name));
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      sole.start();
+      prepare(sole);
+      runAll(false);
+      sole.stop();
+      save("node1.checkpoint", "adn journal checkpoint --home " + sole.home());
+      runAll(true);
+    }
+
+    outcomes.forEach(
+        (example, both) -> {
+          int expected =
+              REFUSED.entrySet().stream()
+                  .filter(row -> example.startsWith(row.getKey()))
+                  .mapToInt(Map.Entry::getValue)
+                  .findFirst()
+                  .orElse(0);
+          softly
+              .assertThat(
+                  both.stream()
+                      .anyMatch(
+                          outcome -> outcome.exitCode() == 0 || outcome.exitCode() == expected))
+              .as("%s: %s", example, both)
+              .isTrue();
+        });
+    keys.forEach((command, found) -> softly.assertThat(found).as("keys of " + command).hasSize(1));
+    softly.assertAll();
+  }
+
+  /** Provides the files, addresses and ids that the examples name. */
+  private void prepare(SoleValidator sole) throws IOException {
+    Path terms = sole.draft("upgrade.terms", SoleValidator.FAR);
+    String proposal = sole.propose(terms).path("proposal_id").asText();
+    sole.until("/v1/journal/streams/governor/events", a -> a.body().toString().contains(proposal));
+    words.put("5f0c93ab", proposal.substring(0, 8));
+    words.put(
+        "http://[^ ]+",
+        Json.parse(Files.readString(sole.home().resolve("run/admin.json"))).path("rest").asText());
+    words.put("axtest1[^ ]+", sole.address());
+    words.put("--network testnet", "--network " + SoleValidator.NETWORK);
+    words.put("--activation-height [0-9]+", "--activation-height " + SoleValidator.FAR);
+    words.put("(--min-governors|--min-height) [0-9]+", "$1 1");
+    words.put("--accept|--unchecked", "$0 --yes");
+    files.put("node1", sole.home());
+    files.put("node2", sole.home());
+    files.put("next", sole.genesis(1));
+    files.put("upgrade.terms", terms);
+    files.put("genesis.pair", sole.pair());
+    files.put("pins.json", sole.genesis(0).resolve("pins.json"));
+    files.put("passphrase", sole.home().resolve("keys/passphrase"));
+    List.of("genesis0", "mine", "theirs").forEach(name -> files.put(name, sole.genesis(0)));
+    JsonNode account =
+        sole.get("/network/program/credits.alpha/mapping/account/" + sole.address() + "?proof=true")
+            .body();
+    JsonNode block = sole.get("/network/alpha/block/" + account.path("height").asText()).body();
+    files.put(
+        "answers.json",
+        Files.writeString(directory.resolve("answers.json"), account + "\n" + block));
+    files.put("node1.zip", directory.resolve("node1.zip"));
+    tree.type("adn backup create " + files.get("node1.zip") + " --home " + sole.home())
+        .exitsWith(0);
+    save("node1.jsonl", "adn journal export --home " + sole.home());
+    save("node1.checkpoint", "adn journal checkpoint --home " + sole.home());
+  }
+
+  private void save(String name, String line) throws IOException {
+    files.put(name, Files.writeString(directory.resolve(name), tree.type(line).exitsWith(0).out()));
+  }
+
+  private void runAll(boolean isStopped) throws IOException {
+    for (CommandSpec command : tree.leaves().toList()) {
+      for (String example : CommandTree.examples(command)) {
+        boolean readsNode = example.matches("adn (?!init).* (node1|--node)\\b.*");
+        if (!NOT_RUN.matcher(example).find() && (readsNode || !isStopped)) {
+          Cli.Outcome typed = run(command, example, isStopped);
+          outcomes.computeIfAbsent(example, first -> new ArrayList<>()).add(typed);
+          softly.assertThat(typed.exitCode()).as("%s: %s", example, typed).isNotEqualTo(1);
+          softly.assertThat(typed.out() + typed.err()).as(example).doesNotContain("\u001b");
+          checkJson(
+              command,
+              example.contains("-o json") ? typed : run(command, example + " -o json", isStopped));
+        }
+      }
+    }
+  }
+
+  private void checkJson(CommandSpec command, Cli.Outcome outcome) throws IOException {
+    List<JsonNode> printed =
+        new JsonMapper().readerFor(JsonNode.class).<JsonNode>readValues(outcome.out()).readAll();
+    if (outcome.err().contains("adn: ")) {
+      softly.assertThat(printed).as("%s: %s", command.qualifiedName(), outcome).isNotEmpty();
+    }
+    // A command that lists journal events prints a line for each, in the journal's own format.
+    if (printed.size() == 1
+        && !printed.getFirst().has("error")
+        && !printed.getFirst().has("manifest")) {
+      keys.computeIfAbsent(command.qualifiedName(), first -> new HashSet<>())
+          .add(ImmutableList.copyOf(printed.getFirst().fieldNames()));
+    }
+  }
+
+  /** Runs an example in a new directory. A stopped node's home is a copy, so it may be changed. */
+  private Cli.Outcome run(CommandSpec command, String example, boolean isStopped)
+      throws IOException {
+    workingDirectory = Files.createTempDirectory(directory, "example");
+    for (Map.Entry<String, Path> file : files.entrySet()) {
+      Path link = workingDirectory.resolve(file.getKey());
+      if (!example.contains(file.getKey())
+          || file.getKey().equals(CREATES.get(command.qualifiedName()))) {
+        continue;
+      }
+      if (isStopped && file.getKey().startsWith("node") && Files.isDirectory(file.getValue())) {
+        Directories.copy(file.getValue(), link);
+      } else {
+        Files.createSymbolicLink(link, file.getValue());
+      }
+    }
+    String line = example.replaceAll(" (node[12])", " " + workingDirectory + "/$1");
+    for (Map.Entry<String, String> word : words.entrySet()) {
+      line = line.replaceAll(word.getKey(), word.getValue());
+    }
+    return tree.type(line);
+  }
+}
