@@ -74,6 +74,7 @@ public record JournalPruning(Disk disk, HomeLayout home, EventCodecs codecs) {
   public Outcome plan(Checkpoint checkpoint) {
     finish(disk, home);
     JournalScan scan = checked(home.journal());
+    HomeFormat.requireKnown(home, scan.manifests(), codecs);
     JournalFiles source = scan.source(home.journal());
     Optional<Finding> missing = checkpoint.missingIn(source);
     if (missing.isPresent()) {

@@ -31,7 +31,7 @@ class NewerHomeIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"node.from-the-future.1", "governor.vote-cast.99"})
-  void anUnknownEventTypeOrLayoutIsRefused(String manifest) {
+  void anUnknownEventTypeOrLayoutIsRefused(String manifest) throws IOException {
     Forgery.rewrite(
         home.journal(),
         records -> {
@@ -42,6 +42,9 @@ class NewerHomeIT {
         });
 
     assertThat(refused("start", ExitCode.WRONG_BUILD)).contains(manifest);
+    Path checkpoint = home.home().resolveSibling("checkpoint");
+    Files.writeString(checkpoint, type("journal checkpoint").out());
+    refused("journal prune --yes --checkpoint " + checkpoint, ExitCode.WRONG_BUILD);
   }
 
   @Test
