@@ -14,6 +14,7 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills a validator, deletes its home, and types the commands of {@code
- * docs/runbooks/lost-disk.md}. Only the keys and the pin file survive.
+ * docs/runbooks/lost-disk.md}. Only the keys and the pin file survive. Where that stalls the chain,
+ * it also types the runbook for a stall.
  */
 @NotInMainnetBuild
 class LostDiskIT {
@@ -62,8 +64,14 @@ class LostDiskIT {
     type(RAISE, "--chain alpha --height " + inProgress + " --yes", ExitCode.NO);
     assertThat(type(RAISE, "--yes", ExitCode.NO).err()).contains("--accept-double-signing");
     assertThat(lost.home().resolve("signing")).doesNotExist();
+    await("the stall", () -> isStalled(other));
+    List<String> stall = Runbook.named("stalled-chain").commands();
+    assertThat(typeOnTheOther(stall.getFirst())).contains(ConditionCode.CHAIN_STALLED.label());
+    stall.forEach(this::typeOnTheOther);
     type(RAISE_WITH_RISK, "--yes", ExitCode.DONE);
     signsAgain();
+    await("the end of the stall", () -> !isStalled(other));
+    typeOnTheOther(stall.getLast());
   }
 
   private void losesItsDisk(int validators) throws IOException {
@@ -101,6 +109,25 @@ class LostDiskIT {
       assertThat(network.isAlive(lost)).as(network.lastWords(lost)).isTrue();
     }
     assertThat(other.status().orElseThrow().evidence()).isZero();
+  }
+
+  private static boolean isStalled(LiveMember member) {
+    return member
+        .ask("/v1/node/conditions")
+        .orElseThrow()
+        .findValuesAsText("code")
+        .contains(ConditionCode.CHAIN_STALLED.label());
+  }
+
+  private String typeOnTheOther(String command) {
+    String line =
+        command
+            .replace("node1", other.home().toString())
+            .replace("10.0.0.2:4180", "127.0.0.1:" + other.restPort());
+    Adn.Outcome outcome = Adn.run(Runbook.arguments(line));
+    System.out.println("$ " + command + "\n" + outcome.out());
+    assertThat(outcome.exitCode()).as(line + "\n" + outcome.err()).isZero();
+    return outcome.out();
   }
 
   private long signed(ChainKind kind) {

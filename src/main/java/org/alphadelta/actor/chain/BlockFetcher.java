@@ -262,8 +262,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void warnMissingBlock(PeerConnection peer) {
     if (peer.peerClass() != PeerClass.STRANGER) {
       LogCode.CHAIN_BLOCK_MISSING.log(
-          "{} does not keep block {} of {}; if no peer does, see 'Too far behind' in"
-              + " docs/run-a-validator.md",
+          "{} does not keep block {} of {}; if no peer does, see docs/runbooks/node-behind.md",
           peer.address(),
           head.nextHeight(),
           head.chain());

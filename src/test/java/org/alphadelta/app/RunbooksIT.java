@@ -1,0 +1,104 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Types the runbooks on a validator that has too little disk space, an open proposal and then a
+ * blocked upgrade. It prints the transcript, from which their sample output comes. {@link
+ * LostDiskIT} has a stalled chain.
+ */
+@NotInMainnetBuild
+class RunbooksIT {
+  private static final List<String> DIAGNOSES =
+      List.of("not-signing", "node-behind", "peers", "firewall", "time", "resources", "new-binary");
+
+  /** These need a stopped node or a cluster. LostDiskIT and ClusterGuideIT type them. */
+  private static final String ELSEWHERE = "adn (start|signer watermark raise|cluster) .*";
+
+  @TempDir private Path directory;
+  private SoleValidator validator;
+  private String proposal = "";
+
+  @Test
+  void theCommandsWorkOnARunningValidator() throws IOException {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      validator = sole;
+      Files.writeString(
+          new HomeLayout(sole.home()).config(),
+          "\nadn.disk.warn-below-mib = 100000000\n",
+          StandardOpenOption.APPEND);
+      sole.start();
+      follow(ConditionCode.DISK_LOW);
+      for (String page : DIAGNOSES) {
+        type(Runbook.named(page));
+      }
+      type(Runbook.named("double-signing"));
+
+      proposal = sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
+      // Not even root can write into a folder that is a file.
+      Path certificates = new HomeLayout(sole.home()).certificates();
+      Files.deleteIfExists(certificates);
+      Files.createFile(certificates);
+      follow(ConditionCode.VOTE_NEEDED);
+      follow(ConditionCode.SWAP_BLOCKED);
+      Files.delete(certificates);
+      Adn.run("upgrade", "retry", "--home", sole.home().toString());
+      await(ConditionCode.SWAP_BLOCKED, false);
+    }
+  }
+
+  /** Waits for a condition, and follows the runbook to which it points. */
+  private void follow(ConditionCode code) throws IOException {
+    await(code, true);
+    type(new Runbook(Path.of(code.page())));
+  }
+
+  private void await(ConditionCode code, boolean active) {
+    validator.until(
+        "/v1/node/conditions",
+        all ->
+            all.status() == 200
+                && all.body().findValuesAsText("code").contains(code.label()) == active);
+  }
+
+  private void type(Runbook page) throws IOException {
+    Path export = directory.resolve("export.jsonl");
+    for (String command : page.commands()) {
+      if (command.matches(ELSEWHERE)) {
+        continue;
+      }
+      Adn.Outcome outcome =
+          Adn.run(
+              Runbook.arguments(
+                  command
+                      .replace("node1.jsonl", export.toString())
+                      .replace("node1", validator.home().toString())
+                      .replace("http://10.0.0.2:4180", validator.node().rest())
+                      .replace(" ID yes", " ID yes --yes")
+                      .replace(" ID", " " + proposal)));
+      if (command.startsWith("adn journal export")) {
+        Files.writeString(export, outcome.out());
+      } else {
+        System.out.println("$ " + command + "\n" + outcome.out() + outcome.err());
+      }
+      assertThat(outcome.exitCode())
+          .as("%s: %s%n%s", page.file(), command, outcome)
+          .isEqualTo(
+              command.startsWith("adn upgrade preflight")
+                  ? ExitCode.PREFLIGHT_FAILS
+                  : ExitCode.DONE);
+    }
+  }
+}

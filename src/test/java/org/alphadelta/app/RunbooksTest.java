@@ -1,0 +1,67 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Typed;
+import org.alphadelta.core.condition.ConditionCode;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Holds the runbooks against the code. {@link LostDiskIT} types their commands on a network. */
+@NotInMainnetBuild
+class RunbooksTest {
+  private static final Pattern LINK = Pattern.compile("]\\((?!http)([^)#]*)(?:#([^)]*))?\\)");
+
+  @Test
+  void everyCommandParses() throws IOException {
+    CommandLine adn = Main.commands(Main.context(new Typed().shell()), List.of());
+    for (Runbook page : Runbook.all()) {
+      assertThat(page.commands()).as(page.toString()).isNotEmpty();
+      for (String command : page.commands()) {
+        String[] words = Runbook.arguments(command.replace(" ID", " " + "ab".repeat(32)));
+        assertThatCode(() -> adn.parseArgs(words))
+            .as("%s: %s", page.file(), command)
+            .doesNotThrowAnyException();
+      }
+    }
+  }
+
+  @Test
+  void everyConditionIsNamedInItsRunbookAndInTheIndex() {
+    for (ConditionCode code : ConditionCode.values()) {
+      String quoted = "`" + code.label() + "`";
+      assertThat(new Runbook(Path.of(code.page())).text()).contains(quoted);
+      assertThat(Runbook.named("README").text()).contains(quoted);
+    }
+  }
+
+  @Test
+  void everyLinkLeadsToAPageAndAHeading() throws IOException {
+    for (Runbook page : Runbook.all()) {
+      for (MatchResult link : LINK.matcher(page.text()).results().toList()) {
+        Path target = link.group(1).isEmpty() ? page.file() : Runbook.FOLDER.resolve(link.group(1));
+        assertThat(target).as("a link in %s", page.file()).exists();
+        if (link.group(2) != null) {
+          assertThat(anchors(target)).as("a link in %s", page.file()).contains(link.group(2));
+        }
+      }
+    }
+  }
+
+  private static List<String> anchors(Path page) throws IOException {
+    return Files.readAllLines(page).stream()
+        .filter(line -> line.startsWith("#"))
+        .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").strip())
+        .map(heading -> heading.replace(' ', '-'))
+        .toList();
+  }
+}
