@@ -103,6 +103,8 @@ public record MembershipSettings(
       case Kubernetes(String selector) -> {
         values.put(key + "discovery-method", Kubernetes.METHOD);
         values.put("akka.discovery.kubernetes-api.pod-label-selector", selector);
+        // The default is a DNS name, which needs the domain cluster.local and records for pods.
+        values.put("akka.discovery.kubernetes-api.use-raw-ip", true);
       }
       case Dns(String name, List<ListenAddress> servers) -> {
         values.put(key + "discovery-method", "akka-dns");
