@@ -1,0 +1,137 @@
+"""Types the commands of docs/kubernetes.md. The page's last section says what this proves.
+
+Usage: check_kubernetes.py single|clustered BUNDLE. `adn`, PostgreSQL's programs and those of Kubernetes must be on PATH.
+"""
+
+import itertools
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+
+from containers import HOST, REPOSITORY, alpha, background, isolate, require, shell, status, wait_for
+from kubelet import NAMESPACE, Kubelet, api, start_control_plane, token
+
+SINGLE = "10.0.0.10"
+
+
+def commands(heading):
+    sections = re.split(r"(?m)^#+ ", (REPOSITORY / "docs/kubernetes.md").read_text())
+    (section,) = [text for text in sections if text.startswith(heading + "\n")]
+    return [line.replace("testnet", "devnet") for line in re.findall(r"(?m)^    \$ (.*)$", section)]
+
+
+def type_all(lines):
+    for line in lines:
+        print("$", line)
+        inside = re.fullmatch(r"kubectl -n adn exec (\S+) -- (.*)", line)
+        if inside:
+            wait_for("exit code 0", lambda: kubelet.named(inside[1]).container.execute(shlex.split(inside[2])) == 0)
+        else:
+            shell(("timeout 600 " if "rollout status" in line else "") + line)
+
+
+def adn(line):
+    return json.loads(subprocess.run(["adn", *line.split(), "-o", "json"], check=True, stdout=subprocess.PIPE).stdout)
+
+
+def found_network(governors, init):
+    """Starts a devnet whose committee also has the key that the guide's command `init` creates."""
+    homes = [f"governor{n}" for n in range(governors)]
+    members = ""
+    for n, home in enumerate(homes):
+        ports = f"--p2p-host {HOST} --p2p-port {4130 + n} --rest-host {HOST} --rest-port {4180 + n}"
+        members += " --governor " + adn(f"init --home {home} --network devnet --peer {HOST}:4130 {ports}")["validator"]["address"]
+    # The pin file names only the governors, so a genesis without the new key already gives the right one.
+    create = "genesis create --network devnet --generation 0 --block-interval-ms 1000 --delta-min-alpha-blocks 2" + members
+    adn(create + " --out draft")
+    shell("cp draft/pins.json .")
+    print("$", init)
+    adn(f"{create} --out genesis --public " + adn(init.removeprefix("adn "))["validator"]["address"])
+    for home in homes:
+        shell(f"cp pins.json {home}/config/")
+        adn(f"genesis import genesis/genesis.pair --home {home}")
+        background(home, ["adn", "start", "--home", home])
+    wait_for("the first governor", lambda: status(HOST)["chains"])
+
+
+def require_signing():
+    height = alpha("height", HOST) + 3
+    wait_for("a new signature", lambda: any(alpha("signed_height", pod.address) > height for pod in list(kubelet.pods.values())))
+    wait_for("the chain", lambda: alpha("height", HOST) > height)
+    require(status(HOST)["evidence"] == 0, "there is no evidence")
+
+
+def single():
+    init, *rest = commands("A single validator")
+    found_network(3, init)
+    type_all(rest)
+    require_signing()
+    for line in commands("The volume is lost"):
+        type_all([line])
+        if "delete statefulset" in line:  # a real kubelet would have kept the command waiting
+            wait_for("the end of the pod", lambda: not kubelet.pods)
+    require_signing()
+
+
+def clustered():
+    start_database()
+    init, *rest = commands("A clustered validator")
+    found_network(1, init)  # so the chain needs the clustered validator's vote
+    type_all(rest)
+    require_cluster()
+    require(api(NAMESPACE + "/secrets", token=token("adn"))["code"] == 403, "the pods may not read Secrets")
+    wait_for("the disruption budget", lambda: budget()["disruptionsAllowed"] == 1)
+    require(evict("adn-2") == 201 and evict("adn-1") == 429, "only one pod may be evicted")
+    type_all(commands("Rolling updates"))
+    require_cluster()
+
+
+def require_cluster():
+    """With a pod selector, the machines do not use the database's list to join. Only the API can have told them."""
+    query = ["runuser", "-u", "postgres", "--", "psql", "-h", "/run/db", "-At", "adn", "-c", "SELECT host FROM adn.machine WHERE joined"]
+    wait_for("a cluster of three", lambda: sorted(subprocess.check_output(query, text=True, cwd="/").split())
+             == sorted(pod.address for pod in list(kubelet.pods.values())))
+    require(len(kubelet.pods) == 3, "three pods run")
+    require_signing()
+
+
+def budget():
+    return api("/apis/policy/v1/namespaces/adn/poddisruptionbudgets/adn")["status"]
+
+
+def evict(name):
+    return api(f"{NAMESPACE}/pods/{name}/eviction", {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}})["code"]
+
+
+def start_database():
+    shell(f"""
+        exec >database.log 2>&1
+        install -d -o postgres /run/db
+        install -o postgres -m 600 ca.pem ca.key /run/db
+        (cd /run/db && runuser -u postgres -- initdb --no-sync -D data)
+        echo 'hostssl all all {HOST}/24 scram-sha-256' >>/run/db/data/pg_hba.conf
+        (cd /run/db && runuser -u postgres -- pg_ctl -D data start -o \\
+          '-h {HOST} -k /run/db -c ssl=on -c ssl_cert_file=/run/db/ca.pem -c ssl_key_file=/run/db/ca.key')
+        psql -h /run/db -U postgres -f deploy/postgresql/roles.sql""")
+
+
+def require_restricted():
+    wait_for("the namespace", lambda: api(NAMESPACE + "/serviceaccounts/default")["kind"] == "ServiceAccount")
+    container = {"name": "c", "image": "adn", "securityContext": {"privileged": True}}
+    answer = api(NAMESPACE + "/pods?dryRun=All", {"metadata": {"name": "privileged"}, "spec": {"containers": [container]}})
+    require(answer.get("code") == 403, "a privileged pod is refused")
+
+
+scenario, bundle = sys.argv[1], os.path.abspath(sys.argv[2])
+isolate({"peer.example": HOST, "db.example": HOST, "validator.example": SINGLE})
+os.symlink(REPOSITORY / "deploy", "deploy")
+start_control_plane()
+type_all(commands("Before you begin"))
+require_restricted()
+# A pod of the cluster never gets the same address twice. The single pod's address stands for its load balancer.
+kubelet = Kubelet(bundle, itertools.repeat(SINGLE) if scenario == "single" else (f"10.0.0.{n}" for n in itertools.count(20)))
+{"single": single, "clustered": clustered}[scenario]()
+print("passed")

@@ -1,0 +1,182 @@
+"""A real Kubernetes control plane, and a stand-in for the kubelet that runs its pods."""
+
+import base64
+import json
+import os
+import pathlib
+import re
+import shutil
+import ssl
+import threading
+import time
+import traceback
+import urllib.error
+import urllib.request
+
+from containers import HOST, Container, background, get, shell, wait_for
+
+PORT = 6443
+ADMIN = "admin-token"
+NAMESPACE = "/api/v1/namespaces/adn"
+CONTROLLERS = "statefulset,job,disruption,serviceaccount,root-ca-cert-publisher,garbagecollector,pvc-protection"
+
+
+def api(path, body=None, method=None, token=ADMIN):
+    """Returns the API server's response. A refusal is a Status object, which has a `code`."""
+    kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
+    data = None if body is None else json.dumps(body).encode()
+    headers = {"Authorization": "Bearer " + token, "Content-Type": kind}
+    request = urllib.request.Request(f"https://{HOST}:{PORT}{path}", data, headers, method=method)
+    try:
+        with urllib.request.urlopen(request, context=ssl.create_default_context(cafile="ca.pem")) as response:
+            return json.load(response)
+    except urllib.error.HTTPError as refusal:
+        return json.load(refusal)
+
+
+def token(account):
+    return api(f"{NAMESPACE}/serviceaccounts/{account}/token", {"spec": {}})["status"]["token"]
+
+
+def start_control_plane():
+    """Starts etcd, the API server and the controllers. The database uses the same certificate."""
+    pathlib.Path("tokens.csv").write_text(f"{ADMIN},admin,admin,system:masters\n")
+    os.environ["KUBECONFIG"] = os.path.abspath("kubeconfig")
+    os.environ["KUBECACHEDIR"] = os.path.abspath("kubecache")
+    shell(f"""
+        exec >control-plane.log 2>&1
+        openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.pem -days 1 -subj /CN=test \\
+          -addext subjectAltName=IP:{HOST},DNS:db.example
+        kubectl config set-cluster test --server=https://{HOST}:{PORT} --certificate-authority=ca.pem
+        kubectl config set-credentials admin --token={ADMIN}
+        kubectl config set-context test --cluster=test --user=admin
+        kubectl config use-context test""")
+    background("etcd", ["etcd", "--data-dir=/run/etcd"])
+    background("kube-apiserver", [
+        "kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", f"--advertise-address={HOST}", f"--secure-port={PORT}",
+        "--tls-cert-file=ca.pem", "--tls-private-key-file=ca.key", "--token-auth-file=tokens.csv",
+        "--authorization-mode=RBAC", "--allow-privileged", "--service-cluster-ip-range=10.96.0.0/24",
+        "--service-account-issuer=https://test", "--service-account-key-file=ca.key", "--service-account-signing-key-file=ca.key"])
+    wait_for("the API server", is_ready)
+    background("kube-controller-manager", [
+        "kube-controller-manager", "--kubeconfig=kubeconfig", "--leader-elect=false", "--secure-port=0",
+        "--root-ca-file=ca.pem", "--controllers=" + CONTROLLERS])
+
+
+def is_ready():
+    try:
+        return api("/api/v1/namespaces/default")["kind"] == "Namespace"
+    except OSError:
+        return False
+
+
+def field(pod, path, address):
+    return address if path == "status.podIP" else pod["metadata"][path.removeprefix("metadata.")]
+
+
+def files(source, pod):
+    """Returns the contents of a ConfigMap, a Secret or a projection, by file name."""
+    if "configMap" in source:
+        return {k: v.encode() for k, v in api(f"{NAMESPACE}/configmaps/{source['configMap']['name']}")["data"].items()}
+    if "secret" in source:
+        return {k: base64.b64decode(v) for k, v in api(f"{NAMESPACE}/secrets/{source['secret']['secretName']}")["data"].items()}
+    if "serviceAccountToken" in source:
+        return {source["serviceAccountToken"]["path"]: token(pod["spec"]["serviceAccountName"]).encode()}
+    if "downwardAPI" in source:
+        return {i["path"]: field(pod, i["fieldRef"]["fieldPath"], "").encode() for i in source["downwardAPI"]["items"]}
+    return {k: v for part in source["projected"]["sources"] for k, v in files(part, pod).items()}
+
+
+def volume(source, pod):
+    """Prepares a volume as the kubelet does: root owns it, the pod's fsGroup has access, and files are links."""
+    group = pod["spec"]["securityContext"]["fsGroup"]
+    folder = pathlib.Path("volumes", pod["metadata"]["uid"], source["name"])
+    if "persistentVolumeClaim" in source:
+        claim = api(f"{NAMESPACE}/persistentvolumeclaims/{source['persistentVolumeClaim']['claimName']}")
+        folder = pathlib.Path("volumes", claim["metadata"]["uid"])
+        (folder / "lost+found").mkdir(parents=True, exist_ok=True)
+    folder.mkdir(parents=True, exist_ok=True)
+    os.chown(folder, 0, group)
+    folder.chmod(0o2775)
+    for kind in {"configMap", "secret", "projected"} & source.keys():
+        (folder / "..first").mkdir(mode=0o755)
+        (folder / "..data").symlink_to("..first")
+        for name, content in files(source, pod).items():
+            file = folder / "..first" / name
+            file.write_bytes(content)
+            shutil.chown(file, 0, group)
+            file.chmod(source[kind]["defaultMode"] | 0o440)
+            (folder / name).symlink_to(f"..data/{name}")
+    return folder
+
+
+class Pod:
+    """A running pod with one container. Unlike the kubelet, this never restarts it: an exit fails the check."""
+
+    def __init__(self, bundle, pod, address):
+        self.name, self.address, self.reported = pod["metadata"]["name"], address, None
+        self.spec, security = pod["spec"], pod["spec"]["securityContext"]
+        (container,) = self.spec["containers"]
+        variables = {"KUBERNETES_SERVICE_HOST": HOST, "KUBERNETES_SERVICE_PORT": str(PORT)}
+        for one in container.get("env", []):
+            variables[one["name"]] = (
+                re.sub(r"\$\((\w+)\)", lambda name: variables[name[1]], one["value"]) if "value" in one
+                else field(pod, one["valueFrom"]["fieldRef"]["fieldPath"], address))
+        self.container = Container(bundle, container["args"], variables, address)
+        self.container.process["user"] = {"uid": security["runAsUser"], "gid": security["runAsGroup"]}
+        folders = {source["name"]: volume(source, pod) for source in self.spec["volumes"]}
+        for mount in container["volumeMounts"]:
+            self.container.mount(folders[mount["name"]], mount["mountPath"], mount.get("readOnly", False))
+        self.process = background(self.name, self.container.command())
+
+    def passes(self, probe):
+        (container,) = self.spec["containers"]
+        request = container[probe]["httpGet"]
+        (port,) = [port["containerPort"] for port in container["ports"] if port["name"] == request["port"]]
+        return get(f"http://{self.address}:{port}{request['path']}", container[probe]["timeoutSeconds"]) is not None
+
+    def report(self):
+        """Probes the pod, and tells the API server what has changed."""
+        code, is_job = self.process.poll(), self.spec["restartPolicy"] == "Never"
+        if code is not None and (code != 0 or not is_job):
+            raise RuntimeError(f"{self.name} has exited with code {code}:\n" + pathlib.Path(self.name + ".log").read_text()[-2000:])
+        ready = not is_job and all(self.passes(kind + "Probe") for kind in ("startup", "liveness", "readiness"))
+        if self.reported != (code, ready):
+            self.reported = (code, ready)
+            now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+            api(f"{NAMESPACE}/pods/{self.name}/status", method="PATCH", body={"status": {
+                "phase": "Running" if code is None else "Succeeded", "podIP": self.address,
+                "conditions": [{"type": "Ready", "status": str(ready), "lastTransitionTime": now}]}})
+
+    def stop(self):
+        self.process.terminate()
+        self.process.wait(self.spec["terminationGracePeriodSeconds"])
+
+
+class Kubelet:
+    """Runs the pods of the namespace adn in the background. `addresses` yields an address for each new pod."""
+
+    def __init__(self, bundle, addresses):
+        self.bundle, self.addresses, self.pods = bundle, addresses, {}
+        threading.Thread(target=self.run, daemon=True).start()
+
+    def named(self, name):
+        return next(pod for pod in list(self.pods.values()) if pod.name == name)
+
+    def run(self):
+        try:
+            while True:
+                self.reconcile({pod["metadata"]["uid"]: pod for pod in api(NAMESPACE + "/pods")["items"]})
+                time.sleep(1)
+        except Exception:
+            traceback.print_exc()
+            os._exit(1)
+
+    def reconcile(self, wanted):
+        for uid in self.pods.keys() - wanted.keys():
+            self.pods[uid].stop()
+            del self.pods[uid]
+        for uid in wanted.keys() - self.pods.keys():
+            self.pods[uid] = Pod(self.bundle, wanted[uid], next(self.addresses))
+        for pod in self.pods.values():
+            pod.report()

@@ -1,0 +1,13 @@
+# A validator with three pods, of which one signs. See docs/kubernetes.md.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - statefulset.yaml
+  - services.yaml
+  - rbac.yaml
+  - disruption-budget.yaml
+  - network-policy.yaml
+images:
+  # Add newName with the place in your registry to which you have copied the image.
+  - name: adn
+    newTag: 0.1.0

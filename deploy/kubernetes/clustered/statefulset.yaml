@@ -1,0 +1,107 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: adn
+spec:
+  # Keep ADN_CLUSTER_MACHINES equal to this. The Secret needs a node key for each pod.
+  replicas: 3
+  serviceName: adn
+  # The pods form their cluster together, so none may wait until another is ready.
+  podManagementPolicy: Parallel
+  # A pod is ready when it has the newest blocks. It needs a little longer to warm up for signing.
+  minReadySeconds: 20
+  selector:
+    matchLabels: {app.kubernetes.io/name: adn}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: adn}
+    spec:
+      serviceAccountName: adn
+      # After SIGTERM, the signing pod first hands the seat to another one.
+      terminationGracePeriodSeconds: 90
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {app.kubernetes.io/name: adn}
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        # Otherwise each start would walk the whole volume and make every file writable for the group.
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: adn
+          image: adn
+          args: [start, --home, /var/lib/adn]
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - name: ADN_CLUSTER_HOST
+              valueFrom:
+                fieldRef: {fieldPath: status.podIP}
+            - {name: ADN_CLUSTER_MACHINE, value: $(POD_NAME)}
+            - {name: ADN_KEYS_NODE_KEY_FILE, value: keys/$(POD_NAME).key}
+            - {name: ADN_CLUSTER_MACHINES, value: "3"}
+            - {name: ADN_CLUSTER_PORT, value: "4133"}
+            - {name: ADN_CLUSTER_MANAGEMENT_PORT, value: "8558"}
+            - {name: ADN_CLUSTER_BOOTSTRAP_POD_SELECTOR, value: app.kubernetes.io/name=adn}
+            - {name: ADN_P2P_HOST, value: 0.0.0.0}
+            - {name: ADN_REST_HOST, value: 0.0.0.0}
+            - {name: ADN_JAVA_OPTS, value: -Xmx768m}
+          ports:
+            - {name: p2p, containerPort: 4130}
+            - {name: rest, containerPort: 4180}
+            - {name: cluster, containerPort: 4133}
+            - {name: management, containerPort: 8558}
+          # The port opens after the node has checked its files, which may take minutes.
+          startupProbe:
+            httpGet: {path: /livez, port: rest}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 360
+          # Never use /readyz here. It fails on every node of a stalled chain, and restarts would prolong the stall.
+          livenessProbe:
+            httpGet: {path: /livez, port: rest}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /readyz, port: rest}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 3
+          # There is no CPU limit, because a throttled validator votes late.
+          resources:
+            requests: {cpu: "1", memory: 1536Mi}
+            limits: {memory: 1536Mi}
+          terminationMessagePolicy: FallbackToLogsOnError
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: home, mountPath: /var/lib/adn}
+            - {name: config, mountPath: /var/lib/adn/config, readOnly: true}
+            - {name: keys, mountPath: /var/lib/adn/keys, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: config
+          configMap: {name: adn-config}
+        - name: keys
+          secret: {secretName: adn-keys, defaultMode: 0400}
+        - name: tmp
+          emptyDir: {sizeLimit: 256Mi}
+  # An empty volume is safe here, because the database has the record of what the validator has signed.
+  volumeClaimTemplates:
+    - metadata:
+        name: home
+      spec:
+        accessModes: [ReadWriteOncePod]
+        resources:
+          requests: {storage: 100Gi}

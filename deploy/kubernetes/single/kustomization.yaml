@@ -1,0 +1,11 @@
+# A validator with one pod. claim.yaml and raise-watermark.yaml are left out on purpose. See docs/kubernetes.md.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - statefulset.yaml
+  - services.yaml
+  - network-policy.yaml
+images:
+  # Add newName with the place in your registry to which you have copied the image.
+  - name: adn
+    newTag: 0.1.0
