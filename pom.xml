@@ -139,6 +139,11 @@
       </dependency>
       <dependency>
         <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-pki_${scala.binary}</artifactId>
+        <version>${akka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
         <artifactId>akka-http_${scala.binary}</artifactId>
         <version>${akka.http.version}</version>
       </dependency>
