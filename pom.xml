@@ -1145,6 +1145,67 @@
 
   <profiles>
     <profile>
+      <!--
+        Writes the tarballs, Debian packages and OCI images to target/packages. The script has the launcher compile the build
+        that this run does not. This profile comes first, so that -Dmainnet overrides its choice.
+      -->
+      <id>packages</id>
+      <properties>
+        <adn.build>network-upgrades</adn.build>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <configuration>
+              <includeTestScope>false</includeTestScope>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeLicenseText>true</includeLicenseText>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <outputName>libraries</outputName>
+              <skipAttach>true</skipAttach>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.5.1</version>
+            <configuration>
+              <executable>${project.basedir}/packaging/build.py</executable>
+              <arguments>
+                <argument>${project.version}</argument>
+                <argument>${project.build.outputTimestamp}</argument>
+                <argument>${project.build.directory}/libraries.json</argument>
+              </arguments>
+              <environmentVariables>
+                <MAVEN_JAVA_HOME>${java.home}</MAVEN_JAVA_HOME>
+              </environmentVariables>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
       <id>mainnet</id>
       <activation>
         <property>
@@ -1360,33 +1421,6 @@
                 <phase>verify</phase>
                 <goals>
                   <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <profile>
-      <!-- Writes a software bill of materials beside the jar: -Psbom. -->
-      <id>sbom</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
-            <configuration>
-              <includeTestScope>false</includeTestScope>
-              <includeProvidedScope>false</includeProvidedScope>
-              <outputName>adn-sbom</outputName>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>makeBom</goal>
                 </goals>
               </execution>
             </executions>

@@ -119,5 +119,9 @@ install_tools() {
   install_server haproxy haproxy || echo "No HAProxy: ReverseProxyIT will be skipped."
   install_server prometheus prometheus || echo "No Prometheus: MonitoringIT will be skipped."
   command -v openssl >/dev/null || apt_install openssl || echo "No OpenSSL: RestTlsIT will be skipped."
+  [ -x /lib/systemd/systemd ] || apt_install systemd || echo "No systemd: the packages will not be installed."
+  for package in umoci crun; do
+    command -v $package >/dev/null || apt_install $package || echo "No $package: the packages will not be installed."
+  done
   mvn -v
 }

@@ -3,6 +3,7 @@ package org.alphadelta.cli;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
@@ -23,10 +24,16 @@ public record HomeDefault(Map<String, String> environment) implements IDefaultVa
         !home.isEmpty()
             && argument instanceof OptionSpec option
             && option.longestName().equals("--home")
-            && ALTERNATIVES.stream()
-                .map(name -> option.command().findOption(name))
-                .filter(Objects::nonNull)
-                .allMatch(other -> other.originalStringValues().isEmpty());
+            && !isReplaced(option);
     return applies ? home : null;
+  }
+
+  /** A command that requires a home may take {@code --node} as well, to compare the two. */
+  private static boolean isReplaced(OptionSpec home) {
+    return home.type().equals(Optional.class)
+        && ALTERNATIVES.stream()
+            .map(name -> home.command().findOption(name))
+            .filter(Objects::nonNull)
+            .anyMatch(other -> !other.originalStringValues().isEmpty());
   }
 }

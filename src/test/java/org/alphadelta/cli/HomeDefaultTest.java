@@ -32,6 +32,14 @@ class HomeDefaultTest {
   }
 
   @Test
+  void aCommandThatNeedsAHomeAndAUrlStillGetsTheHome() {
+    new Cli()
+        .with("ADN_HOME", directory.toString())
+        .type("signer watermark raise --node http://127.0.0.1:1")
+        .isRefused(ExitCode.USAGE, directory.toString());
+  }
+
+  @Test
   void anEmptyVariableIsNoHome() {
     new Cli().with("ADN_HOME", "").type("config show").isRefused(ExitCode.USAGE, "--home");
   }

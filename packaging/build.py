@@ -1,0 +1,220 @@
+#!/usr/bin/env python3
+"""Writes adn's packages to target/packages. `mvn -Ppackages package` runs this script; see docs/install.md.
+
+usage: build.py VERSION TIMESTAMP MAVEN_BOM
+
+It needs Debian or Ubuntu and JDK 25 or newer, but neither root nor Docker. The same sources, JDK and C libraries give
+the same bytes.
+"""
+
+import io
+import json
+import os
+import re
+import shutil
+import sys
+import tempfile
+import zipfile
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
+from pathlib import Path
+from string import Template
+from typing import NamedTuple
+
+import formats
+from formats import Directory, File, Link, read, read_tree, sha256, text, under
+from notices import Libraries, hashes
+from runtime import Runtime, output, release_of, system
+
+SOURCES = Path(__file__).resolve().parent.parent
+IMAGE_USER = 10001
+COMPLETIONS = {
+    "bash": "usr/share/bash-completion/completions/adn",
+    "zsh": "usr/share/zsh/vendor-completions/_adn",
+    "fish": "usr/share/fish/vendor_completions.d/adn.fish",
+}
+
+
+class Flavour(NamedTuple):
+    package: str
+    builds: tuple
+    summary: str
+
+
+FLAVOURS = (
+    Flavour("adn", ("network-upgrades", "mainnet"), "This package runs every network, and follows an upgrade to mainnet."),
+    Flavour("adn-mainnet", ("mainnet",), "This package runs only mainnet, and holds no upgrade code."),
+)
+
+
+def launch(jdk, build, *arguments):
+    """Runs the checkout's launcher, which first compiles the build if it is out of date."""
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("ADN_")}
+    # With an option for class data, the launcher does not spend time on writing an archive.
+    environment |= {"JAVA_HOME": str(jdk), "ADN_BUILD": build, "ADN_JAVA_OPTS": "-Xshare:auto"}
+    return output(SOURCES / "adn", *arguments, env=environment)
+
+
+def class_path(jar):
+    """Returns the libraries that a jar names. The directory lib/ may also hold those of earlier builds."""
+    manifest = zipfile.ZipFile(io.BytesIO(jar.content)).read("META-INF/MANIFEST.MF").decode().replace("\r\n ", "")
+    return [name.removeprefix("lib/") for name in re.search(r"Class-Path: (.*)", manifest)[1].split()]
+
+
+class Packages:
+    """Lays out the packages. The public methods return a file name, its content and its SBOM."""
+
+    def __init__(self, version, timestamp, maven_bom, jdk, scratch, pool):
+        self.version, self.timestamp = version, timestamp
+        self.time = int(datetime.fromisoformat(timestamp.replace("Z", "+00:00")).timestamp())
+        self.architecture = output("dpkg", "--print-architecture").strip()
+        runtime = pool.submit(Runtime, jdk, scratch / "runtime")
+        builds = FLAVOURS[0].builds
+        self.completions = {
+            build: {shell: text(launch(jdk, build, "completion", shell)) for shell in COMPLETIONS} for build in builds
+        }
+        self.jars = {build: read(SOURCES / "target" / build / "adn.jar") for build in builds}
+        self.lib = {name: read(SOURCES / "target/mainnet/lib" / name) for name in class_path(self.jars["mainnet"])}
+        self.libraries = Libraries(maven_bom, self.lib)
+        self.licences = self.libraries.licences()
+        output(jdk / "bin/javac", "-Xlint:all,-restricted", "-Werror", "-XDstringConcat=inline", "-d", scratch / "entry",
+               SOURCES / "packaging/image/Entry.java")
+        self.entry = read_tree(scratch / "entry")
+        self.runtime = runtime.result()
+        base, self.system_components = system(self.runtime.libraries())
+        # Both images share these layers, and so do releases with the same JDK and libraries.
+        shared = (base, under("usr/lib/adn/runtime", self.runtime.tree), under("usr/lib/adn/lib", self.lib))
+        self.layers = list(pool.map(lambda tree: formats.layer(tree, self.time), shared))
+
+    def _code(self, flavour):
+        """Returns the builds, without their libraries. The file `id` gives class-data archives their name."""
+        tree = {"conf/logback.xml": read(SOURCES / "conf/logback.xml")}
+        for build in flavour.builds:
+            jars = [self.jars[build], *self.lib.values()]
+            code = sha256("".join(sha256(jar.content) for jar in jars).encode())[:16]
+            tree |= under(build, {"adn.jar": self.jars[build], "lib": Link("../lib"), "id": text(code + "\n")})
+        return tree
+
+    def _installation(self, flavour):
+        """Returns what the launcher script needs, and the files of deploy/."""
+        tree = self._code(flavour) | under("lib", self.lib) | under("deploy", read_tree(SOURCES / "deploy"))
+        tree |= {path: read(SOURCES / path) for path in ("adn", "conf/adn.conf", "tools/verify_journal.py")}
+        if "network-upgrades" not in flavour.builds:
+            return {path: entry for path, entry in tree.items() if not path.startswith("deploy/adn-archive.")}
+        return tree | {"network-upgrades/adn-tools.jar": read(SOURCES / "target/network-upgrades/adn-tools.jar")}
+
+    def _sbom(self, flavour, tree, others=()):
+        own = [
+            {"type": "file", "bom-ref": path, "name": path, "version": self.version, "hashes": hashes(entry.content)}
+            for path, entry in tree.items()
+            if path.endswith(("/adn.jar", "/adn-tools.jar"))
+        ]
+        return self.libraries.sbom(flavour.package, [*own, *others])
+
+    def _legal(self, sbom):
+        return under("licenses", self.licences) | {"LICENSE": read(SOURCES / "LICENSE"), "sbom.cdx.json": sbom}
+
+    @staticmethod
+    def _documents():
+        return under("docs", read_tree(SOURCES / "docs")) | {path.name: read(path) for path in SOURCES.glob("*.md")}
+
+    def tarball(self, flavour):
+        name = f"{flavour.package}-{self.version}"
+        tree = self._installation(flavour)
+        sbom = self._sbom(flavour, tree)
+        tree |= self._legal(sbom) | self._documents()
+        tree |= {f"completions/adn.{shell}": script for shell, script in self.completions[flavour.builds[0]].items()}
+        return name + ".tar.gz", formats.compress(formats.tar(under(name, tree), self.time)), sbom
+
+    def debian(self, flavour):
+        own = read_tree(SOURCES / "packaging/debian")
+        installation = self._installation(flavour) | under("runtime", self.runtime.tree)
+        sbom = self._sbom(flavour, installation, [self.runtime.component])
+        documents = self._legal(sbom) | self._documents()
+        documents |= {"copyright": documents["LICENSE"], "deploy": Link("../../../lib/adn/deploy")}
+        data = {"usr/bin/adn": own.pop("adn"), "etc/adn/config": Link("/var/lib/adn/config")}
+        data["etc/adn/adn.env"] = installation.pop("deploy/adn.env")
+        for path in [path for path in installation if re.fullmatch(r"deploy/[^/]+\.(service|path)", path)]:
+            unit = installation.pop(path).content.replace(b"/opt/adn", b"/usr/lib/adn")
+            data["usr/lib/systemd/system/" + Path(path).name] = File(unit)
+        data |= {COMPLETIONS[shell]: script for shell, script in self.completions[flavour.builds[0]].items()}
+        data |= under("usr/lib/adn", installation) | under("usr/share/doc/" + flavour.package, documents)
+
+        version = self.version.replace("-", "~")  # a pre-release sorts before its release
+        own["control"] = text(Template(own["control"].content.decode()).substitute(
+            package=flavour.package,
+            other=next(other.package for other in FLAVOURS if other != flavour),
+            summary=flavour.summary,
+            version=version,
+            architecture=self.architecture,
+            libc=self.runtime.oldest_libc(),
+            kibibytes=sum(len(entry.content) // 1024 + 1 for entry in data.values() if isinstance(entry, File)),
+        ))
+        return f"{flavour.package}_{version}_{self.architecture}.deb", formats.deb(own, data, self.time), sbom
+
+    def image(self, flavour):
+        code = self._code(flavour)
+        sbom = self._sbom(flavour, code, [self.runtime.component, *self.system_components])
+        tree = under("usr/lib/adn", code | under("entry", self.entry)) | under("usr/share/doc/adn", self._legal(sbom))
+        tree |= {
+            # The kernel passes an interpreter only one argument, so the options are in a file.
+            "usr/bin/adn": text("#!/usr/lib/adn/runtime/bin/java @/usr/lib/adn/entry/options\n", 0o755),
+            "usr/lib/adn/entry/options": text("-Xint -Xmx32m -XX:+UseSerialGC -XX:-UsePerfData"
+                                              " --enable-native-access=ALL-UNNAMED -cp /usr/lib/adn/entry Entry\n"),
+            "etc/passwd": text(f"root:x:0:0::/:/nonexistent\nadn:x:{IMAGE_USER}:{IMAGE_USER}::/var/lib/adn:/nonexistent\n"),
+            "etc/group": text(f"root:x:0:\nadn:x:{IMAGE_USER}:\n"),
+            "etc/nsswitch.conf": text("passwd: files\ngroup: files\nhosts: files dns\n"),
+            "var/lib/adn": Directory(0o700, IMAGE_USER, IMAGE_USER),
+            "tmp": Directory(0o1777),
+        }
+        labels = {"title": flavour.package, "version": self.version, "description": flavour.summary, "licenses": "Apache-2.0"}
+        config = {
+            "created": self.timestamp,
+            "os": "linux",
+            "architecture": self.architecture,
+            "config": {
+                "User": f"{IMAGE_USER}:{IMAGE_USER}",
+                "Entrypoint": ["/usr/bin/adn"],
+                "Cmd": ["start", "--home", "/var/lib/adn"],
+                "Env": ["PATH=/usr/bin:/usr/lib/adn/runtime/bin", "LC_ALL=C.UTF-8", "ADN_HOME=/var/lib/adn"],
+                "WorkingDir": "/tmp",
+                "Volumes": {"/var/lib/adn": {}},
+                "ExposedPorts": {"4130/tcp": {}, "4180/tcp": {}},
+                "Labels": {"org.opencontainers.image." + name: value for name, value in labels.items()},
+            },
+        }
+        layers = [*self.layers, formats.layer(tree, self.time)]
+        name = f"{flavour.package}-{self.version}-{self.architecture}.oci.tar"
+        return name, formats.oci(flavour.package, self.version, config, layers, self.time), sbom
+
+
+def find_jdk():
+    """Returns the JDK of Maven's toolchain. There is no toolchain if Maven's own JDK is new enough to compile adn."""
+    jdk = Path(os.environ.get("TOOLCHAIN_JAVA_HOME") or os.environ["MAVEN_JAVA_HOME"])
+    if int(re.match(r"\d+", release_of(jdk)["JAVA_VERSION"])[0]) < 25:
+        sys.exit(f"packaging: The packages need JDK 25 or newer, but Maven chose {jdk}. Set JAVA_HOME to such a JDK.")
+    return jdk
+
+
+def main(version, timestamp, maven_bom):
+    folder = SOURCES / "target/packages"
+    shutil.rmtree(folder, ignore_errors=True)
+    files = {}
+    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
+        bom = json.loads(Path(maven_bom).read_bytes())
+        packages = Packages(version, timestamp, bom, find_jdk(), Path(scratch).resolve(), pool)
+        kinds = (packages.debian, packages.tarball, packages.image)
+        for job in [pool.submit(kind, flavour) for kind in kinds for flavour in FLAVOURS]:
+            name, content, sbom = job.result()
+            files |= {name: content, name + ".cdx.json": sbom.content}
+    files["SHA256SUMS"] = "".join(f"{sha256(content)}  {name}\n" for name, content in sorted(files.items())).encode()
+    folder.mkdir(parents=True)
+    for name, content in files.items():
+        (folder / name).write_bytes(content)
+    print(f"The packages are in {folder}.")
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 4:
+        sys.exit(__doc__)
+    main(*sys.argv[1:])

@@ -1,0 +1,161 @@
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The launcher of the image, which has no shell. Like the scripts {@code adn} and {@code
+ * deploy/adn-run}, it chooses the build that the home needs and the options of the JVM. Then it
+ * replaces its own process with that JVM, so that signals and the exit code need no forwarding.
+ */
+final class Entry {
+  private static final Path INSTALLATION = Path.of("/usr/lib/adn");
+  private static final Pattern MAINNET =
+      Pattern.compile("(?m)^\\s*adn\\.network\\s*[=:]\\s*\"?mainnet");
+
+  /** A smaller class-data archive comes from a start that failed early. */
+  private static final long WHOLE_ARCHIVE_BYTES = 24_000 * 1024;
+
+  private final List<String> arguments;
+  private final Path home;
+
+  private Entry(List<String> arguments) {
+    this.arguments = arguments;
+    this.home = Path.of(option("--home", variable("ADN_HOME")));
+  }
+
+  /** The kernel passes the path of {@code /usr/bin/adn} first, then the user's arguments. */
+  public static void main(String[] args) throws Throwable {
+    exec(new Entry(List.of(args).subList(1, args.length)).command());
+  }
+
+  private List<String> command() {
+    Path build = build();
+    boolean node = !arguments.isEmpty() && arguments.getFirst().equals("start");
+    String chosen = variable("ADN_JAVA_OPTS").strip();
+    List<String> command = new ArrayList<>();
+    command.add(INSTALLATION + "/runtime/bin/java");
+    add(command, "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow");
+    add(command, "-XX:+ExitOnOutOfMemoryError");
+    if (!chosen.matches("(?s).*-XX:\\+Use\\w+GC\\b.*")) {
+      command.add("-XX:+UseSerialGC");
+    }
+    if (node) {
+      add(command, "-XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 -Xmx512m");
+      if (!chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
+        command.addAll(classData(build));
+      }
+    } else {
+      command.add("-XX:TieredStopAtLevel=1");
+    }
+    if (!chosen.isEmpty()) {
+      add(command, chosen);
+    }
+    command.add("-Dlogback.configurationFile=" + INSTALLATION + "/conf/logback.xml");
+    command.addAll(List.of("-cp", build + "/adn.jar", "org.alphadelta.app.Main"));
+    command.addAll(arguments);
+    return command;
+  }
+
+  private Path build() {
+    String name = variable("ADN_BUILD");
+    if (name.isEmpty()) {
+      boolean upgrades = Files.isDirectory(INSTALLATION.resolve("network-upgrades"));
+      name = upgrades && !needsMainnet() ? "network-upgrades" : "mainnet";
+    }
+    Path build = INSTALLATION.resolve(name);
+    if (!Files.exists(build.resolve("adn.jar"))) {
+      System.err.println("adn: this image has no build '" + name + "'. Unset ADN_BUILD.");
+      System.exit(11);
+    }
+    return build;
+  }
+
+  private boolean needsMainnet() {
+    return Files.exists(home.resolve("upgrade-info.json"))
+        || option("--network", variable("ADN_NETWORK")).equals("mainnet")
+        || MAINNET.matcher(textOf(home.resolve("config/adn.conf"))).find();
+  }
+
+  /**
+   * Returns the options with which the JVM uses the home's class-data archive, or writes it when
+   * the node stops. The archive is named after the code, and those of other images are deleted.
+   */
+  private List<String> classData(Path build) {
+    if (!Files.exists(home.resolve("config/adn.conf"))) {
+      return List.of(); // a home that is about to be created must stay empty
+    }
+    Path folder = home.resolve("run/class-data");
+    Path archive = folder.resolve(textOf(build.resolve("id")).strip() + ".jsa");
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Files.createDirectories(folder))) {
+      for (Path file : files) {
+        if (!file.equals(archive) || Files.size(file) < WHOLE_ARCHIVE_BYTES) {
+          Files.delete(file);
+        }
+      }
+    } catch (IOException unwritable) {
+      return List.of();
+    }
+    return List.of(
+        "-XX:+AutoCreateSharedArchive",
+        "-XX:SharedArchiveFile=" + archive,
+        "-XX:+VerifySharedSpaces", // a kill may have interrupted the writing
+        "-Xlog:cds*=off,aot*=off,class+path=off");
+  }
+
+  private String option(String name, String otherwise) {
+    for (int i = 0; i < arguments.size(); i++) {
+      if (arguments.get(i).startsWith(name + "=")) {
+        return arguments.get(i).substring(name.length() + 1);
+      }
+      if (arguments.get(i).equals(name) && i + 1 < arguments.size()) {
+        return arguments.get(i + 1);
+      }
+    }
+    return otherwise;
+  }
+
+  private static String variable(String name) {
+    return System.getenv().getOrDefault(name, "");
+  }
+
+  /** Returns "" for a file that cannot be read. The node reports such a file itself. */
+  private static String textOf(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException unreadable) {
+      return "";
+    }
+  }
+
+  private static void add(List<String> command, String words) {
+    command.addAll(List.of(words.split("\\s+")));
+  }
+
+  private static void exec(List<String> command) throws Throwable {
+    Arena arena = Arena.global();
+    MemorySegment argv = arena.allocate(ADDRESS, command.size() + 1); // ends with a null pointer
+    for (int i = 0; i < command.size(); i++) {
+      argv.setAtIndex(ADDRESS, i, arena.allocateFrom(command.get(i)));
+    }
+    Linker linker = Linker.nativeLinker();
+    int result =
+        (int)
+            linker
+                .downcallHandle(
+                    linker.defaultLookup().findOrThrow("execv"),
+                    FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS))
+                .invokeExact(argv.getAtIndex(ADDRESS, 0), argv);
+    throw new IOException("execv of " + command.getFirst() + " returned " + result);
+  }
+}

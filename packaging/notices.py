@@ -1,0 +1,81 @@
+"""Describes what a package contains: a CycloneDX bill of materials, and the licences of the libraries."""
+
+import base64
+import copy
+import io
+import json
+import re
+import sys
+import uuid
+import zipfile
+
+from formats import File, sha256, text
+
+NOTICE = re.compile(r"(?i)(^|/)(licen[cs]e|notice|copying)[^/]*$|-(licen[cs]e|notice)$")
+HEADING = """The libraries in lib/, and the licences that they declare. A directory here holds the notices of one library.
+Akka's releases declare BUSL-1.1, which turns into Apache-2.0 three years after a release. adn uses only releases that old.
+"""
+
+
+def jar_name(component):
+    classifier = re.search(r"[?&]classifier=([^&]+)", component["purl"])
+    return "-".join([component["name"], component["version"], *(classifier.groups() if classifier else ())]) + ".jar"
+
+
+def hashes(content):
+    return [{"alg": "SHA-256", "content": sha256(content)}]
+
+
+class Libraries:
+    """The packaged jars, with what Maven's bill of materials says about them."""
+
+    def __init__(self, maven_bom, jars):
+        self.bom = maven_bom
+        self.jars = jars
+        self.components = {jar_name(component): component for component in maven_bom["components"]}
+        for name in jars:
+            if not self.components.get(name, {}).get("licenses"):
+                sys.exit(f"packaging: {name} declares no licence, so it cannot be distributed.")
+
+    def licences(self):
+        """Returns a tree with an index, the text of each licence, and the notices that each jar carries."""
+        tree, index = {}, [HEADING]
+        for name, jar in sorted(self.jars.items()):
+            index.append(name)
+            for entry in self.components[name]["licenses"]:
+                licence = entry.get("license", {"name": entry.get("expression")})
+                index.append(f"    {licence.get('id') or licence['name']}  {licence.get('url', '')}".rstrip())
+                if "id" in licence and "text" in licence:
+                    tree[licence["id"] + ".txt"] = File(base64.b64decode(licence["text"]["content"]))
+            with zipfile.ZipFile(io.BytesIO(jar.content)) as content:
+                for path in content.namelist():
+                    if NOTICE.search(path) and not path.endswith(".class"):
+                        tree[f"{name.removesuffix('.jar')}/{path.rsplit('/', 1)[-1]}"] = File(content.read(path))
+        return tree | {"README.txt": text("\n".join(index) + "\n")}
+
+    def sbom(self, package, others):
+        """Returns the bill of materials of a package. It has the hashes of the packaged jars, some of which we repack."""
+        bom = copy.deepcopy(self.bom)
+        bom["components"] = [each for each in bom["components"] if jar_name(each) in self.jars]
+        for component in bom["components"]:
+            component["hashes"] = hashes(self.jars[jar_name(component)].content)
+        bom["components"] += copy.deepcopy(others)
+        root = bom["metadata"]["component"]
+        root["name"] = package
+        for component in [root, *bom["components"]]:
+            for entry in component.get("licenses", []):
+                entry.get("license", {}).pop("text", None)
+
+        known = {each["bom-ref"] for each in [root, *bom["components"]]}
+        bom["dependencies"] = [each for each in bom["dependencies"] if each["ref"] in known]
+        for each in bom["dependencies"]:
+            own = {other["bom-ref"] for other in others} if each["ref"] == root["bom-ref"] else set()
+            each["dependsOn"] = sorted(known.intersection(each.get("dependsOn", [])) | own)
+        bom["components"].sort(key=lambda each: each["bom-ref"])
+        bom["dependencies"].sort(key=lambda each: each["ref"])
+
+        bom["metadata"].pop("timestamp", None)
+        bom["metadata"].pop("properties", None)  # they describe the Maven run
+        bom["serialNumber"] = ""
+        bom["serialNumber"] = uuid.uuid5(uuid.NAMESPACE_URL, json.dumps(bom, sort_keys=True)).urn
+        return text(json.dumps(bom, indent=2, sort_keys=True) + "\n")
