@@ -1,9 +1,8 @@
 package org.alphadelta.backup;
 
-import com.google.common.hash.Hashing;
-import com.google.common.hash.HashingInputStream;
-import com.google.common.io.MoreFiles;
+import com.google.common.io.ByteStreams;
 import java.io.BufferedOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.zip.ZipOutputStream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.store.chain.StoredBlocks;
@@ -34,6 +34,13 @@ import org.alphadelta.store.genesis.GenesisSummary;
 final class ArchiveWriter {
   static final int SEAL_BYTES = 2 * Hash.LENGTH;
 
+  private static final int PIECE = 1 << 20;
+
+  /** Takes a stream's content piece by piece. */
+  interface Sink {
+    void accept(Bytes piece) throws IOException;
+  }
+
   private ArchiveWriter() {}
 
   /** Writes the files of {@code copy} and their manifest, durably. The file is not yet sealed. */
@@ -48,9 +55,10 @@ final class ArchiveWriter {
       List<BackupManifest.Entry> entries = new ArrayList<>();
       for (String path : Contents.of(copy.home())) {
         zip.putNextEntry(new ZipEntry(path));
-        try (var in = hashing(Files.newInputStream(copy.home().resolve(path)))) {
-          long size = in.transferTo(zip);
-          entries.add(new BackupManifest.Entry(path, size, Hash.of(in.hash().asBytes())));
+        long size = Files.size(copy.home().resolve(path));
+        try (InputStream in = Files.newInputStream(copy.home().resolve(path))) {
+          Hash hash = transfer(in, size, piece -> zip.write(piece.toArray()));
+          entries.add(new BackupManifest.Entry(path, size, hash));
         }
       }
       manifest = new BackupManifest(BackupManifest.FORMAT, origin, chains(copy), entries);
@@ -87,11 +95,25 @@ final class ArchiveWriter {
   /** Returns the bytes with which a sealed file of this content ends. */
   static Bytes expectedSeal(Path file) throws IOException {
     long covered = Math.max(0, Files.size(file) - SEAL_BYTES);
-    return Bytes.utf8(
-        MoreFiles.asByteSource(file).slice(0, covered).hash(Hashing.sha256()).toString());
+    try (InputStream in = Files.newInputStream(file)) {
+      return Bytes.utf8(transfer(in, covered, piece -> {}).hex());
+    }
   }
 
-  static HashingInputStream hashing(InputStream in) {
-    return new HashingInputStream(Hashing.sha256(), in);
+  /**
+   * Passes on the next {@code size} bytes of a stream, and returns their SHA-256.
+   *
+   * @throws EOFException if the stream ends before that
+   */
+  static Hash transfer(InputStream in, long size, Sink sink) throws IOException {
+    Sha256.Running hash = new Sha256.Running();
+    for (long left = size; left > 0; left -= PIECE) {
+      byte[] read = new byte[(int) Math.min(PIECE, left)];
+      ByteStreams.readFully(in, read);
+      Bytes piece = Bytes.of(read);
+      hash.add(piece);
+      sink.accept(piece);
+    }
+    return hash.finish();
   }
 }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
@@ -32,7 +31,6 @@ import org.alphadelta.store.disk.HomeLayout;
  */
 public final class BackupArchive implements AutoCloseable {
   private static final int MANIFEST_LIMIT = 64 << 20;
-  private static final int PIECE = 1 << 20;
 
   private final Path file;
   private final ZipFile zip;
@@ -118,18 +116,10 @@ public final class BackupArchive implements AutoCloseable {
   }
 
   /** Passes a file's content on in pieces, and verifies it at the end. */
-  private void read(BackupManifest.Entry entry, Consumer<Bytes> pieces) throws IOException {
-    try (var in = ArchiveWriter.hashing(zip.getInputStream(zip.getEntry(entry.path())))) {
-      long left = entry.size();
-      while (left > 0) {
-        byte[] piece = in.readNBytes((int) Math.min(PIECE, left));
-        if (piece.length == 0) {
-          break;
-        }
-        pieces.accept(Bytes.of(piece));
-        left -= piece.length;
-      }
-      if (left > 0 || in.read() >= 0 || !Hash.of(in.hash().asBytes()).equals(entry.sha256())) {
+  private void read(BackupManifest.Entry entry, ArchiveWriter.Sink pieces) throws IOException {
+    try (InputStream in = zip.getInputStream(zip.getEntry(entry.path()))) {
+      Hash hash = ArchiveWriter.transfer(in, entry.size(), pieces);
+      if (in.read() >= 0 || !hash.equals(entry.sha256())) {
         throw invalid(file, entry.path() + " does not match its hash");
       }
     } catch (ZipException | EOFException e) {

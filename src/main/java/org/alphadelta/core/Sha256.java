@@ -17,6 +17,20 @@ public final class Sha256 {
   private static final ThreadLocal<MessageDigest> OF_THREAD =
       ThreadLocal.withInitial(Sha256::lookUp);
 
+  /** A plain hash whose input arrives in parts. Not thread-safe. */
+  public static final class Running {
+    private final MessageDigest digest = lookUp();
+
+    public void add(Bytes part) {
+      part.update(digest);
+    }
+
+    /** Returns the hash of the parts so far, and starts anew. */
+    public Hash finish() {
+      return new Hash(Bytes.owned(digest.digest()));
+    }
+  }
+
   private Sha256() {}
 
   /** Returns the hash of the concatenated parts. */
@@ -30,10 +44,9 @@ public final class Sha256 {
 
   /** Returns the hash of a stream of parts, which need not fit in memory together. */
   public static Hash plain(Iterator<Bytes> parts) {
-    MessageDigest digest = lookUp(); // The iterator may be using this thread's digest.
-
-    parts.forEachRemaining(part -> part.update(digest));
-    return new Hash(Bytes.owned(digest.digest()));
+    Running hash = new Running(); // The iterator may be using this thread's digest.
+    parts.forEachRemaining(hash::add);
+    return hash.finish();
   }
 
   /**
