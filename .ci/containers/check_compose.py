@@ -68,7 +68,7 @@ def stop(names):
 def require_blocks():
     height = alpha("height", ADDRESSES["v1"]) + 2
     wait_for("blocks", lambda: all(alpha("signed_height", ADDRESSES[name]) > height for name in VALIDATORS))
-    require(status(ADDRESSES["v1"])["evidence"] == 0, "there is no evidence")
+    require(int(status(ADDRESSES["v1"])["evidence"]) == 0, "there is no evidence")
 
 
 def query(expression):

@@ -61,7 +61,7 @@ def require_signing():
     height = alpha("height", HOST) + 3
     wait_for("a new signature", lambda: any(alpha("signed_height", pod.address) > height for pod in list(kubelet.pods.values())))
     wait_for("the chain", lambda: alpha("height", HOST) > height)
-    require(status(HOST)["evidence"] == 0, "there is no evidence")
+    require(int(status(HOST)["evidence"]) == 0, "there is no evidence")
 
 
 def single():

@@ -97,7 +97,7 @@ def status(address, port=4180):
 
 def alpha(field, address, port=4180):
     """Returns a number from a node's status of Alpha, or 0."""
-    return max([chain[field] or 0 for chain in status(address, port)["chains"] if chain["chain"] == "alpha"], default=0)
+    return max([int(chain[field]) for chain in status(address, port)["chains"] if chain["chain"] == "alpha"], default=0)
 
 
 class Container:
@@ -128,4 +128,5 @@ class Container:
         return ["crun", "--cgroup-manager=disabled", "run", "--no-new-keyring", "--bundle", str(bundle), self.name]
 
     def execute(self, arguments):
-        return subprocess.run(["crun", "--cgroup-manager=disabled", "exec", self.name] + arguments).returncode
+        user = "--user={uid}:{gid}".format(**self.process["user"])
+        return subprocess.run(["crun", "--cgroup-manager=disabled", "exec", user, self.name] + arguments).returncode
