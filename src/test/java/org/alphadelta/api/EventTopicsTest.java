@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.alphadelta.actor.node.RecentChanges;
 import org.alphadelta.actor.peer.Departure;
 import org.alphadelta.actor.peer.PeerChange;
+import org.alphadelta.actor.peer.PeerClassification;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -29,6 +30,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Wanted;
 import org.junit.jupiter.api.Test;
@@ -96,7 +98,7 @@ class EventTopicsTest {
             Scope.FULL,
             true,
             "10.1.2.3:4130",
-            null);
+            new PeerClassification(PeerClass.STRANGER, Optional.empty()));
     Departure why = new Departure(Optional.of(GoodbyeReason.STOPPING), true);
     node.feed().peers().add(new PeerChange(peer, Optional.of(why), 1));
   }
@@ -218,6 +220,9 @@ class EventTopicsTest {
     assertThat(events.getFirst().type()).isEqualTo("gap");
     assertThat(events.getLast().text("reason")).isEqualTo("stopping");
     assertThat(events.getLast().data().toString()).doesNotContain("10.1.2.3");
+    assertThat(events.getLast().text("sentence"))
+        .as("a stranger is no validator, whatever key it proves")
+        .doesNotContain(events.getLast().text("validator"));
   }
 
   @Test

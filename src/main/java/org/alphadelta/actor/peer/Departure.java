@@ -23,6 +23,9 @@ public record Departure(Optional<GoodbyeReason> goodbye, boolean byPeer) {
 
   /** Returns a clause for the operator, such as "the connection was lost". */
   public String sentence() {
+    if (byPeer && goodbye.equals(Optional.of(GoodbyeReason.STOPPING))) {
+      return "it is stopping";
+    }
     return goodbye
         .map(reason -> (byPeer ? "it" : "this node") + " closed the connection (" + reason + ")")
         .orElse("the connection was lost");

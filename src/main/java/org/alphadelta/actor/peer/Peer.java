@@ -161,6 +161,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   @Override
   public Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
+      sayStopping();
       socket.close();
       writer.release();
       reader.giveUp();
@@ -342,6 +343,20 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     } else {
       send(new PeerMessage.Goodbye(reason, Text.sentence(text)));
       end(GOODBYE_TIME);
+    }
+  }
+
+  /**
+   * An open connection's actor stops only with the node. The goodbye is written without waiting, so
+   * that no peer can delay a stop or the handoff of a cluster's seat. A busy socket may lose it.
+   */
+  private void sayStopping() {
+    if (!closing && other.connection().isPresent()) {
+      writer.send(
+          new SharedFrame(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "the node is stopping")),
+          () -> {});
+      writer.flush();
+      socket.flush();
     }
   }
 

@@ -39,6 +39,11 @@ public record PeerConnection(
     return standing.current();
   }
 
+  /** Returns the peer's validator key if it is in a committee. Anybody can prove some key. */
+  public Optional<PublicKey> member() {
+    return validator.filter(key -> peerClass() == PeerClass.MEMBER);
+  }
+
   public void send(PeerMessage message) {
     peer.tell(new Peer.Send(new SharedFrame(message), Optional.empty()));
   }

@@ -1,8 +1,6 @@
 package org.alphadelta.actor.peer;
 
-import java.util.Optional;
 import java.util.function.Consumer;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.log.LogLine;
@@ -24,7 +22,7 @@ public record PeerLog(ValidatorNames names) implements Consumer<PeerChange> {
     LogLine line =
         codeOf(peer.peerClass(), change.departure().isPresent())
             // A validator is limited by its own key, because it can make any number of node keys.
-            .with("peer", member(peer).orElse(peer.nodeKey()).hex())
+            .with("peer", peer.member().orElse(peer.nodeKey()).hex())
             .with("node_key", peer.nodeKey().hex())
             .with("address", peer.address())
             .with("inbound", peer.inbound());
@@ -41,13 +39,8 @@ public record PeerLog(ValidatorNames names) implements Consumer<PeerChange> {
                     peer.inbound() ? "inbound" : "outbound"));
   }
 
-  /** Anybody can prove a validator key, so only a committee member's key counts. */
-  private static Optional<PublicKey> member(PeerConnection peer) {
-    return peer.validator().filter(key -> peer.peerClass() == PeerClass.MEMBER);
-  }
-
   private String describe(PeerConnection peer) {
-    return member(peer)
+    return peer.member()
             .map(key -> "validator " + names.brief(key))
             .orElse("node " + peer.nodeKey().brief())
         + " at "

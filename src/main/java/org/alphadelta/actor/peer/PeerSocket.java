@@ -211,6 +211,17 @@ final class PeerSocket {
     return true;
   }
 
+  /**
+   * Writes the queued bytes before a {@link #close}, as far as that is possible without blocking.
+   */
+  void flush() {
+    try {
+      open.orElseThrow().tls().flush();
+    } catch (IOException e) {
+      // The peer has gone already.
+    }
+  }
+
   /** Closes the connection, even if it is still being dialed. Unwritten data is lost. */
   void close() {
     if (!closed) {

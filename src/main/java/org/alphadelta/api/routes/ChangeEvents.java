@@ -88,7 +88,9 @@ record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record
     Optional<Address> validator = peer.validator().map(key -> new Address(network, key));
     Optional<Departure> departure = change.departure();
     String name =
-        "Peer " + peer.nodeKey().brief() + validator.map(key -> " of validator " + key).orElse("");
+        "Peer "
+            + peer.nodeKey().brief()
+            + peer.member().map(key -> " of validator " + new Address(network, key)).orElse("");
     return new PeerEventJson(
         departure.isPresent() ? "disconnected" : "connected",
         peer.nodeKey(),

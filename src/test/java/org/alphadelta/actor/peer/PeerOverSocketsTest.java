@@ -97,6 +97,34 @@ class PeerOverSocketsTest {
   }
 
   @Test
+  void forgetsStrangersThatComeAndGoWithNewKeys() throws IOException {
+    TestProbe<PeerChange> changes = node.kit.createTestProbe();
+    node.peers.tell(new Peers.Report(changes.getRef()::tell));
+    for (int i = 0; i < 3; i++) {
+      try (Dialer stranger =
+          Dialer.established(HERE, node.port, Optional.of(Actors.pair(20 + i)))) {
+        PeerConnection peer = changes.receiveMessage(ListeningNode.PATIENCE).peer();
+        assertThat(peer.nodeKey()).isEqualTo(stranger.nodeKey.publicKey());
+        assertThat(peer.member()).isEmpty();
+      }
+      assertThat(changes.receiveMessage(ListeningNode.PATIENCE).departure())
+          .contains(Departure.LOST);
+    }
+    TestProbe<Peers.Connections> left = node.kit.createTestProbe();
+    node.peers.tell(new Peers.Connected(left.getRef()));
+    assertThat(left.receiveMessage(ListeningNode.PATIENCE).sinceMillis()).isEmpty();
+  }
+
+  @Test
+  void saysGoodbyeWhenTheNodeStops() throws IOException {
+    Dialer member = node.member(1);
+    member.send(new PeerMessage.Ping(7));
+    member.read(PeerMessage.Pong.class);
+    node.kit.stop(node.peers, ListeningNode.PATIENCE);
+    assertThat(member.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.STOPPING);
+  }
+
+  @Test
   void rejectsALargeFrameOfAnUntrustedPeerOnItsFirstBytes() throws IOException {
     for (FrameKind kind : List.of(FrameKind.PROPOSAL, FrameKind.BLOCKS_RESPONSE)) {
       Dialer stranger = node.stranger(HERE);
