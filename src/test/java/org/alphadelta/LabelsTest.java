@@ -41,6 +41,7 @@ class LabelsTest {
     assertThat(labels(GenesisSource.values())).containsExactly("import", "cache", "peers");
     assertThat(labels(Activity.values()))
         .containsExactly(
+            "waiting",
             "agreeing",
             "below-watermark",
             "following",

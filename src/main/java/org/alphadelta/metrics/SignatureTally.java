@@ -64,6 +64,7 @@ public final class SignatureTally {
   private long height;
   private long finished;
   private long ticks;
+  private long ownHeight;
 
   public SignatureTally(ChainMetrics metrics, ChainId chain, Optional<PublicKey> self) {
     this.metrics = metrics;
@@ -97,6 +98,15 @@ public final class SignatureTally {
   /** Takes a message that this node has broadcast. */
   public void broadcast(ConsensusMessage message) {
     self.ifPresent(key -> sent(key, message));
+    if (message instanceof ConsensusMessage.VoteMessage(SignedVote signed)
+        && self.equals(Optional.of(signed.vote().validator()))) {
+      ownHeight = Math.max(ownHeight, message.height());
+    }
+  }
+
+  /** Returns the newest height for which this node has broadcast its own vote, or 0. */
+  public long ownHeight() {
+    return ownHeight;
   }
 
   private void voted(PublicKey validator, long at) {

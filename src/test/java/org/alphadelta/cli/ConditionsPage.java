@@ -30,7 +30,8 @@ final class ConditionsPage {
 
       The log and the journal take 20 starts of one code at once, and then one every five minutes. A start beyond that limit is
       recorded late, or only counted if the condition ends first. The status and the metrics are never limited. The journal gets no
-      event while its disk is full or its database is unusable.
+      event while its disk is full or its database is unusable. These events are never pruned; the limit keeps them below about
+      600 a day for each code.
 
       | code | severity | when | starts | ends | next step |
       |---|---|---|---|---|---|

@@ -49,6 +49,16 @@ class SignatureTallyTest {
   }
 
   @Test
+  void remembersTheNewestOwnVote() {
+    connected();
+    tally.broadcast(vote(1, 7));
+    tally.broadcast(vote(1, 6));
+    tally.broadcast(vote(2, 8));
+
+    assertThat(tally.ownHeight()).isEqualTo(7);
+  }
+
+  @Test
   void aVoteThatArrivesBeforeItsHeightIsNotMissed() {
     connected();
     tally.sent(v(4), vote(4, 1));

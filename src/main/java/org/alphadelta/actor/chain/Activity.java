@@ -7,6 +7,8 @@ import org.alphadelta.core.Labeled;
  * transitions.
  */
 public enum Activity implements Labeled {
+  /** Delta may not make its first block before Alpha has made its first few. */
+  WAITING,
   /** The validator takes part in consensus on the next height. */
   AGREEING,
   /**

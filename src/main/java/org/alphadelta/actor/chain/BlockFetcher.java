@@ -145,7 +145,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         }
         applyNext();
         ask();
-        lag.set(sync.lag(head));
+        long behind = sync.lag(head);
+        lag.set(behind);
+        heights.lags(head.chain(), behind);
       }
     }
     return this;

@@ -50,6 +50,9 @@ final class ChainMonitor {
    */
   private final Map<PublicKey, Long> heard = new LinkedHashMap<>();
 
+  /** The time at which each member was first heard, or was heard again after an absence. */
+  private final Map<PublicKey, Long> arrived = new LinkedHashMap<>();
+
   private boolean watching;
   private long began;
   private long height;
@@ -65,6 +68,7 @@ final class ChainMonitor {
     if (sample.committee().isEmpty()) {
       watching = false;
       heard.clear();
+      arrived.clear();
       return Liveness.IDLE;
     }
     if (!watching) {
@@ -83,31 +87,27 @@ final class ChainMonitor {
     for (PublicKey member : sample.committee().keys()) {
       if (sample.heard().contains(member)) {
         heard.put(member, sample.millis());
+        arrived.putIfAbsent(member, sample.millis());
       }
       Optional<Long> last = Optional.ofNullable(heard.get(member));
       int patience = last.isPresent() ? ABSENT_AFTER : LATE_AFTER;
       if (sample.millis() - last.orElse(began) > patience * longest(sample.round())) {
         missing.add(new Liveness.Missing(member, last.map(at -> sample.millis() - at)));
+        arrived.remove(member);
       }
     }
     long idle = sample.millis() - advanced;
     boolean stalled = idle > overdueMillis();
     return new Liveness(
-        idle,
-        stalled,
-        sample.committee().size(),
-        missing,
-        stalled ? notVoting(sample, missing) : List.of());
+        idle, stalled, sample.committee().size(), missing, stalled ? notVoting(sample) : List.of());
   }
 
-  /** Returns the members that are not missing, and have let the round wait for two periods. */
-  private List<PublicKey> notVoting(Sample sample, List<Liveness.Missing> missing) {
-    if (sample.millis() - roundBegan <= ABSENT_AFTER * longest(round)) {
-      return List.of();
-    }
-    List<PublicKey> present = new ArrayList<>(sample.unvoted());
-    missing.forEach(one -> present.remove(one.validator()));
-    return present;
+  /** Returns the members that have let the round wait for two periods while they were online. */
+  private List<PublicKey> notVoting(Sample sample) {
+    long due = sample.millis() - ABSENT_AFTER * longest(round);
+    return sample.unvoted().stream()
+        .filter(member -> Math.max(roundBegan, arrived.getOrDefault(member, due)) < due)
+        .toList();
   }
 
   /** Returns the time without a block after which the chain counts as stalled. */

@@ -91,6 +91,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /**
    * The status of a chain. Sent when the chain opens, after every block and once a second.
    *
+   * @param votedHeight the newest height at which this process has sent a vote, or 0
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
    * @param clockAheadMillis this machine's clock minus the members' clocks; 0 if unknown
    */
@@ -100,6 +101,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       ChainLedger.View view,
       long round,
       Activity activity,
+      long votedHeight,
       long withheldHeight,
       Liveness liveness,
       Freshness freshness,
@@ -361,6 +363,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       view,
                       monitor.round(kind),
                       watermarks.activity(lifecycle().activity(kind), view.head()),
+                      monitor.votedHeight(kind),
                       watermarks.withheldHeight(view.head().chain()),
                       monitor.liveness(kind),
                       monitor.freshness(view, lifecycle().awaited(kind)),

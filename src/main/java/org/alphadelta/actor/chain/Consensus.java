@@ -92,9 +92,10 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * @param heard the validators that have sent a consensus message since the previous {@link
    *     AskProgress}
    * @param unvoted the validators whose votes the current round is waiting for
+   * @param votedHeight the newest height at which this process has sent a vote, or 0
    */
-  record Progress(int round, Set<PublicKey> heard, List<PublicKey> unvoted) {
-    static final Progress UNKNOWN = new Progress(0, Set.of(), List.of());
+  record Progress(int round, Set<PublicKey> heard, List<PublicKey> unvoted, long votedHeight) {
+    static final Progress UNKNOWN = new Progress(0, Set.of(), List.of(), 0);
   }
 
   private record Elapsed(Timeout timeout) implements Command {}
@@ -206,7 +207,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     heard.clear();
     signatures.tick();
     int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
-    return new Progress(round, validators, engine.awaitedVoters());
+    return new Progress(round, validators, engine.awaitedVoters(), signatures.ownHeight());
   }
 
   private void start(Start start) {

@@ -50,6 +50,7 @@ public final class MemberHeights {
   private static final class ChainHeights {
     private Committee committee = Committee.EMPTY;
     private long stored;
+    private long lag;
     private long lastSigned = Long.MAX_VALUE;
     private final Map<PublicKey, Announced> announced = new HashMap<>();
     private long storedMillis;
@@ -129,6 +130,17 @@ public final class MemberHeights {
   /** Returns the block interval of the Alpha chain that was opened last, or 0 if none is open. */
   public synchronized long alphaIntervalMillis() {
     return alphaIntervalMillis;
+  }
+
+  /** Records by how many blocks this node is behind its trusted peers. */
+  synchronized void lags(ChainId id, long blocks) {
+    Optional.ofNullable(chains.get(id)).ifPresent(chain -> chain.lag = blocks);
+  }
+
+  /** Returns by how many blocks this node is behind its trusted peers; 0 if it has none. */
+  public synchronized long lag(ChainId id) {
+    ChainHeights chain = chains.get(id);
+    return chain == null ? 0 : chain.lag;
   }
 
   /** Records the height that a validator has announced. */

@@ -12,6 +12,7 @@ import org.alphadelta.ledger.ChainHead;
  * {@link Activity} on each chain changes as follows:
  *
  * <pre>
+ * Delta: WAITING  -> AGREEING  Alpha has its first blocks (FOLLOWING outside the committee)
  * Alpha: AGREEING -> STOPPED   the validator leaves at the activation height of an upgrade
  * Delta: AGREEING -> CLOSING   the validator has left Alpha
  * Delta: CLOSING  -> STOPPED   the last Delta block of the pre-upgrade committee is final
@@ -100,6 +101,9 @@ record PairLifecycle(
     }
     if (kind == ChainKind.DELTA && departed(alpha)) {
       return Activity.CLOSING;
+    }
+    if (head.filter(open -> !gateOpen(kind, open)).isPresent()) {
+      return Activity.WAITING;
     }
     return self.filter(key -> head.filter(h -> h.committee().contains(key)).isPresent()).isPresent()
         ? Activity.AGREEING

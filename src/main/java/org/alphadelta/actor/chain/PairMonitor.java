@@ -23,6 +23,7 @@ final class PairMonitor {
   private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Liveness> liveness = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, Long> votedHeights = new EnumMap<>(ChainKind.class);
 
   private long clockAheadMillis;
   private long comparedMillis;
@@ -45,6 +46,10 @@ final class PairMonitor {
 
   int round(ChainKind kind) {
     return rounds.getOrDefault(kind, 0);
+  }
+
+  long votedHeight(ChainKind kind) {
+    return votedHeights.getOrDefault(kind, 0L);
   }
 
   Liveness liveness(ChainKind kind) {
@@ -91,6 +96,7 @@ final class PairMonitor {
   private void polled(Consensus.Progress progress, ChainLedger.View view, Committee awaited) {
     ChainKind kind = view.head().chain().kind();
     rounds.put(kind, progress.round());
+    votedHeights.merge(kind, progress.votedHeight(), Math::max);
     check(view).sample(view.height());
     Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
     environment.self().ifPresent(heard::add);

@@ -42,7 +42,8 @@ public record RaisedWatermarks(List<SignRecord> records) {
 
   /** Corrects the activity of a validator that would sign the next height but for its watermark. */
   Activity activity(Activity otherwise, ChainHead head) {
-    return otherwise == Activity.AGREEING && head.nextHeight() <= withheldHeight(head.chain())
+    boolean signs = otherwise == Activity.AGREEING || otherwise == Activity.WAITING;
+    return signs && head.nextHeight() <= withheldHeight(head.chain())
         ? Activity.BELOW_WATERMARK
         : otherwise;
   }

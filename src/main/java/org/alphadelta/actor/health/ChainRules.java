@@ -20,7 +20,7 @@ import org.alphadelta.core.condition.Condition;
 
 /** The conditions of consensus: stalls, a node that lags or does not sign, and evidence. */
 final class ChainRules {
-  /** A commit certificate needs only a quorum, so a working validator is missing from some. */
+  /** A block needs only a quorum, so some are final before a working validator has voted. */
   static final int UNSIGNED_BLOCKS = 20;
 
   private ChainRules() {}
@@ -93,15 +93,13 @@ final class ChainRules {
     long ageSeconds = Math.max(0, freshness.ageMillis() - chain.clockAheadMillis()) / 1000;
     String sentence;
     if (freshness.isBehind(chain.clockAheadMillis())) {
-      sentence =
-          "this node is catching up, and its newest block is "
-              + Durations.text(1000 * ageSeconds)
-              + " old";
+      sentence = distance(chain.catchUp(), ageSeconds) + pace(chain.catchUp());
     } else if (freshness.state() == Freshness.State.ENDED) {
       sentence = freshness.sentence();
     } else {
       return Optional.empty();
     }
+    Facts.CatchUp now = chain.catchUp();
     return Optional.of(
         Condition.of(
                 NODE_BEHIND,
@@ -109,7 +107,27 @@ final class ChainRules {
                 facts.nowMillis(),
                 chain.name() + " is at height " + chain.height() + ": " + sentence)
             .with("height", chain.height())
-            .with("behind_seconds", ageSeconds));
+            .with("behind_seconds", ageSeconds)
+            .with("behind_blocks", Optional.of(now.blocks()).filter(blocks -> blocks > 0))
+            .with("blocks_per_minute", now.blocksPerMinute())
+            .with("seconds_left", now.secondsLeft()));
+  }
+
+  private static String distance(Facts.CatchUp now, long ageSeconds) {
+    String age = "newest block is " + Durations.text(1000 * ageSeconds) + " old";
+    return now.blocks() > 0
+        ? "this node is " + now.blocks() + " blocks behind its peers, and its " + age
+        : "this node's " + age;
+  }
+
+  private static String pace(Facts.CatchUp now) {
+    String outlook =
+        now.secondsLeft()
+            .map(left -> ", and should catch up in about " + Durations.text(1000 * left))
+            .orElse(now.blocks() > 0 ? ", and does not gain on them" : "");
+    return now.blocksPerMinute()
+        .map(pace -> "; it executes " + pace + " blocks a minute" + outlook)
+        .orElse("");
   }
 
   private static Optional<Condition> notSigning(Facts facts, Chain chain) {
@@ -117,13 +135,13 @@ final class ChainRules {
         .signing()
         .flatMap(
             own ->
-                whyNotSigning(chain, own)
+                whyNotSigning(facts, chain, own)
                     .map(why -> Condition.of(NOT_SIGNING, chain.name(), facts.nowMillis(), why))
                     .map(found -> found.with("height", chain.height()))
                     .map(found -> found.with("signed_height", own.signedHeight())));
   }
 
-  private static Optional<String> whyNotSigning(Chain chain, Facts.Signing own) {
+  private static Optional<String> whyNotSigning(Facts facts, Chain chain, Facts.Signing own) {
     if (chain.height() < own.withheldHeight()) {
       return Optional.of(
           lenientFormat(
@@ -131,15 +149,24 @@ final class ChainRules {
                   + " because its watermark was raised",
               chain.name(), own.withheldHeight()));
     }
-    long unsigned = chain.height() - Math.max(own.signedHeight(), own.withheldHeight());
+    long voted = Math.max(own.signedHeight(), own.votedHeight());
+    long unsigned = chain.height() - Math.max(voted, own.withheldHeight());
     boolean following =
         !chain.liveness().stalled() && !chain.freshness().isBehind(chain.clockAheadMillis());
     return following && unsigned >= UNSIGNED_BLOCKS
         ? Optional.of(
             lenientFormat(
-                "this validator's signature is in none of the last %s blocks of %s",
-                unsigned, chain.name()))
+                "this validator has voted on none of the last %s blocks of %s; %s",
+                unsigned, chain.name(), whyNoVote(facts, chain)))
         : Optional.empty();
+  }
+
+  private static String whyNoVote(Facts facts, Chain chain) {
+    long connected =
+        chain.committee().keys().stream().filter(facts.peers().validators()::contains).count();
+    return Quorum.agreement((int) connected + 1, chain.committee().size())
+        ? "it is connected to enough validators, so the blocks are probably final before it can vote"
+        : "it is connected to too few validators, and only downloads the final blocks";
   }
 
   private static Optional<Condition> evidence(Facts facts) {

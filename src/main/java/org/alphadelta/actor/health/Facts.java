@@ -59,15 +59,27 @@ public record Facts(
       Liveness liveness,
       Freshness freshness,
       Optional<Signing> signing,
-      long clockAheadMillis) {}
+      long clockAheadMillis,
+      CatchUp catchUp) {}
+
+  /**
+   * How far this node is behind on a chain, and how fast it advances.
+   *
+   * @param blocks the distance to the median of the trusted peers; 0 if there is none
+   * @param blocksPerMinute the recent pace; empty until it has been measured
+   * @param secondsLeft the time until the distance is gone; empty if it does not shrink
+   */
+  public record CatchUp(long blocks, Optional<Long> blocksPerMinute, Optional<Long> secondsLeft) {}
 
   /**
    * This validator's signatures on a chain.
    *
    * @param signedHeight the newest height whose commit certificate has its precommit, or 0
+   * @param votedHeight the newest height at which this process has sent a vote, or 0. Certificates
+   *     leave out the slowest validators, although they vote.
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
    */
-  public record Signing(long signedHeight, long withheldHeight) {}
+  public record Signing(long signedHeight, long votedHeight, long withheldHeight) {}
 
   /**
    * The connections for the current chains, or for the search for a genesis.

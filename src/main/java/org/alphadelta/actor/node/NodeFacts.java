@@ -1,15 +1,19 @@
 package org.alphadelta.actor.node;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.actor.health.CatchUpMeter;
 import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.health.MachineGauges;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.Approval;
@@ -21,6 +25,7 @@ import org.alphadelta.ledger.ChainHead;
 /** Extracts the {@link Facts} for the conditions from the actors' notifications and the machine. */
 final class NodeFacts {
   private final NodeSetup setup;
+  private final Map<ChainId, CatchUpMeter> meters = new HashMap<>();
   private Facts.Usage heap = Facts.Usage.UNKNOWN;
   private Facts.Usage descriptors = Facts.Usage.UNKNOWN;
 
@@ -78,8 +83,21 @@ final class NodeFacts {
             .validator()
             .map(Signer::publicKey)
             .filter(self -> next.contains(self) && chain.liveness().committee() > 0)
-            .map(self -> new Facts.Signing(chain.view().signedHeight(), chain.withheldHeight())),
-        chain.clockAheadMillis());
+            .map(
+                self ->
+                    new Facts.Signing(
+                        chain.view().signedHeight(), chain.votedHeight(), chain.withheldHeight())),
+        chain.clockAheadMillis(),
+        catchUp(chain.view().head()));
+  }
+
+  private Facts.CatchUp catchUp(ChainHead head) {
+    return meters
+        .computeIfAbsent(head.chain(), first -> new CatchUpMeter())
+        .take(
+            setup.peers().ticks().millis(),
+            head.height(),
+            setup.chains().heights().lag(head.chain()));
   }
 
   Freshness freshness(ChainPair.Advanced chain) {

@@ -52,6 +52,11 @@ public record Condition(
     return new Condition(code, subject, sinceMillis, sentence, more, validators);
   }
 
+  /** Returns this condition with one more number, if that is known. */
+  public Condition with(String name, Optional<Long> value) {
+    return value.map(known -> with(name, known)).orElse(this);
+  }
+
   /** Returns this condition with these validators. */
   public Condition naming(Collection<PublicKey> keys) {
     return new Condition(code, subject, sinceMillis, sentence, numbers, List.copyOf(keys));

@@ -48,7 +48,7 @@ public enum ConditionCode implements Labeled {
       5,
       3,
       "not-signing",
-      "This validator is in the committee but does not sign: its signature is in none of the last"
+      "This validator is in the committee but does not sign: it has voted on none of the last"
           + " 20 blocks, its watermark was raised, or none of its machines holds the seat.",
       "Run 'adn signer status', and check this machine's load, clock and peers."),
   CHAIN_STALLED(

@@ -103,6 +103,16 @@ class ChainMonitorTest {
     assertThat(sample(7_000, 7, FOUR, 1, 3).notVoting()).as("a new round").isEmpty();
   }
 
+  @Test
+  void aMemberThatHasJustConnectedGetsTimeToVote() {
+    unvoted = FOUR.keys().subList(2, 4);
+    sample(0, 7, FOUR, 0, 3);
+    assertThat(sample(9_000, 7, FOUR, 0, 2).missing()).hasSize(2);
+    assertThat(sample(10_000, 7, FOUR, 0, 4).notVoting()).isEmpty();
+    assertThat(sample(14_000, 7, FOUR, 0, 4).notVoting()).isEmpty();
+    assertThat(sample(14_001, 7, FOUR, 0, 4).notVoting()).isEqualTo(unvoted);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "AGREEING, true, false, STALLED",

@@ -48,6 +48,7 @@ class PairLifecycleTest {
 
   @Test
   void nonMembersAndObserversOnlySync() {
+    chains.alphaTo(2);
     assertThat(of(v(9)).next(ChainKind.ALPHA)).isEmpty();
     assertThat(of(v(9)).activity(ChainKind.ALPHA)).isEqualTo(Activity.FOLLOWING);
     PairLifecycle keyless =
@@ -75,6 +76,7 @@ class PairLifecycleTest {
   void deltasFirstBlockWaitsForAlphaAtTheLeastHeight() {
     chains.alphaTo(1);
     assertThat(of(v(1)).next(ChainKind.DELTA)).isEmpty();
+    assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.WAITING);
     assertThat(
             new PairLifecycle(Optional.of(v(1)), Optional.empty(), Optional.of(chains.delta), false)
                 .next(ChainKind.DELTA))
@@ -82,6 +84,7 @@ class PairLifecycleTest {
     chains.alphaTo(2);
     assertThat(of(v(1)).next(ChainKind.DELTA))
         .contains(new Consensus.Start(1, chains.delta.committee()));
+    assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.AGREEING);
   }
 
   @Test

@@ -45,7 +45,7 @@ class ConditionRulesTest {
     assertThat(codes(with(observer, "peers", new Facts.Peers(1, Set.of(), 1, List.of()))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0))))).isEmpty();
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0, 0))))).isEmpty();
     assertThat(codes(with(HEALTHY, "peers", with(HEALTHY.peers(), "foreign", List.of("devnet")))))
         .as("one peer stayed behind in an upgrade")
         .isEmpty();
@@ -74,17 +74,43 @@ class ConditionRulesTest {
     Facts.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
     assertThat(codes(with(stalled, "freshness", OLD))).containsExactly(CHAIN_STALLED);
     assertThat(codes(with(old, "clockAheadMillis", 60_000L))).containsExactly(CLOCK_WRONG);
-    assertThat(codes(with(old, "signing", Optional.of(new Facts.Signing(1, 0)))))
+    assertThat(codes(with(old, "signing", Optional.of(new Facts.Signing(1, 0, 0)))))
         .containsExactly(NODE_BEHIND);
     assertThat(codes(with(old, "current", false))).isEmpty();
   }
 
   @Test
   void aRaisedWatermarkOrAVacantSeatMeansNotSigning() {
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(99, 101)))))
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(99, 0, 101)))))
         .containsExactly(NOT_SIGNING);
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 100))))).isEmpty();
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 0, 100))))).isEmpty();
     assertThat(codes(SampleFacts.seat(false, Optional.empty()))).containsExactly(NOT_SIGNING);
+  }
+
+  @Test
+  void aSlowValidatorSignsAlthoughNoCertificateNamesIt() {
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 81, 0))))).isEmpty();
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 80, 0)))))
+        .containsExactly(NOT_SIGNING);
+  }
+
+  @Test
+  void aNodeThatIsBehindTellsHowFarHowFastAndForHowLong() {
+    CatchUpMeter meter = new CatchUpMeter();
+    meter.take(0, 50, 0); // no peer yet
+    assertThat(behind(meter.take(5_000, 50, 940)).number("blocks_per_minute")).isEmpty();
+    Condition gaining = behind(meter.take(10_000, 100, 900));
+    assertThat(gaining.number("behind_blocks")).contains(900L);
+    assertThat(gaining.number("blocks_per_minute")).contains(600L);
+    assertThat(gaining.number("seconds_left")).contains(113L);
+    Condition losing = behind(meter.take(40_000, 110, 910));
+    assertThat(losing.number("blocks_per_minute")).contains(20L);
+    assertThat(losing.number("seconds_left")).isEmpty();
+  }
+
+  private static Condition behind(Facts.CatchUp now) {
+    Facts.Chain old = with(with(ALPHA, "freshness", OLD), "catchUp", now);
+    return found(with(HEALTHY, "chains", List.of(old))).getFirst();
   }
 
   @Test
