@@ -111,7 +111,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} receives no more blocks."
-          next_step: "Check this node's peers, then contact the operators of the validators that are named."
+          next_step: "Check this node's peers, then contact the operators of the missing validators. 'adn status' names them."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stalled-chain.md"
 
       # The node may stop for this very reason, so the alert outlasts it by an hour.
@@ -129,7 +129,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} is running out of disk space."
-          next_step: "Free space on that volume or enlarge it. Never delete files in signing/ or journal/."
+          next_step: "Free space on the volume that 'adn status' names, or enlarge it. Never delete files in signing/ or journal/."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/full-disk.md"
 
       - alert: AdnHeapLow
@@ -161,7 +161,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} has too few peers."
-          next_step: "Check adn.p2p.peers, and that firewalls let the peer port through."
+          next_step: "Check adn.p2p.peers, and that firewalls allow the peer port."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/peers.md"
 
       - alert: AdnNoCommitteePeers
@@ -169,7 +169,7 @@ groups:
         for: 15s
         annotations:
           summary: "{{ $labels.instance }} is connected to too few validators."
-          next_step: "Check that the validators that are named run, and that firewalls let the peer port through."
+          next_step: "Check that the other validators are running, and that firewalls allow the peer port."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/firewall.md"
 
       - alert: AdnGenesisMissing
@@ -200,8 +200,8 @@ groups:
         expr: adn_condition{code="genesis-differs"} == 1
         for: 15s
         annotations:
-          summary: "{{ $labels.instance }} sees a Yes voter that computed another genesis."
-          next_step: "Run 'adn proposal tally ID', and compare versions with the validators that are named. 'adn status' shows the ID."
+          summary: "{{ $labels.instance }} sees a Yes voter that computed a different genesis."
+          next_step: "Run 'adn proposal tally ID', and compare versions with the validators that differ. 'adn status' shows the ID."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"
 
       - alert: AdnVoteNeeded

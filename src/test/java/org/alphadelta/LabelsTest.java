@@ -129,7 +129,7 @@ class LabelsTest {
     assertThat(numbers(GoodbyeReason.values()))
         .isEqualTo(
             "STOPPING=1 DUPLICATE=2 TOO_SLOW=3 SILENT=4 MALFORMED=5 OUT_OF_SCOPE=6 "
-                + "MISBEHAVED=7 CHAIN_CHANGED=8 PLACE_NEEDED=9");
+                + "MISBEHAVED=7 CHAIN_CHANGED=8 SLOT_NEEDED=9");
     assertThat(numbers(RefusalCode.values()))
         .isEqualTo(
             "WRONG_NETWORK=1 WRONG_PROTOCOL=2 WRONG_GENESIS=3 WRONG_NODE_KEY=4 "

@@ -29,7 +29,7 @@ public record Journaling(
   }
 
   /** Returns a copy that also passes each new record to {@code more}. */
-  public Journaling telling(Consumer<JournalRecord> more) {
+  public Journaling withListener(Consumer<JournalRecord> more) {
     return new Journaling(codecs, clock, anchor, causes, states, listener.andThen(more));
   }
 }

@@ -369,7 +369,7 @@ final class NodeProcess {
     ValidatorNames names = config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(self);
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
-            .telling(new JournalLog(context.codecs(), () -> network, names));
+            .withListener(new JournalLog(context.codecs(), () -> network, names));
     return new NodeSetup(
         environment,
         new FollowRule(config.follow() == NodeConfig.Follow.SUCCESSION, self, context::runs),

@@ -93,7 +93,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     hold.retired().set(List.of(ticket));
   }
 
-  /** Copies until the check finds nothing, or finds the same twice: that is then no race. */
+  /** Copies until the check passes, or repeats its findings, which rules out a race. */
   private void cut(HomeLayout copy) throws IOException {
     if (!origin.clustered()) {
       SigningHold.of(copy).restored().set(List.of()); // also holds a copy that is unpacked by hand

@@ -27,10 +27,10 @@ import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * A backup file whose seal, paths and hashes have been verified. The hashes reveal damage. They are
- * no signature, so they do not reveal a forgery.
+ * not signed, so they do not reveal a forgery.
  */
 public final class BackupArchive implements AutoCloseable {
-  private static final int MANIFEST_LIMIT = 64 << 20;
+  private static final int MAX_MANIFEST_BYTES = 64 << 20;
 
   private final Path file;
   private final ZipFile zip;
@@ -45,7 +45,7 @@ public final class BackupArchive implements AutoCloseable {
   /**
    * Opens and verifies a backup. This writes nothing.
    *
-   * @throws OperatorError with exit code 3 if the file is damaged, incomplete or no backup
+   * @throws OperatorError with exit code 3 if the file is damaged, incomplete or not a backup
    */
   public static BackupArchive open(Path file) throws IOException {
     requireSealed(file);
@@ -89,7 +89,7 @@ public final class BackupArchive implements AutoCloseable {
       throw invalid(file, "it has no manifest");
     }
     try (InputStream in = zip.getInputStream(entry)) {
-      JsonNode json = Json.parse(Bytes.of(in.readNBytes(MANIFEST_LIMIT)).utf8());
+      JsonNode json = Json.parse(Bytes.of(in.readNBytes(MAX_MANIFEST_BYTES)).utf8());
       if (json.path("format").asInt() > BackupManifest.FORMAT) {
         throw OperatorError.no(file + " was made by a newer version of adn. Use that version.");
       }

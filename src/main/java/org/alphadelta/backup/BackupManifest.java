@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.NetworkId;
 public record BackupManifest(int format, Origin origin, List<Chain> chains, List<Entry> files) {
   static final String NAME = "manifest.json";
   static final int FORMAT = 1;
+  private static final long MAX_FILE_BYTES = 1L << 40;
 
   public BackupManifest {
     chains = List.copyOf(chains);
@@ -54,7 +55,7 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, List
    */
   public record Entry(String path, long size, Hash sha256) {
     public Entry {
-      checkArgument(size >= 0 && size <= 1L << 40, "impossible size of a file: %s", size);
+      checkArgument(size >= 0 && size <= MAX_FILE_BYTES, "impossible size of a file: %s", size);
     }
   }
 

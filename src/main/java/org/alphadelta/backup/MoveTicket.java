@@ -13,7 +13,7 @@ import org.alphadelta.store.signing.SigningHold;
 /**
  * A random name for one move of a validator. The new home makes the ticket, the old home writes it
  * into its last backup, and the restore uses it up. Only one home can therefore take a backup for
- * the validator's newest state, and only once. A ticket is no secret.
+ * the validator's newest state, and only once. A ticket is not secret.
  *
  * @param text the ticket in Bech32m, whose checksum reveals a typing error
  */

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Words a mistake on the command line as one line, with the nearest command or option. */
+/** Describes a mistake on the command line in one line, with the nearest command or option. */
 final class UsageErrors {
   /** The commands of the tools jar, which a node's jar does not know. */
   private static final List<String> TOOLS = List.of("testnet", "chaos", "bench");

@@ -44,7 +44,7 @@ public final class ConfigKeys {
           "adn.validators.names",
           "[]",
           ValueFormat.validatorNames(),
-          "Your names for validators, such as [\"alice=axtest1...\"]. Text for people shows them in place of addresses. Peers never see them.");
+          "Your names for validators, such as [\"alice=axtest1...\"]. Text output and the log show them in place of addresses. Peers never see them.");
   public static final Setting<String> NODE_KEY_FILE =
       Setting.of(
           "adn.keys.node-key-file",
@@ -198,8 +198,8 @@ public final class ConfigKeys {
           "adn.disk.warn-below-mib",
           "1024",
           ValueFormat.integer(32, 100_000_000),
-          "Free disk space, in MiB, below which the status, the log and the metrics "
-              + "show a warning. The node stops below 32 MiB.");
+          "Free disk space, in MiB, below which the node has the condition "
+              + "disk-low. The node stops below 32 MiB.");
   public static final int STANDARD_PROPOSAL_MIB = 256;
   public static final Setting<Integer> PROPOSAL_MIB =
       Setting.of(

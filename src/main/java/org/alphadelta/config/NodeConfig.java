@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.wire.ListenAddress;
 
 /** The configuration of one node, validated and typed. */
@@ -34,17 +32,6 @@ public record NodeConfig(
   /** Returns whether this node is one machine of a clustered validator. */
   public boolean clustered() {
     return !settings.get(ClusterKeys.MACHINE).isEmpty();
-  }
-
-  /**
-   * Returns the operator's names for validators, with this node's own validator marked. Each call
-   * reads the public part of the key file, so keep the result.
-   */
-  public ValidatorNames validatorNames() {
-    return settings
-        .get(ConfigKeys.VALIDATOR_NAMES)
-        .withOwn(
-            role == NodeRole.VALIDATOR ? KeyFile.publicKey(home.validatorKey()) : Optional.empty());
   }
 
   /** Returns the file of the key that identifies the node to its peers. */

@@ -10,6 +10,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
@@ -30,7 +31,7 @@ public final class HomeFormat {
   private static final int LIMIT_BYTES = 4096;
 
   /** The mainnet build takes over journals with these events, and only archives them. */
-  private static final String UPGRADE_EVENTS = "succession.";
+  private static final String UPGRADE_EVENTS = Streams.SUCCESSION + ".";
 
   private HomeFormat() {}
 

@@ -24,7 +24,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   private static final Duration TICK = Duration.ofSeconds(1);
 
   /** How long an exiting process waits for a blocked stream. */
-  private static final Duration EXIT_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
   // The zone is loaded now, because its file cannot be opened once descriptors have run out.
   private final ZoneId zone = ZoneId.systemDefault();
@@ -118,7 +118,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
   private void awaitWritten() {
     try {
-      if (!isBlocked && !queue.awaitEmpty(EXIT_PATIENCE)) {
+      if (!isBlocked && !queue.awaitEmpty(EXIT_TIMEOUT)) {
         isBlocked = true;
       }
     } catch (InterruptedException e) {

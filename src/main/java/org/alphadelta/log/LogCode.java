@@ -35,26 +35,26 @@ public enum LogCode {
   NODE_STARTING(
       INFO, ALL, "The node is starting. Gives the version, build, network, role and home."),
   NODE_JOURNAL_BEGAN(INFO, ALL, "The node has created a new journal."),
-  NODE_STARTED(INFO, ALL, "The journal is replayed. Tells how the previous run ended."),
+  NODE_STARTED(INFO, ALL, "The journal has been replayed. Says how the previous run ended."),
   NODE_LISTENING(INFO, ALL, "The ports are open. Gives their addresses."),
   NODE_WAITING(WARN, FEW, "The start waits briefly for a port or for the home's lock."),
   NODE_STOPPING(INFO, ALL, "The process has received a signal to stop."),
   NODE_STOPPED(INFO, ALL, "The node has stopped as planned. Gives the reason."),
-  NODE_FAILED(ERROR, ALL, "The node cannot start or go on, and exits. Follow the line's advice."),
+  NODE_FAILED(ERROR, ALL, "The node cannot start or continue, and exits. Gives the next step."),
   NODE_UNCLEAN_STOP(WARN, FEW, "The shutdown did not finish. The next start recovers."),
   NODE_ACTOR_FAILED(DEBUG, MANY, "An actor has failed, so the node stops."),
   NODE_THREAD_FAILED(ERROR, FEW, "A thread has ended with an exception. Report it as a bug."),
   NODE_SIGN_STATE_CREATED(INFO, ALL, "The validator's key may now sign on a chain."),
-  NODE_SIGN_STATE_RAISED(INFO, ALL, "The operator has barred the key up to a height."),
+  NODE_SIGN_STATE_RAISED(INFO, ALL, "The operator has raised the watermark on a chain."),
   NODE_SIGN_STATE_ENDED(INFO, ALL, "The key will never sign on a chain again."),
 
   // Conditions
-  CONDITION_STARTED(WARN, MANY, "A condition has begun. Gives the next step."),
+  CONDITION_STARTED(WARN, MANY, "A condition has started. Gives the next step."),
   CONDITION_CHANGED(WARN, MANY, "A condition now concerns more validators."),
   CONDITION_ENDED(WARN, MANY, "A condition has ended."),
 
   // Chains
-  CHAIN_SUMMARY(INFO, MANY, "What a chain did in the last minute."),
+  CHAIN_SUMMARY(INFO, MANY, "Sums up the last minute of a chain."),
   CHAIN_WAITING(INFO, FEW, "Delta waits for an Alpha height before its first block."),
   CHAIN_BLOCK_REJECTED(WARN, FEW, "A validator has proposed an invalid block."),
   CHAIN_BLOCK_FAILED(WARN, FEW, "The ledger cannot build or apply a block."),
@@ -65,9 +65,9 @@ public enum LogCode {
 
   // Peers
   PEER_CONNECTED(INFO, MANY, "A validator or a configured peer has connected."),
-  PEER_DISCONNECTED(INFO, MANY, "Such a peer has gone. Gives the reason."),
-  PEER_STRANGER_CONNECTED(INFO, FEW, "Any other peer has connected."),
-  PEER_STRANGER_DISCONNECTED(INFO, FEW, "Such a peer has gone. Gives the reason."),
+  PEER_DISCONNECTED(INFO, MANY, "A validator or a configured peer has left. Gives the reason."),
+  PEER_UNTRUSTED_CONNECTED(INFO, FEW, "An untrusted peer has connected."),
+  PEER_UNTRUSTED_DISCONNECTED(INFO, FEW, "An untrusted peer has left. Gives the reason."),
   PEER_UNREACHABLE(WARN, MANY, "A configured peer cannot be reached. Check its address."),
   PEER_REACHED(WARN, MANY, "An unreachable configured peer is connected again."),
   PEER_SELF(INFO, FEW, "A configured peer is this node itself, which is harmless."),
@@ -77,12 +77,12 @@ public enum LogCode {
   PEER_BACKLOG(WARN, ONCE, "The node is slow to handle the messages of a closed connection."),
   PEER_BANNED(WARN, ONCE, "An address is banned for a minute for abusing TLS."),
   PEER_BAD_DATA(WARN, FEW, "A peer has sent invalid genesis or state data."),
-  PEER_ACCEPT_PAUSED(WARN, ONCE, "The peer port accepts no connections. Check `ulimit -n`."),
+  PEER_ACCEPT_PAUSED(WARN, ONCE, "The peer port cannot accept connections. Check `ulimit -n`."),
   PEER_DETAIL(DEBUG, VARIED, "A handshake has failed, or a connection has ended."),
 
   // Joining a network
   GENESIS_FETCHING(INFO, FEW, "The node has no genesis, and asks its peers."),
-  GENESIS_PROGRESS(INFO, FEW, "How many attestations or chunks the node has collected."),
+  GENESIS_PROGRESS(INFO, FEW, "Counts the attestations or chunks received so far."),
   GENESIS_ATTESTATION_IGNORED(DEBUG, VARIED, "A peer's attestation does not count."),
   GENESIS_IMPORTED(INFO, ALL, "The node uses the genesis that the operator imported."),
   GENESIS_ACCEPTED(INFO, ALL, "Enough pinned governors have attested the genesis."),
@@ -108,8 +108,8 @@ public enum LogCode {
   GOVERNANCE_PROPOSAL_CLOSED(INFO, ALL, "A proposal has ended without approval. Gives its status."),
 
   // Upgrades
-  UPGRADE_PREFLIGHTED(INFO, ALL, "The trial run of an upgrade has passed."),
-  UPGRADE_OBSTACLE(WARN, FEW, "Something would block an upgrade. Remove it before activation."),
+  UPGRADE_PREFLIGHTED(INFO, ALL, "The preflight checks of an upgrade have passed."),
+  UPGRADE_OBSTACLE(WARN, FEW, "An obstacle would block an upgrade. Remove it now."),
   UPGRADE_ACTIVATED(INFO, ALL, "The upgrade has taken effect. The validator leaves the old Alpha."),
   UPGRADE_ALPHA_GENESIS_VERIFIED(INFO, ALL, "The new Alpha genesis matches the proposal."),
   UPGRADE_ALPHA_STARTED(INFO, ALL, "The new Alpha runs."),
@@ -119,8 +119,8 @@ public enum LogCode {
   UPGRADE_SOURCE_CLOSED(INFO, ALL, "The old Delta has made its last block for this validator."),
   UPGRADE_COMPLETED(INFO, ALL, "The upgrade is complete."),
   UPGRADE_HANDED_OVER(INFO, ALL, "Another build of adn must run the new chains."),
-  UPGRADE_BLOCKED(WARN, ALL, "The upgrade cannot go on. Gives the obstacle."),
-  UPGRADE_RESUMED(WARN, ALL, "A blocked upgrade goes on."),
+  UPGRADE_BLOCKED(WARN, ALL, "The upgrade cannot continue. Gives the obstacle."),
+  UPGRADE_RESUMED(WARN, ALL, "A blocked upgrade has resumed."),
   UPGRADE_DROPPED(INFO, ALL, "The node no longer prepares for a proposal."),
   UPGRADE_REFUSED(WARN, FEW, "An activation has failed its checks."),
 
@@ -138,7 +138,7 @@ public enum LogCode {
 
   // HTTP
   HTTP_REQUEST_FAILED(WARN, ONCE, "A request has failed inside the node."),
-  HTTP_ACCEPT_FAILED(WARN, ONCE, "An HTTP port accepts no connections. Check `ulimit -n`."),
+  HTTP_ACCEPT_FAILED(WARN, ONCE, "An HTTP port cannot accept connections. Check `ulimit -n`."),
   HTTP_UNTRUSTED_PROXY(WARN, ONCE, "A proxy that is not configured as trusted relays requests."),
   HTTP_CERTIFICATE_EXPIRED(WARN, FEW, "The public port's certificate has expired. Renew it."),
 
@@ -147,8 +147,8 @@ public enum LogCode {
   SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),
   SEAT_LOST(WARN, MANY, "This machine has lost the seat. Gives the reason."),
   SEAT_NOT_TAKEN(WARN, MANY, "This machine has tried to take the seat, and failed."),
-  SEAT_MOVED(INFO, MANY, "This machine has moved the seat to a better connected one."),
-  SEAT_NOT_MOVED(WARN, FEW, "Such a move has failed."),
+  SEAT_MOVED(INFO, MANY, "This machine has moved the seat to a machine with more peers."),
+  SEAT_NOT_MOVED(WARN, FEW, "This machine could not move the seat."),
   SEAT_SIGNATURES_CHECKED(WARN, MANY, "The database may have lost signatures, and was corrected."),
   CLUSTER_COORDINATOR(INFO, MANY, "Another machine now coordinates the machines."),
   CLUSTER_MEMBERSHIP(WARN, MANY, "This machine has trouble joining the other machines."),
@@ -226,8 +226,7 @@ public enum LogCode {
     line().log(format, arguments);
   }
 
-  /** Begins a line. */
-  public LogLine line() {
+  private LogLine line() {
     return new LogLine(LoggerFactory.getLogger(logger), level);
   }
 }

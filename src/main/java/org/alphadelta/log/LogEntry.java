@@ -23,7 +23,7 @@ record LogEntry(
     String message,
     Map<String, Object> fields,
     List<String> trace) {
-  static final int MAX_TEXT = 2000;
+  static final int MAX_TEXT_CHARS = 2000;
   static final int MAX_TRACE_LINES = 100;
 
   /**
@@ -99,6 +99,6 @@ record LogEntry(
   }
 
   private static String cut(String text) {
-    return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...";
+    return text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS) + "...";
   }
 }

@@ -47,11 +47,11 @@ final class LogQueue {
     notifyAll();
   }
 
-  /** Writes the next line, after waiting up to {@code patience} for one. */
-  void writeNext(Duration patience) throws InterruptedException {
+  /** Writes the next line, after waiting up to {@code timeout} for one. */
+  void writeNext(Duration timeout) throws InterruptedException {
     String line;
     synchronized (this) {
-      if (!await(true, patience)) {
+      if (!await(true, timeout)) {
         return;
       }
       line = lines.getFirst();
@@ -70,14 +70,14 @@ final class LogQueue {
     }
   }
 
-  /** Waits up to {@code patience} until no line is left, and returns whether that happened. */
-  boolean awaitEmpty(Duration patience) throws InterruptedException {
-    return await(false, patience);
+  /** Waits up to {@code timeout} until no line is left, and returns whether that happened. */
+  boolean awaitEmpty(Duration timeout) throws InterruptedException {
+    return await(false, timeout);
   }
 
-  private synchronized boolean await(boolean hasLines, Duration patience)
+  private synchronized boolean await(boolean hasLines, Duration timeout)
       throws InterruptedException {
-    long deadline = clock.nanos() + patience.toNanos();
+    long deadline = clock.nanos() + timeout.toNanos();
     while (lines.isEmpty() == hasLines) {
       long left = deadline - clock.nanos();
       if (left <= 0) {

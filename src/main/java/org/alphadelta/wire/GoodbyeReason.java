@@ -19,7 +19,7 @@ public enum GoodbyeReason implements Numbered, Labeled {
   /** This node has switched to other chains. */
   CHAIN_CHANGED,
   /** A committee member or a configured peer needs the connection slot. */
-  PLACE_NEEDED;
+  SLOT_NEEDED;
 
   /** Encodes this enum as a field of a {@code Codec}. */
   public static final FieldType<GoodbyeReason> TYPE = Numbered.type("reason", GoodbyeReason.class);

@@ -89,7 +89,7 @@ class ReferencePagesTest {
             # Log codes
 
             This page lists the code of every line that a node logs. It is generated from the code.
-            [Reading the log](reading-the-log.md) explains the lines. Match on codes, because the wording of a message may change.
+            [Read the log](reading-the-log.md) explains the lines. Match on codes, because the wording of a message may change.
 
             The limit is the number of lines with that code that are written in a minute. Further lines are counted.
             Where the limit says "different", a line that repeats an earlier one is also counted.

@@ -76,7 +76,7 @@ class LogLineTest {
     assertThat(render(LogFormat.TEXT, event("adn.peer.slow", "x".repeat(100_000), null)))
         .singleElement()
         .asString()
-        .hasSizeLessThan(LogEntry.MAX_TEXT + 100);
+        .hasSizeLessThan(LogEntry.MAX_TEXT_CHARS + 100);
   }
 
   private static LoggingEvent event(String logger, String message, Throwable failure) {

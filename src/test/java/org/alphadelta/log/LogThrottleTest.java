@@ -31,7 +31,7 @@ class LogThrottleTest {
 
   @Test
   void everNewKeysGainNoLinesAndHideNoValidator() {
-    assertThat(admitted(10_000, i -> about(LogCode.PEER_STRANGER_CONNECTED, "key " + i)))
+    assertThat(admitted(10_000, i -> about(LogCode.PEER_UNTRUSTED_CONNECTED, "key " + i)))
         .isEqualTo(LogLimit.FEW.linesPerMinute());
 
     assertThat(throttle.admits(about(LogCode.PEER_CONNECTED, "validator"))).isTrue();

@@ -27,6 +27,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.log.LogCode;
 
 /**
@@ -43,7 +44,7 @@ import org.alphadelta.log.LogCode;
  */
 public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, ChainSwapState> {
   /** The name of the journal stream, which is also the persistence id. */
-  public static final String STREAM = "succession";
+  public static final String STREAM = Streams.SUCCESSION;
 
   private final ActorContext<Command> context;
   private final ActorRef<Notification> node;

@@ -35,7 +35,7 @@ public enum Activity implements Labeled {
    */
   ARCHIVED;
 
-  /** Corrects the activity that a node's role gives it by what the chain really does. */
+  /** Returns {@code STALLED} or {@code SYNCING} if a running chain is so, and otherwise this. */
   public Activity given(boolean stalled, boolean behind) {
     if (this != AGREEING && this != FOLLOWING && this != CLOSING) {
       return this;

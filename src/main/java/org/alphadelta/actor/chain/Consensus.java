@@ -122,15 +122,15 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * The actors that consensus needs for blocks. The ledger builds, validates and stores blocks, and
    * the mempool supplies their transactions.
    *
-   * @param heights tells since when a machine that has just taken a cluster's seat has had the
-   *     newest block
+   * @param heights knows how long a machine that has just taken a cluster's seat has had the newest
+   *     block
    */
   record Blocks(
       ActorRef<ChainLedger.Command> ledger,
       ActorRef<Mempool.Command> mempool,
       MemberHeights heights) {}
 
-  /** What the actor works with. The last two components record metrics. */
+  /** The collaborators of the actor. {@code signatures} and {@code rounds} record metrics. */
   record Setup(Engine engine, Blocks blocks, SignatureTally signatures, RoundTimer rounds) {}
 
   /**

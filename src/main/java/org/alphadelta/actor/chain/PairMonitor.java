@@ -16,7 +16,7 @@ import org.alphadelta.ledger.ChainHead;
  */
 final class PairMonitor {
   /** Comparisons arrive every second while members are connected. An older one is void. */
-  private static final long COMPARISON_MILLIS = 5_000;
+  private static final long MAX_COMPARISON_AGE_MILLIS = 5_000;
 
   private final ChainEnvironment environment;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
@@ -39,7 +39,7 @@ final class PairMonitor {
 
   /** Returns how far this machine's clock is ahead of the members' clocks, or 0 if unknown. */
   long clockAheadMillis() {
-    return environment.monotonic().millis() - comparedMillis > COMPARISON_MILLIS
+    return environment.monotonic().millis() - comparedMillis > MAX_COMPARISON_AGE_MILLIS
         ? 0
         : clockAheadMillis;
   }

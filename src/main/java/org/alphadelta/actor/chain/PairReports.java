@@ -83,7 +83,7 @@ final class PairReports {
     Optional.ofNullable(summaries.get(kind)).ifPresent(summary -> summary.included(transactions));
   }
 
-  /** Tells the node a chain's position, and logs the chain's summary if it is due. */
+  /** Sends a chain's position to the node, and logs the chain's summary if it is due. */
   void position(ChainPair.Advanced now, long nowMillis) {
     links.node().tell(now);
     ChainHead head = now.view().head();

@@ -77,7 +77,7 @@ final class GenesisAttester {
             "the signing state "
                 + sign.path()
                 + " is missing although this node has run the chain before. The disk may have "
-                + "been restored from a backup; see docs/run-a-validator.md");
+                + "been restored from a backup; see docs/damage.md");
       }
       try {
         sign.ensure();

@@ -43,7 +43,7 @@ public final class Membership implements AutoCloseable {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
   private static final Duration LEAVING = Duration.ofSeconds(3);
 
-  private static final Duration LOOKUP = Duration.ofSeconds(10);
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration ENDING = Duration.ofSeconds(10);
 
   /**
@@ -184,7 +184,7 @@ public final class Membership implements AutoCloseable {
     var unused =
         Discovery.get(system)
             .loadServiceDiscovery(Kubernetes.METHOD)
-            .lookup(SYSTEM, LOOKUP)
+            .lookup(SYSTEM, LOOKUP_TIMEOUT)
             .whenComplete(
                 (pods, failure) -> {
                   if (failure != null) {

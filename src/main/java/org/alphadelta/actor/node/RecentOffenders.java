@@ -11,8 +11,8 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 
 /**
- * Tells new evidence from old. Evidence is kept for ever, so only new evidence is a condition, and
- * old evidence is a fact in the status.
+ * Separates new evidence from old. Evidence is kept for ever, so only new evidence is a condition,
+ * and old evidence is a fact in the status.
  */
 final class RecentOffenders {
   static final Duration RECENT = Duration.ofDays(1);

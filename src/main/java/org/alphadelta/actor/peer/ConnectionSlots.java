@@ -224,12 +224,12 @@ record ConnectionSlots(PublicKey self, int limit) {
       Slot newcomer, Optional<Slot> giving, List<Eviction> evictions, String why) {
     evictions.add(
         giving
-            .map(s -> new Eviction(s.connection(), GoodbyeReason.PLACE_NEEDED, why))
+            .map(s -> new Eviction(s.connection(), GoodbyeReason.SLOT_NEEDED, why))
             .orElseGet(
                 () ->
                     new Eviction(
                         newcomer.connection(),
-                        GoodbyeReason.PLACE_NEEDED,
+                        GoodbyeReason.SLOT_NEEDED,
                         "all connection slots are taken")));
     return new Allocation(giving.isPresent(), evictions);
   }

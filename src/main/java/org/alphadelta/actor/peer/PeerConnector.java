@@ -94,7 +94,7 @@ final class PeerConnector {
         .late(now())
         .forEach(
             peer ->
-                peer.tell(new Peer.Close(GoodbyeReason.PLACE_NEEDED, "the handshake is too slow")));
+                peer.tell(new Peer.Close(GoodbyeReason.SLOT_NEEDED, "the handshake is too slow")));
     budgets
         .memory()
         .slowest()

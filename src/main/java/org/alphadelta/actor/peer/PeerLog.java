@@ -8,10 +8,10 @@ import org.alphadelta.wire.PeerClass;
 
 /** Logs the peers that come and go. */
 public record PeerLog(ValidatorNames names) implements Consumer<PeerChange> {
-  /** Strangers have codes of their own, so that they cannot use up the lines of known peers. */
+  /** Untrusted peers have their own codes, so they cannot use up the lines of trusted peers. */
   static LogCode codeOf(PeerClass peerClass, boolean hasLeft) {
     if (peerClass == PeerClass.STRANGER) {
-      return hasLeft ? LogCode.PEER_STRANGER_DISCONNECTED : LogCode.PEER_STRANGER_CONNECTED;
+      return hasLeft ? LogCode.PEER_UNTRUSTED_DISCONNECTED : LogCode.PEER_UNTRUSTED_CONNECTED;
     }
     return hasLeft ? LogCode.PEER_DISCONNECTED : LogCode.PEER_CONNECTED;
   }

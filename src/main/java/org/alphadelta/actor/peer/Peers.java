@@ -92,7 +92,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    */
   public record Schedule(GenesisPairId pair, long activation) implements Command {}
 
-  /** Sets who learns of the peers that come and go. {@code changes} must not block. */
+  /** Sets the listener for peers that connect and disconnect. {@code changes} must not block. */
   public record Report(Consumer<PeerChange> changes) implements Command {}
 
   public record Connected(ActorRef<Connections> replyTo) implements Command {}
@@ -264,22 +264,23 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case Incoming incoming -> connector.accept(incoming.connection());
       case HandshakeDue due ->
           connector.beginHandshakes(Math.max(settings.maxPeers(), connections.size()));
-      case DialDue due -> {
-        unreachable.update();
-        connections().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
-        hosts.renew(now());
-        gossip.renew(connections(), now());
-        served
-            .announcements(connections())
-            .ifPresent(u -> stale.newWarnings(u, now()).forEach(LogCode.PEER_OUTDATED::log));
-        plan.exhausted(connections.values(), now())
-            .forEach(
-                peer ->
-                    peer.close(GoodbyeReason.PLACE_NEEDED, "trying other peers for the genesis"));
-        plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
-      }
+      case DialDue due -> maintainConnections();
     }
     return this;
+  }
+
+  private void maintainConnections() {
+    unreachable.update();
+    connections().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
+    hosts.renew(now());
+    gossip.renew(connections(), now());
+    served
+        .announcements(connections())
+        .ifPresent(u -> stale.newWarnings(u, now()).forEach(LogCode.PEER_OUTDATED::log));
+    plan.exhausted(connections.values(), now())
+        .forEach(
+            peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "trying other peers for the genesis"));
+    plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
   }
 
   private void changed(PeerChange change) {
@@ -334,7 +335,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     book.classify(connection);
     if (hosts.learn(connection, now())) { // It must reconnect to be served on the thread for
       // committee members.
-      connection.close(GoodbyeReason.PLACE_NEEDED, "reconnect to be served as a committee member");
+      connection.close(GoodbyeReason.SLOT_NEEDED, "reconnect to be served as a committee member");
       return;
     }
     ConnectionSlots.Slot slot =
@@ -342,8 +343,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
             connection, connection.standing().range().filter(r -> !hosts.isNamed(r)), now());
     ConnectionSlots.Allocation allocation = slots.allocate(slot, connections.values());
     if (allocation.stays()) {
-      roster.opened(
-          connection); // first, so that a peer whose connection is replaced does not leave
+      // Before the evictions, so that a peer whose connection is replaced does not leave.
+      roster.opened(connection);
     }
     for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
       PeerConnection leaving = eviction.connection();

@@ -44,25 +44,25 @@ final class BlockEvents implements EventSource {
   private static final Pattern SOURCE = Pattern.compile("(alpha|delta)-([a-z]+)-g([0-9]{1,9})");
 
   /** An old chain can still grow after its successor has started, so a client follows both. */
-  private static final int FOLLOWED = 2;
+  private static final int MAX_FOLLOWED_CHAINS = 2;
 
   /** One batch reads no further block of a chain after this many bytes. */
   private static final int MAX_READ_BYTES = 256 * 1024;
 
-  /** What a block counts for without its transactions. */
+  /** The bytes that are charged for each block in addition to its encoding. */
   private static final int EMPTY_BLOCK_BYTES = 4 * 1024;
 
   private final NodeFeed feed;
 
   /** All clients want the same few blocks, and a large block takes many batches. */
-  private final Cache<Place, Read> recent =
+  private final Cache<BlockKey, Read> recent =
       CacheBuilder.newBuilder()
           .concurrencyLevel(1)
           .maximumWeight(Block.MAX_BYTES + MAX_READ_BYTES)
-          .weigher((Place place, Read read) -> read.bytes())
+          .weigher((BlockKey key, Read read) -> read.bytes())
           .build();
 
-  private record Place(String source, long height) {}
+  private record BlockKey(String source, long height) {}
 
   private record Read(Block block, HeadEventJson head, int bytes) {}
 
@@ -103,7 +103,7 @@ final class BlockEvents implements EventSource {
           .filter(chain -> !batch.cursor().sources().contains(chain.source()))
           .forEach(chain -> batch.cursor().moveTo(chain.source(), chain.seen()));
       for (int i = 0; i < chains.size() && readToEnd(chains.get(i), batch); i++) {
-        if (i < chains.size() - FOLLOWED) {
+        if (i < chains.size() - MAX_FOLLOWED_CHAINS) {
           batch.cursor().forget(chains.get(i).source());
         }
       }
@@ -120,7 +120,7 @@ final class BlockEvents implements EventSource {
     if (oldest.isEmpty()) {
       List<Chain> run = open.stream().filter(Chain::wasCurrent).toList();
       return run.stream()
-          .skip(Math.max(0, run.size() - FOLLOWED))
+          .skip(Math.max(0, run.size() - MAX_FOLLOWED_CHAINS))
           .map(chain -> new Followed(source(chain), chain.view(), chain.openedAt()))
           .toList();
     }
@@ -174,8 +174,8 @@ final class BlockEvents implements EventSource {
         recent
             .asMap()
             .computeIfAbsent(
-                new Place(chain.source(), height),
-                place -> chain.view().block(height).map(BlockEvents::summary).orElse(null)));
+                new BlockKey(chain.source(), height),
+                key -> chain.view().block(height).map(BlockEvents::summary).orElse(null)));
   }
 
   /** Skips to the oldest stored block, which a binary search finds. */

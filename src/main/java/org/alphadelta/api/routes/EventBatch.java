@@ -15,13 +15,13 @@ final class EventBatch {
    * One source adds events until it has this many characters in the batch. A busy source therefore
    * cannot starve the others, and a client that does not read ties up little memory.
    */
-  private static final int SHARE = 12 * 1024;
+  private static final int SHARE_CHARS = 12 * 1024;
 
   private final Set<Topic> topics;
   private final EventCursor cursor;
   private final StringBuilder text = new StringBuilder();
   private String sentId = "";
-  private int shareEnd = SHARE;
+  private int shareEnd = SHARE_CHARS;
 
   record Event(Topic topic, Record data) {}
 
@@ -40,7 +40,7 @@ final class EventBatch {
 
   /** Makes room for the next source. */
   void beginShare() {
-    shareEnd = text.length() + SHARE;
+    shareEnd = text.length() + SHARE_CHARS;
   }
 
   /**

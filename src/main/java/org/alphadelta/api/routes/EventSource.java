@@ -3,7 +3,7 @@ package org.alphadelta.api.routes;
 import java.util.List;
 import org.alphadelta.api.json.Topic;
 
-/** Where the events of some topics come from. A source keeps nothing for a single client. */
+/** Reads the events of some topics. A source keeps no state for a client. */
 interface EventSource {
   List<Topic> topics();
 

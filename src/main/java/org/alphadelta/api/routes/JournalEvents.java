@@ -117,44 +117,44 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   }
 
   private Optional<EventBatch.Event> typed(JournalRecord record, EventReading.Known known) {
-    Told told = new Told(record, known.sentence());
+    TypedEvents build = new TypedEvents(record, known.sentence());
     return switch (known.event()) {
       case GovernorEvent.ProposalRecorded e ->
-          told.proposal(
+          build.proposal(
               "submitted", e.proposal().id(), ProposalStatus.OPEN, e.proposal().createdAtHeight());
-      case GovernorEvent.TallyRecorded e -> told.tally(e);
+      case GovernorEvent.TallyRecorded e -> build.tally(e);
       case GovernorEvent.StatusRecorded e ->
-          told.proposal("ended", e.proposal(), e.status(), e.height());
+          build.proposal("ended", e.proposal(), e.status(), e.height());
       case GovernorEvent.VoteRecorded e ->
-          told.vote(
+          build.vote(
               e.proposal(),
               address(e.chain(), e.voter()),
               Optional.of(e.cast().ballot()),
               e.cast().height());
       case GovernorEvent.ReadinessRecorded e ->
-          told.vote(
+          build.vote(
               e.proposal(),
               address(e.chain(), e.voter()),
               Optional.empty(),
               e.readiness().height());
       case RatifierEvent.ProposalApproved e ->
-          told.upgrade(Optional.of(e.proposal()), Optional.empty());
-      case GenesisEvent.GenesisAccepted e -> told.upgrade(Optional.empty(), Optional.of(e.pair()));
-      default -> step(told, known.event());
+          build.upgrade(Optional.of(e.proposal()), Optional.empty());
+      case GenesisEvent.GenesisAccepted e -> build.upgrade(Optional.empty(), Optional.of(e.pair()));
+      default -> step(build, known.event());
     };
   }
 
   /** Recognizes a step of a swap by its subject, because its type is not in every build. */
-  private Optional<EventBatch.Event> step(Told told, Object event) {
+  private Optional<EventBatch.Event> step(TypedEvents build, Object event) {
     Optional<GenesisPairId> target =
         event instanceof PairStarted started ? Optional.of(started.target()) : Optional.empty();
     return codecs
-        .subject(told.record())
+        .subject(build.record())
         .filter(
             about ->
                 about.subject() == Correlation.Subject.UPGRADE
-                    && told.record().stream().equals(Streams.SUCCESSION))
-        .flatMap(about -> told.upgrade(Optional.of(about.id()), target));
+                    && build.record().stream().equals(Streams.SUCCESSION))
+        .flatMap(about -> build.upgrade(Optional.of(about.id()), target));
   }
 
   /** Returns a validator's address on the network of the chain with this Alpha genesis. */
@@ -164,7 +164,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   }
 
   /** Builds the typed event of a record, with the record's time and sentence. */
-  private record Told(JournalRecord record, String sentence) {
+  private record TypedEvents(JournalRecord record, String sentence) {
     Optional<EventBatch.Event> proposal(String kind, Hash id, ProposalStatus status, long height) {
       return event(
           Topic.PROPOSAL,

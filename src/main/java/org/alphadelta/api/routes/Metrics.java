@@ -54,11 +54,7 @@ final class Metrics {
               "Number of attestations needed to accept a genesis (67% of the pinned governors)",
               s -> s.genesis().needed()),
           new PerNode(
-              "adn_peers",
-              "Number of connected peers, each counted once",
-              s ->
-                  (double)
-                      s.peers().stream().map(NodeStatus.ConnectedPeer::nodeKey).distinct().count()),
+              "adn_peers", "Number of connected peers, each counted once", s -> s.peers().size()),
           new PerNode(
               "adn_evidence",
               "Number of stored proofs of validator misbehaviour",

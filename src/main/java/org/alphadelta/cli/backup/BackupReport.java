@@ -7,7 +7,7 @@ import org.alphadelta.backup.BackupManifest;
 import org.alphadelta.core.PublicKey;
 
 /**
- * What the commands print about a backup.
+ * The summary of a backup that the commands print.
  *
  * @param bytes the total length of the files, uncompressed
  * @param next what the operator must do next, or "" if nothing

@@ -16,16 +16,16 @@ public final class EventReader implements AutoCloseable {
 
   private final InputStream body;
   private final InputStream buffered;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** The fields up to a blank line. A field that was not sent is "". */
   public record Message(String type, String id, String data) {}
 
-  /** Creates a reader that closes {@code body} if a line takes longer than {@code patience}. */
-  EventReader(InputStream body, Duration patience) {
+  /** Creates a reader that closes {@code body} if a line takes longer than {@code timeout}. */
+  EventReader(InputStream body, Duration timeout) {
     this.body = body;
     this.buffered = new BufferedInputStream(body);
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
@@ -54,7 +54,7 @@ public final class EventReader implements AutoCloseable {
     CompletableFuture<Boolean> isLate = new CompletableFuture<>();
     var unused =
         isLate
-            .completeOnTimeout(true, patience.toMillis(), TimeUnit.MILLISECONDS)
+            .completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS)
             .thenAccept(
                 late -> {
                   if (late) {

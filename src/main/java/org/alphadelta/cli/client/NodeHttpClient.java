@@ -157,7 +157,7 @@ public final class NodeHttpClient {
     }
     checked(whole(response));
     throw unreachable(
-        "the response is no event stream. Check that this is the HTTP port of an adn node.");
+        "the response is not an event stream. Check that this is the HTTP port of an adn node.");
   }
 
   /**

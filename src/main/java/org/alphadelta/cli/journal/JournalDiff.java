@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "diff",
     description =
         "Compare the decisions recorded in two journals, ignoring event times and order. "
-            + "Also shows where the two validators voted differently, which is no contradiction. "
+            + "Also shows where the two validators voted differently, which is not a contradiction. "
             + "Exits with 3 if the journals contradict each other or if either is damaged, or 4 "
             + "if they have nothing in common.",
     footer = {

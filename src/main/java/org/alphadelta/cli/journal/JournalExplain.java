@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description =
         "Explain from the journal what happened in an upgrade, to an upgrade proposal, at "
-            + "a block height, when the node joined the network, or when it stopped. 'stall' tells when, how long and why chains stalled, and 'conditions' does so for every condition. Each "
+            + "a block height, when the node joined the network, or when it stopped. 'stall' explains when and why chains stalled. 'conditions' explains every condition. Each "
             + "sentence of the output cites the events that it is based on.",
     footer = {
       "  adn journal explain upgrade --home node1",

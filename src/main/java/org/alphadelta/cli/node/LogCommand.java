@@ -43,7 +43,7 @@ public final class LogCommand extends CommandGroup {
       footer = {
         "  adn log level --home node1",
         "  adn log level debug --home node1",
-        "  adn log level peer.stranger-connected off --home node1"
+        "  adn log level peer.untrusted-connected off --home node1"
       })
   static final class Level extends ContextCommand {
     private static final String PATH = "/v1/admin/log/levels";

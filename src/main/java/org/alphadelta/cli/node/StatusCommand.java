@@ -79,15 +79,15 @@ public final class StatusCommand extends ContextCommand {
           }
           print(
               lines,
-              JsonShape.of(StatusJson.class, status, place(nodeOption.home().map(Home::new))));
+              JsonShape.of(StatusJson.class, status, homeKeys(nodeOption.home().map(Home::new))));
         });
     return ExitCode.DONE;
   }
 
   /** Returns the keys that only a home can fill: its path, and the directory of its chains. */
-  private static Record place(Optional<Home> home) {
-    record Place(Optional<String> home, Optional<String> pair) {}
-    return new Place(home.map(Home::toString), home.flatMap(StatusCommand::pairOf));
+  private static Record homeKeys(Optional<Home> home) {
+    record HomeKeys(Optional<String> home, Optional<String> pair) {}
+    return new HomeKeys(home.map(Home::toString), home.flatMap(StatusCommand::pairOf));
   }
 
   private static Optional<String> pairOf(Home home) {
@@ -96,8 +96,8 @@ public final class StatusCommand extends ContextCommand {
           .read()
           .map(GenesisPairId::directory);
     } catch (StoreDamage damage) {
-      return Optional
-          .empty(); // a running node does not need the file, and repairs it at its next start
+      // A running node does not need the file, and repairs it at its next start.
+      return Optional.empty();
     }
   }
 
@@ -121,7 +121,7 @@ public final class StatusCommand extends ContextCommand {
     print(
         lines,
         JsonShape.of(
-            StatusJson.class, new Report(network, phase, conditions), place(Optional.of(home))));
+            StatusJson.class, new Report(network, phase, conditions), homeKeys(Optional.of(home))));
     return ExitCode.DONE;
   }
 

@@ -54,13 +54,9 @@ public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<Public
     return new ValidatorNames(names, key);
   }
 
-  /** Returns the bare name of a validator, for a JSON field or a metric's label. */
+  /** Returns the operator's name for a validator, without the mark of this node. */
   public Optional<String> name(PublicKey key) {
     return Optional.ofNullable(names.get(key));
-  }
-
-  public boolean isOwn(PublicKey key) {
-    return own.filter(key::equals).isPresent();
   }
 
   /**
@@ -89,6 +85,6 @@ public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<Public
   }
 
   private String mark(PublicKey key) {
-    return isOwn(key) ? OWN : "";
+    return own.equals(Optional.of(key)) ? OWN : "";
   }
 }

@@ -57,7 +57,7 @@ public enum ConditionCode implements Labeled {
       2,
       "stalled-chain",
       "This node has received no block for three times the expected duration of a height.",
-      "Check this node's peers, then contact the operators of the validators that are named."),
+      "Check this node's peers, then contact the operators of the missing validators."),
   EVIDENCE_FOUND(
       CRITICAL,
       0,
@@ -102,15 +102,14 @@ public enum ConditionCode implements Labeled {
       3,
       "peers",
       "The node needs a peer for its genesis or its blocks, and has none.",
-      "Check adn.p2p.peers, and that firewalls let the peer port through."),
+      "Check adn.p2p.peers, and that firewalls allow the peer port."),
   NO_COMMITTEE_PEERS(
       WARNING,
       10,
       3,
       "firewall",
       "This validator is connected to too few other validators to form a quorum with them.",
-      "Check that the validators that are named run, and that firewalls let the peer port"
-          + " through."),
+      "Check that the other validators are running, and that firewalls allow the peer port."),
   GENESIS_MISSING(
       WARNING,
       10,
@@ -139,8 +138,8 @@ public enum ConditionCode implements Labeled {
       0,
       0,
       "open-proposal",
-      "A Yes voter computed another genesis than an open proposal expects.",
-      "Run 'adn proposal tally ID', and compare versions with the validators that are named."),
+      "A Yes voter computed a genesis that differs from the one in an open proposal.",
+      "Run 'adn proposal tally ID', and compare versions with the validators that differ."),
   VOTE_NEEDED(
       WARNING,
       0,

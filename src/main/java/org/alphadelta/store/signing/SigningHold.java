@@ -20,7 +20,7 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
  * must hold the home's lock to make them.
  */
 public record SigningHold(Disk disk, HomeLayout home) {
-  private static final int LIMIT = 4096;
+  private static final int MAX_MARKER_BYTES = 4096;
 
   /** A marker file with a few lines of text. */
   public record Marker(Disk disk, Path path) {
@@ -30,7 +30,12 @@ public record SigningHold(Disk disk, HomeLayout home) {
 
     /** Returns the marker's lines, or an empty list if it is not set. */
     public List<String> lines() {
-      return new ReadOnlyDisk().read(path, LIMIT).orElse(Bytes.EMPTY).utf8().lines().toList();
+      return new ReadOnlyDisk()
+          .read(path, MAX_MARKER_BYTES)
+          .orElse(Bytes.EMPTY)
+          .utf8()
+          .lines()
+          .toList();
     }
 
     public void set(List<String> lines) {

@@ -284,7 +284,7 @@ class ConnectionSlotsTest {
                 List.of(
                     new ConnectionSlots.Eviction(
                         newcomer.connection(),
-                        GoodbyeReason.PLACE_NEEDED,
+                        GoodbyeReason.SLOT_NEEDED,
                         "all connection slots are taken"))));
   }
 }

@@ -351,8 +351,7 @@ class PeerOverSocketsTest {
   void aMemberDoesNotShareTheStrangersThreadWhereverItComesFrom() throws Exception {
     Optional<KeyPair> validator = Optional.of(Actors.pair(1));
     Dialer first = node.keep(Dialer.established("127.0.3.1", node.port, validator));
-    assertThat(first.read(PeerMessage.Goodbye.class).reason())
-        .isEqualTo(GoodbyeReason.PLACE_NEEDED);
+    assertThat(first.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.SLOT_NEEDED);
     Dialer again = node.keep(Dialer.established("127.0.3.1", node.port, validator));
     Dialer stranger = node.stranger("127.0.1.1");
 
@@ -391,7 +390,7 @@ class PeerOverSocketsTest {
       node.stranger("127.0.1.1");
     }
     Dialer last = node.stranger("127.0.1.1");
-    assertThat(last.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.PLACE_NEEDED);
+    assertThat(last.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.SLOT_NEEDED);
     last.readToTheEnd();
   }
 
