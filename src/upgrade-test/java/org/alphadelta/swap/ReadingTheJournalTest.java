@@ -102,7 +102,8 @@ class ReadingTheJournalTest {
     }
     String ended = exitCode == 0 ? "" : "exit code " + exitCode + "\n";
     String today = "On [0-9-]{10}T[0-9:]{8}Z the operator";
-    return (out + typed.err())
+    // On a terminal, the warning about a dangerous step comes before its result.
+    return (typed.err().startsWith("warning: ") ? typed.err() + out : out + typed.err())
             .replace(directory + "/", "")
             .replaceAll(today, "On 2026-02-07T09:00:00Z the operator")
         + ended;

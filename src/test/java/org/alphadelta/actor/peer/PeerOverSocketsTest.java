@@ -388,6 +388,7 @@ class PeerOverSocketsTest {
   void whoFindsNoPlaceIsToldAndDisconnected() throws IOException {
     for (int i = 0; i < ListeningNode.SMALL_HEAP.maxPeers() / 4; i++) {
       node.stranger("127.0.1.1");
+      node.next(PeerConnection.Opened.class); // or the last dialer could overtake this one
     }
     Dialer last = node.stranger("127.0.1.1");
     assertThat(last.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.SLOT_NEEDED);
