@@ -121,9 +121,15 @@ public final class HomeFiles {
 
   /**
    * Reads the node's pin file, which lists the network and the governors that the operator trusts.
-   * Fails with exit code 2 if the pin file and the configuration name different networks.
+   * Fails with exit code 2 if it is missing, or names another network than the configuration.
    */
   public static Pins pins(NodeConfig config) throws ConfigException {
+    if (Files.notExists(config.home().pinFile())) {
+      throw OperatorError.usage(
+          config.home().pinFile()
+              + " is missing. Copy the network's pin file there. To found a network, run 'adn"
+              + " genesis import' with --pins first.");
+    }
     Pins pins = PinFile.read(config.home().pinFile());
     if (pins.network() != config.network()) {
       throw OperatorError.usage(

@@ -1,6 +1,7 @@
 package org.alphadelta.cli;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.core.MonotonicClock;
 
@@ -20,6 +21,7 @@ public final class ProgressLine implements AutoCloseable {
   private final MonotonicClock clock = MonotonicClock.system();
   private long due = clock.nanos() + REFRESH_INTERVAL.toNanos();
   private boolean isShown;
+  private Optional<Thread> timer = Optional.empty();
 
   public ProgressLine(Shell shell) {
     this.shell = shell;
@@ -44,6 +46,40 @@ public final class ProgressLine implements AutoCloseable {
     }
   }
 
+  /**
+   * Shows {@code activity} and the seconds that it has taken, until {@link #erase}. This is for
+   * work that has nothing to count. Call {@link #erase} before asking a question.
+   */
+  public synchronized void busy(String activity) {
+    erase();
+    if (isWatched) {
+      Thread thread = Thread.ofPlatform().daemon().name("progress").unstarted(() -> tick(activity));
+      timer = Optional.of(thread);
+      thread.start();
+    }
+  }
+
+  private void tick(String activity) {
+    long began = clock.nanos();
+    try {
+      do {
+        Thread.sleep(REFRESH_INTERVAL);
+        // The cursor returns to the start of the line, so that a note overwrites the text.
+      } while (writeUnlessErased(
+          activity + ", " + Duration.ofNanos(clock.nanos() - began).toSeconds() + " s\r"));
+    } catch (InterruptedException erased) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized boolean writeUnlessErased(String text) {
+    boolean isCurrent = timer.equals(Optional.of(Thread.currentThread()));
+    if (isCurrent) {
+      write(text);
+    }
+    return isCurrent;
+  }
+
   @Override
   public void close() {
     erase();
@@ -56,13 +92,15 @@ public final class ProgressLine implements AutoCloseable {
     }
   }
 
-  public void erase() {
+  public synchronized void erase() {
+    timer.ifPresent(Thread::interrupt);
+    timer = Optional.empty();
     if (isShown) {
       write("");
     }
   }
 
-  private void write(String text) {
+  private synchronized void write(String text) {
     due = clock.nanos() + REFRESH_INTERVAL.toNanos();
     isShown = !text.isEmpty();
     shell.err().print(ERASE + text);

@@ -9,7 +9,17 @@ public final class Quantities {
   private static final double HOUR = 60 * MINUTE;
   private static final double DAY = 24 * HOUR;
 
+  private static final long KIB = 1 << 10;
+  private static final long MIB = 1 << 20;
+
   private Quantities() {}
+
+  /** Returns a size rounded up to KiB or, from 10 MiB, to MiB, such as {@code 1,500 MiB}. */
+  public static String bytes(long count) {
+    return count < 10 * MIB
+        ? String.format(Locale.ROOT, "%,d KiB", Math.ceilDiv(count, KIB))
+        : String.format(Locale.ROOT, "%,d MiB", Math.ceilDiv(count, MIB));
+  }
 
   /** Returns, for example, {@code 1,000 credits}. A credit has no smaller unit. */
   public static String credits(long amount) {

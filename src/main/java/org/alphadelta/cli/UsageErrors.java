@@ -2,7 +2,9 @@ package org.alphadelta.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.config.NearestKey;
 import picocli.CommandLine.Model.CommandSpec;
@@ -13,6 +15,10 @@ import picocli.CommandLine.ParameterException;
 final class UsageErrors {
   /** The commands of the tools jar, which a node's jar does not know. */
   private static final List<String> TOOLS = List.of("testnet", "chaos", "bench");
+
+  /** picocli's words for a value that is not in an enum. They show the constants' Java names. */
+  private static final Pattern CHOICES =
+      Pattern.compile("expected one of \\[([\\w, -]+)] \\(case-insensitive\\) but was (.*)");
 
   private UsageErrors() {}
 
@@ -35,12 +41,19 @@ final class UsageErrors {
               .findFirst()
               .orElse("usage")
               .replaceFirst("[.]$", "");
+      what =
+          CHOICES
+              .matcher(what)
+              .replaceFirst(found -> "$2 is not one of " + found.group(1).toLowerCase(Locale.ROOT));
     }
     return what + " (see " + command.qualifiedName() + " --help)";
   }
 
   private static String unknownOption(CommandSpec command, String typed) {
     List<String> known = command.options().stream().map(OptionSpec::longestName).toList();
+    if (typed.equals("--node") && known.contains("--home")) {
+      return "Unknown option '--node'. This command works only on the node's own machine, with --home";
+    }
     return "Unknown option '"
         + typed
         + "'"

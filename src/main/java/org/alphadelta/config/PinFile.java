@@ -89,7 +89,7 @@ public final class PinFile {
           "malformed JSON (" + e.getOriginalMessage() + ")",
           "a JSON object");
     } catch (IOException e) {
-      problem("file", "no readable file", "network, generation and governors as JSON");
+      problem("pin file", "no readable file", "network, generation and governors as JSON");
     }
     return Optional.empty();
   }

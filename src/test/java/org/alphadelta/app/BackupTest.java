@@ -154,7 +154,9 @@ class BackupTest {
     assertThat(entries(zip).keySet())
         .contains("config/adn.conf", "config/pins.json", "genesis.cache", "signing/restored")
         .noneMatch(name -> name.contains("key") || name.contains("passphrase"));
-    cli.type("backup verify %s", zip).exitsWith(0);
+    assertThat(cli.type("backup verify %s", zip).exitsWith(0).out())
+        .containsPattern("validator +ax[a-z]*1")
+        .contains(" KiB");
     cli.type("backup create %s --home %s", zip, old).isRefused(ExitCode.USAGE, "");
   }
 

@@ -28,7 +28,6 @@ import picocli.CommandLine.Model.CommandSpec;
  * Runs the examples of {@code --help} on a real node, first while it runs and then when it is
  * stopped. Each must succeed in one of these states, and print JSON with the same keys in both.
  */
-@Tag("full")
 class HelpExamplesIT {
   /**
    * Examples that never end, or need a database, an upgrade or a second machine. They are only
@@ -84,34 +83,32 @@ class HelpExamplesIT {
   @TempDir private Path directory;
   private Path workingDirectory = Path.of("");
 
+  /** Runs an example on the stopped node only if it has not worked yet, and leaves out JSON. */
   @Test
-  void everyExampleWorks() throws IOException {
+  void theFirstExampleOfEachCommandWorks() throws IOException {
+    check(false);
+  }
+
+  @Test
+  @Tag("full")
+  void everyExampleWorksInBothStatesAndFormats() throws IOException {
+    check(true);
+  }
+
+  private void check(boolean isThorough) throws IOException {
     tree.root().registerConverter(Path.class, name -> workingDirectory.resolve(name));
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
       prepare(sole);
-      runAll(false);
+      runAll(false, isThorough);
       sole.stop();
       save("node1.checkpoint", "adn journal checkpoint --home " + sole.home());
-      runAll(true);
+      runAll(true, isThorough);
     }
 
     outcomes.forEach(
-        (example, both) -> {
-          int expected =
-              REFUSED.entrySet().stream()
-                  .filter(row -> example.startsWith(row.getKey()))
-                  .mapToInt(Map.Entry::getValue)
-                  .findFirst()
-                  .orElse(0);
-          softly
-              .assertThat(
-                  both.stream()
-                      .anyMatch(
-                          outcome -> outcome.exitCode() == 0 || outcome.exitCode() == expected))
-              .as("%s: %s", example, both)
-              .isTrue();
-        });
+        (example, both) ->
+            softly.assertThat(hasWorked(example)).as("%s: %s", example, both).isTrue());
     keys.forEach((command, found) -> softly.assertThat(found).as("keys of " + command).hasSize(1));
     softly.assertAll();
   }
@@ -156,18 +153,35 @@ class HelpExamplesIT {
     files.put(name, Files.writeString(directory.resolve(name), tree.type(line).exitsWith(0).out()));
   }
 
-  private void runAll(boolean isStopped) throws IOException {
+  private boolean hasWorked(String example) {
+    int expected =
+        REFUSED.entrySet().stream()
+            .filter(row -> example.startsWith(row.getKey()))
+            .mapToInt(Map.Entry::getValue)
+            .findFirst()
+            .orElse(0);
+    return outcomes.getOrDefault(example, List.of()).stream()
+        .anyMatch(outcome -> outcome.exitCode() == 0 || outcome.exitCode() == expected);
+  }
+
+  private void runAll(boolean isStopped, boolean isThorough) throws IOException {
     for (CommandSpec command : tree.leaves().toList()) {
-      for (String example : CommandTree.examples(command)) {
+      List<String> all = CommandTree.examples(command);
+      for (String example : isThorough ? all : all.subList(0, 1)) {
         boolean readsNode = example.matches("adn (?!init).* (node1|--node)\\b.*");
-        if (!NOT_RUN.matcher(example).find() && (readsNode || !isStopped)) {
+        boolean isWanted = isThorough || !(example.startsWith("adn chaos") || hasWorked(example));
+        if (isWanted && !NOT_RUN.matcher(example).find() && (readsNode || !isStopped)) {
           Cli.Outcome typed = run(command, example, isStopped);
           outcomes.computeIfAbsent(example, first -> new ArrayList<>()).add(typed);
           softly.assertThat(typed.exitCode()).as("%s: %s", example, typed).isNotEqualTo(1);
           softly.assertThat(typed.out() + typed.err()).as(example).doesNotContain("\u001b");
-          checkJson(
-              command,
-              example.contains("-o json") ? typed : run(command, example + " -o json", isStopped));
+          if (isThorough) {
+            checkJson(
+                command,
+                example.contains("-o json")
+                    ? typed
+                    : run(command, example + " -o json", isStopped));
+          }
         }
       }
     }

@@ -261,6 +261,7 @@ class GenesisCommandsTest {
     String line = "genesis import %s --pins %s --home %s";
 
     imports(pair).isRefused(2, "--pins");
+    cli.type("config validate --home %s", home).isRefused(2, "adn genesis import");
     cli.type(line, pair, theirs, home).isRefused(3, "genesis-governors-differ");
     assertThat(own).doesNotExist();
 
@@ -268,6 +269,7 @@ class GenesisCommandsTest {
     cli.type(line, pair, pins, home).exitsWith(0);
     cli.type(line, pair, theirs, home).isRefused(2, own.toString());
     assertThat(own).hasSameTextualContentAs(pins);
+    assertThat(cli.type("status --home %s", home).exitsWith(0).out()).contains("adn start");
   }
 
   @Test

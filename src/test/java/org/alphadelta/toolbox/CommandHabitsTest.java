@@ -1,11 +1,15 @@
 package org.alphadelta.toolbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.common.primitives.Primitives;
 import java.io.BufferedReader;
+import java.io.PrintWriter;
 import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -184,6 +189,56 @@ class CommandHabitsTest {
     assertThat(help.out().contains(ESCAPE)).isEqualTo(colours);
     assertThat(new ProgressLine(terminal).isWatched()).isEqualTo(progress);
     assertThat(new ProgressLine(script).isWatched()).isFalse();
+  }
+
+  @Test
+  void longWorkShowsItsTimeOnATerminalUntilTheLineIsErased() {
+    Typed script = new Typed();
+    StringWriter screen = new StringWriter();
+    Shell terminal =
+        new Shell(
+            script.shell().out(),
+            new PrintWriter(screen),
+            Map.of(),
+            Optional.of(new BufferedReader(Reader.nullReader())),
+            script.shell().random());
+
+    try (ProgressLine hidden = new ProgressLine(script.shell());
+        ProgressLine shown = new ProgressLine(terminal)) {
+      hidden.busy("Working");
+      shown.busy("Working");
+      await().atMost(Duration.ofMinutes(1)).until(() -> screen.toString().contains("Working, "));
+    }
+
+    assertThat(screen.toString()).endsWith(ESCAPE + "[K");
+    assertThat(script.err()).isEmpty();
+  }
+
+  @Test
+  void aWrongChoiceListsTheValuesAsTheyAreTyped() {
+    tree.type("adn version -o yaml").isRefused(2, "'yaml' is not one of text, json");
+    tree.type("adn completion $1").isRefused(2, "'$1' is not one of bash, zsh, fish");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "tx transfer",
+        "proposal submit",
+        "proposal vote",
+        "proposal withdraw",
+        "genesis import",
+        "log level"
+      })
+  void aCommandThatSignsOrChangesANodeNeedsItsHome(String command) {
+    String example =
+        tree.leaves()
+            .filter(leaf -> leaf.qualifiedName().equals("adn " + command))
+            .flatMap(leaf -> CommandTree.examples(leaf).stream())
+            .findFirst()
+            .orElseThrow();
+
+    tree.type(example.replace("--home node1", "--node http://127.0.0.1:1")).isRefused(2, "--home");
   }
 
   private Stream<OptionSpec> options() {

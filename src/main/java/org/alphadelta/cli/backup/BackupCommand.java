@@ -74,6 +74,7 @@ public final class BackupCommand extends CommandGroup {
 
     @Override
     protected int run() throws IOException {
+      progress().busy("Checking");
       try (BackupArchive archive = BackupArchive.open(file);
           ScratchFolder folder = new ScratchFolder(newFolder())) {
         archive

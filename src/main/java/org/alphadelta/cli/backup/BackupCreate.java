@@ -110,6 +110,7 @@ final class BackupCreate extends ContextCommand {
   }
 
   private void write(Backup backup, String next) throws IOException {
+    progress().busy("Copying and checking");
     backup.requireRoom(file);
     try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(folder())) {
       BackupReport report = BackupReport.of(file, backup.writeTo(file, scratch.path()), next);

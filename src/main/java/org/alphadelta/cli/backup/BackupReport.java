@@ -4,7 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.backup.BackupManifest;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.chain.Address;
 
 /**
  * The summary of a backup that the commands print.
@@ -32,10 +33,15 @@ record BackupReport(
 
   List<String> lines(String headline) {
     List<String> lines = new ArrayList<>(List.of(headline, "made       " + origin.created()));
-    lines.add("validator  " + origin.validator().map(PublicKey::hex).orElse("none"));
+    lines.add(
+        "validator  "
+            + origin
+                .validator()
+                .map(key -> new Address(origin.network(), key).toString())
+                .orElse("none"));
     origin.moveTo().ifPresent(ticket -> lines.add("move to    " + ticket));
     chains.forEach(one -> lines.add("chain      " + one.name() + " at height " + one.height()));
-    lines.add("content    " + files + " files, " + bytes + " bytes, no keys");
+    lines.add("content    " + files + " files, " + Quantities.bytes(bytes) + ", no keys");
     if (!next.isEmpty()) {
       lines.add(next);
     }

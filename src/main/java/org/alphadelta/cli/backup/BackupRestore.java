@@ -75,9 +75,11 @@ final class BackupRestore extends ContextCommand {
 
   private void restore(BackupArchive archive, HomeLayout layout)
       throws IOException, ConfigException {
+    progress().busy("Restoring");
     Restore restore = plan(archive, layout);
     boolean configured = Files.exists(layout.config());
     restore.run();
+    progress().erase();
     if (configured) {
       shell().say("note: " + layout.config() + " was already there, and is unchanged.");
     }

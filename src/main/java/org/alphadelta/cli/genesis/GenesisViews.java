@@ -315,6 +315,7 @@ public final class GenesisViews {
 
     @Override
     protected int run() throws IOException, ConfigException {
+      progress().busy("Downloading");
       GenesisPair pair = RemoteGenesis.pair(NodeHttpClient.at(node), pins, shell());
       HomeFiles.write(file, pair.canonical().toArray(), false);
       record Report(@JsonUnwrapped Summary pair, String file, boolean attested) {}

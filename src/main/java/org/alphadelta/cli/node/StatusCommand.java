@@ -1,6 +1,7 @@
 package org.alphadelta.cli.node;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -117,12 +118,18 @@ public final class StatusCommand extends ContextCommand {
     lines.add("home     " + home);
     lines.add("network  " + network);
     lines.add("phase    " + phase);
-    lines.add("chains   " + pair.map(GenesisPairId::toString).orElse("none yet"));
+    lines.add("chains   " + pair.map(GenesisPairId::toString).orElseGet(() -> noChains(home)));
     print(
         lines,
         JsonShape.of(
             StatusJson.class, new Report(network, phase, conditions), homeKeys(Optional.of(home))));
     return ExitCode.DONE;
+  }
+
+  private static String noChains(Home home) {
+    return Files.exists(HomeFiles.layout(home).genesisCache())
+        ? "none yet; 'adn start' opens them from the stored genesis"
+        : "none yet";
   }
 
   /** Checks the disks of a stopped node, because a full one may be why it has stopped. */

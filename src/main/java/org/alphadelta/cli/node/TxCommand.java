@@ -84,11 +84,13 @@ public final class TxCommand extends CommandGroup {
         throw OperatorError.usage("--amount must be at least 1 credit.");
       }
       TransferRequestJson request = new TransferRequestJson(chain, to.toString(), amount);
+      progress().busy("Waiting for the node");
       Hash id = signer.admin().submit("/v1/admin/transfers", request);
       Optional<Long> height =
           inclusion.isWanted()
               ? inclusion.await(signer.publicPort(context), chain, id).height()
               : Optional.empty();
+      progress().erase();
       record Report(Hash transaction, Optional<Long> height) {}
       shell().say("sent " + Quantities.credits(amount) + " to " + names().of(to) + " on " + chain);
       print(

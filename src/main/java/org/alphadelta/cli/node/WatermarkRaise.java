@@ -251,6 +251,7 @@ final class WatermarkRaise extends ContextCommand {
                         existing.validatorKey()
                             + " is missing or unreadable. Restore it from your backup first."));
     List<NodeHttpClient> clients = nodes.stream().map(NodeHttpClient::at).toList();
+    progress().busy("Watching the chains");
     var heights = new CertifiedHeights(clients, existing.pinFile(), key, shell());
     RestoredHome restored = new RestoredHome(layout);
     requireOwn(restored, heights, key);
@@ -269,6 +270,7 @@ final class WatermarkRaise extends ContextCommand {
         state.close();
       }
     }
+    progress().erase();
     return changes;
   }
 

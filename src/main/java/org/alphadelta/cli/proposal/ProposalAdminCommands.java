@@ -89,6 +89,7 @@ final class ProposalAdminCommands {
     /** Returns the node's view of a transaction that it has accepted. */
     final TransactionStatusJson status(Hash transaction)
         throws IOException, ConfigException, InterruptedException {
+      progress().busy("Waiting for a block");
       return inclusion.await(signer.publicPort(context), ChainKind.ALPHA, transaction);
     }
 

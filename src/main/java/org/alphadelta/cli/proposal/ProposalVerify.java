@@ -107,6 +107,7 @@ final class ProposalVerify extends ContextCommand {
     if (typed.whole().isEmpty()) {
       shell().say("note: the node completed the id to " + id + ".");
     }
+    progress().busy("Verifying");
     ProvenEntry proven = ProvenEntry.fetch(client, source, Mappings.proposal(ChainKind.ALPHA, id));
     minHeight.require(proven.height(), client);
     Proposal proposal = proposal(id, proven, client);

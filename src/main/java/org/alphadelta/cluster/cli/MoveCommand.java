@@ -61,6 +61,7 @@ final class MoveCommand extends DatabaseCommand {
 
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
+    progress().busy("Moving the seat");
     try (Connection open = database.watch()) {
       MachineSession session = new MachineSession(open, machine, "");
       session.listen();

@@ -90,6 +90,7 @@ final class PreflightCommand extends ContextCommand {
             environment,
             config.settings().get(UpgradeCommand.FREE_SPACE),
             running.map(NodeChecks::heapBytes).orElse(OptionalLong.empty()));
+    progress().busy("Checking");
     List<Check> checks = new ArrayList<>(preflight.machineChecks());
     checks.add(
         running.isPresent()
