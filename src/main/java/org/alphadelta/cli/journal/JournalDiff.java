@@ -133,7 +133,7 @@ final class JournalDiff extends ContextCommand {
 
   private static String describe(Optional<OwnVote> vote) {
     return vote.map(own -> "voted " + own.ballot() + " [" + own.event() + "]")
-        .orElse("has not voted");
+        .orElse("has no vote in its journal");
   }
 
   private static String describe(Fact fact) {
