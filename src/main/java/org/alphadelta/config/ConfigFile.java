@@ -13,6 +13,8 @@ import com.typesafe.config.ConfigParseOptions;
 import java.io.File;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Parses configuration files in a restricted form of HOCON, so that every value can be read
@@ -47,6 +49,17 @@ final class ConfigFile {
    */
   static Config parse(Path file) {
     return plain(ConfigFactory.parseFile(file.toFile(), options(new LocalFiles(file))));
+  }
+
+  /** Returns the files that a file includes, up to the first error in it. */
+  static List<Path> included(Path file) {
+    LocalFiles includer = new LocalFiles(file);
+    try {
+      ConfigFactory.parseFile(file.toFile(), options(includer));
+      return List.copyOf(includer.read);
+    } catch (ConfigException reportedByParse) {
+      return List.copyOf(includer.read);
+    }
   }
 
   /** Parses text that has no file, and therefore may not include anything. */
@@ -104,6 +117,7 @@ final class ConfigFile {
 
   private static final class LocalFiles extends Refusing {
     private final Path from;
+    private final List<Path> read = new ArrayList<>();
 
     private LocalFiles(Path from) {
       this.from = from;
@@ -112,6 +126,7 @@ final class ConfigFile {
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File what) {
       Path file = from.resolveSibling(what.toPath());
+      read.add(file.toAbsolutePath().normalize());
       return ConfigFactory.parseFile(file.toFile(), options(new Refusing())).root();
     }
   }

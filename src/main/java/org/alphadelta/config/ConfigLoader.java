@@ -111,6 +111,11 @@ public final class ConfigLoader {
         .withOwn(home.flatMap(one -> KeyFile.publicKey(one.validatorKey())));
   }
 
+  /** Returns the absolute paths of the files that a home's configuration file includes. */
+  public static List<Path> included(Home home) {
+    return ConfigFile.included(home.configFile());
+  }
+
   private NodeConfig config(
       Home home, Map<String, Raw> raw, Map<String, String> options, Map<String, String> environment)
       throws ConfigException {

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
@@ -263,6 +265,9 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     HomeLayout archive = home.archive();
     List<GenesisPair> archived = earlier(now, archive);
     if (!archived.isEmpty()) {
+      ConfigLoader.included(new Home(home.home())).stream()
+          .filter(file -> file.startsWith(home.config().resolveSibling(".").normalize()))
+          .forEach(file -> copy(file, archive.home().resolve(home.home().relativize(file))));
       copy(home.config(), archive.config());
       new ChainPointer(disk, archive).pointAt(archived.getLast().id());
     }

@@ -340,6 +340,15 @@ class HandoverIT {
   }
 
   @Test
+  void theArchiveGetsTheFilesThatTheConfigurationIncludes() throws IOException {
+    HomeLayout home = new HomeLayout(copy("includes"));
+    Files.writeString(home.config().resolveSibling("local.conf"), "adn.rest.port = 0");
+    Files.writeString(home.config(), "include file(\"local.conf\")", StandardOpenOption.APPEND);
+    takeOver(new FileDisk(), home.home());
+    assertThat(home.archive().config().resolveSibling("local.conf")).exists();
+  }
+
+  @Test
   void onlyWhatCertificatesProveFromThePinsIsTakenOver() throws IOException {
     Path home = copy("unproven");
     HomeLayout layout = new HomeLayout(home);
