@@ -608,22 +608,25 @@ enum RemovedDefence {
       "app.BackupTest#aRestoredHomeSignsNothingUntilBothWatermarksAreRaised",
       edit("cli.HomeFiles", "SigningHold.of(layout(config.home())).requireNone();", "")),
   RESTORE_KEEPS_THE_HIGHER_STATE(
-      "app.BackupTest#aRestoreKilledAtAnyFileOperationSignsNothingAndLowersNoSigningState",
+      "app.BackupTest#aKilledRestoreSignsNothingAndLowersNoSigningState",
       edit("backup.Restore", "SignStates::merge", "(own, older) -> older")),
   MOVE_USES_UP_ITS_TICKET(
-      "app.BackupTest#aMoveRetiresTheOldHomeAndLetsOneHomeSignOnce",
+      "app.MoveTest#aMoveRetiresTheOldHomeAndLetsOneHomeSignOnce",
       edit("backup.Restore", "hold.ticket().clear();", "")),
   BACKUP_PATHS_STAY_IN_THE_HOME(
       "app.BackupTest#aResealedArchiveWithOtherPathsOrContentIsRefused",
       edit("backup.BackupArchive", "!Contents.allows(entry.path()) ||", "")),
   MOVE_RETIRES_BEFORE_THE_SEAL(
-      "app.BackupTest#aMoveKilledAtAnyFileOperationLeavesNoValidArchiveBesideAHomeThatSigns",
+      "app.MoveTest#aMoveKilledAtAnyFileOperationLeavesNoValidArchiveBesideAHomeThatSigns",
       edit(
           "backup.Backup",
           "origin.moveTo().ifPresent(this::retire);",
           "ArchiveWriter.seal(disk, packed); origin.moveTo().ifPresent(this::retire);")),
+  MOVE_HOLDS_THE_NEW_HOME(
+      "app.MoveTest#aHomeThatAwaitsAMoveNeitherSignsNorMovesOn",
+      edit("store.signing.SigningHold", ".or(this::awaiting)", "")),
   MOVE_EXPIRES(
-      "app.BackupTest#aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup",
+      "app.MoveTest#aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup",
       edit("backup.Restore", "age.compareTo(MoveTicket.LIFETIME) > 0", "false")),
   RESTORE_BARS_OTHER_CHAINS(
       "app.BackupTest#theKeyIsBarredFromTheChainsThatNobodyHasRaised",

@@ -46,6 +46,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
       throw OperatorError.usage(home.home() + " has no validator to move. Leave out --move-to.");
     }
     hold.requireNotRestored();
+    hold.requireNoTicket();
     if (!hold.retired().lines().equals(origin.moveTo().stream().toList())) {
       hold.requireNotRetired();
     }
@@ -86,16 +87,13 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
         .sum();
   }
 
-  /** A ticket left in a retired home could bring an older move back to life. */
   private void retire(String ticket) {
-    SigningHold hold = new SigningHold(disk, home);
-    hold.ticket().clear();
-    hold.retired().set(List.of(ticket));
+    new SigningHold(disk, home).retired().set(List.of(ticket));
   }
 
   /** Copies until the check passes, or repeats its findings, which rules out a race. */
   private void cut(HomeLayout copy) throws IOException {
-    if (!origin.clustered()) {
+    if (origin.signsAlone()) {
       SigningHold.of(copy).restored().set(List.of()); // also holds a copy that is unpacked by hand
     }
     HomeCut cut = new HomeCut(home, copy, origin);

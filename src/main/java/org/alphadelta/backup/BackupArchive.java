@@ -110,7 +110,7 @@ public final class BackupArchive implements AutoCloseable {
         || !zip.stream().map(ZipEntry::getName).collect(Collectors.toSet()).equals(listed)) {
       throw invalid(file, "its files differ from those in its manifest");
     }
-    if (!listed.contains("config/adn.conf")) {
+    if (!listed.contains(Contents.CONFIGURATION)) {
       throw invalid(file, "it has no configuration");
     }
   }

@@ -42,6 +42,11 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, List
     public Origin {
       created = Instant.parse(created).toString();
     }
+
+    /** Returns whether the home's own files decide what a validator key may sign. */
+    boolean signsAlone() {
+      return validator.isPresent() && !clustered;
+    }
   }
 
   /** One chain in the backup, with the height of its newest block. */

@@ -16,6 +16,8 @@ import org.alphadelta.store.disk.FileDisk;
  * wherever the configuration keeps it.
  */
 final class Contents {
+  static final String CONFIGURATION = "config/adn.conf";
+
   /** The entries at the top of a home that a restore replaces as a whole. */
   static final List<String> DATA =
       List.of(
@@ -37,7 +39,7 @@ final class Contents {
   private static final Pattern FILE =
       Pattern.compile(
           "(archive/|follower/)?("
-              + "config/(adn\\.conf|pins\\.json|database-ca\\.pem)"
+              + "config/([^/]+\\.conf|pins\\.json|database-ca\\.pem)"
               + "|signing/(journal\\.anchor|restored|[^/]+\\.(state|slot)|certificates/[^/]+)"
               + "|(journal|mempool|params|state)/[^/]+"
               + "|chains/(current|[^/]+/(genesis\\.pair|attestations))"
@@ -73,12 +75,17 @@ final class Contents {
             .toList();
   }
 
-  /** Returns all allowed files of a home. Those that keep it from signing come first. */
+  /**
+   * Returns all allowed files of a home. Those that keep it from signing come first. The main
+   * configuration comes last, because it is unreadable without the files that it includes.
+   */
   static List<String> of(Path home) {
     return Stream.of(List.of("signing", "follower"), DATA, List.of("config"))
         .flatMap(List::stream)
         .flatMap(top -> below(home, top).stream())
-        .sorted(Comparator.comparing(path -> !path.equals("signing/restored")))
+        .sorted(
+            Comparator.comparing((String path) -> !path.equals("signing/restored"))
+                .thenComparing(CONFIGURATION::equals))
         .toList();
   }
 }

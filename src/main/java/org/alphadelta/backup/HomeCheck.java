@@ -56,7 +56,7 @@ public record HomeCheck(JournalVerifier verifier) {
   /** Runs the start check, which needs the validator's key file to miss a signing state. */
   static void start(Disk disk, HomeLayout home, BackupManifest.Origin origin) {
     StartCheck.run(disk, origin.clustered() ? home.follower() : home);
-    if (origin.clustered() || origin.validator().isEmpty()) {
+    if (!origin.signsAlone()) {
       return;
     }
     for (GenesisSummary pair : GenesisFiles.read(disk, home).pairs()) {

@@ -10,6 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.Home;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.StoppedJournal;
@@ -110,7 +112,7 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
               && Files.exists(source)
               && Files.exists(target)
               && source.toFile().length() == target.toFile().length();
-      if (isPlainFile(file) && !copied) {
+      if (isPlainFile(file) && !copied && !isForeignSettings(file)) {
         copy(source, target);
       }
     }
@@ -124,6 +126,14 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
     return !file.matches("(archive/)?(journal/.*|chains/.*/blocks/.*|signing/journal\\.anchor)")
         && !file.equals("signing/restored")
         && !(origin.clustered() && file.endsWith("/consensus.log"));
+  }
+
+  /** A file that the node's configuration does not include may hold another program's secrets. */
+  private boolean isForeignSettings(String file) {
+    Path path = from.home().resolve(file);
+    return file.matches("config/.*\\.conf")
+        && !file.equals(Contents.CONFIGURATION)
+        && !ConfigLoader.included(new Home(from.home())).contains(path);
   }
 
   private static void copy(Path source, Path target) throws IOException {

@@ -129,7 +129,7 @@ public final class Restore {
 
   public Outcome outcome() {
     BackupManifest.Origin origin = archive.manifest().origin();
-    if (origin.clustered() || origin.validator().isEmpty()) {
+    if (!origin.signsAlone()) {
       return Outcome.READY;
     }
     return origin.moveTo().isPresent() && notAMove.isEmpty() ? Outcome.MOVED : Outcome.HELD;
@@ -199,7 +199,7 @@ public final class Restore {
     }
     if (archive.manifest().origin().clustered()) {
       disk.mkdirs(home.follower().records());
-    } else {
+    } else if (archive.manifest().origin().signsAlone()) {
       hold.restored().set(List.of());
     }
     for (Path old : data()) {

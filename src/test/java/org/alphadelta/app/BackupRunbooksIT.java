@@ -130,6 +130,7 @@ class BackupRunbooksIT {
   }
 
   @Test
+  @Tag("full")
   void theOnlyValidatorContinuesFromItsBackupIfTheOperatorAcceptsThat() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       words.put("node1", sole.home().toString());

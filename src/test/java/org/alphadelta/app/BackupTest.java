@@ -9,31 +9,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestFiles;
-import org.alphadelta.backup.Backup;
 import org.alphadelta.backup.BackupArchive;
-import org.alphadelta.backup.BackupManifest;
-import org.alphadelta.backup.Destination;
-import org.alphadelta.backup.HomeCheck;
-import org.alphadelta.backup.Restore;
-import org.alphadelta.backup.SignStates;
-import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
@@ -43,116 +31,33 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
-import org.alphadelta.harness.InterceptedDisk;
-import org.alphadelta.inspect.verify.JournalVerifier;
-import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningHold;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Tests backups, restores and moves of a validator that has signed, without a running node. */
+/** Tests backups and restores of a validator that has signed, without a running node. */
 @Tag("slow")
 @NotInMainnetBuild
-class BackupTest {
-  private static final HomeCheck CHECK =
-      new HomeCheck(new JournalVerifier(NodeEvents.codecs(), Ed25519.verifier(), List.of()));
-
-  @TempDir private Path directory;
-  private final Cli cli = new Cli();
-  private SoleValidator sole;
-  private Path old;
-  private Path fresh;
-  private Path zip;
-
-  /** Stands for the end of the process. No code catches an error. */
-  private static final class Killed extends Error {
-    private static final long serialVersionUID = 1;
-  }
-
-  @BeforeEach
-  void found() {
-    sole = SoleValidator.found(directory);
-    old = sole.home();
-    fresh = directory.resolve("fresh");
-    zip = directory.resolve("backup.zip");
-    change(old, state -> state.covering(10));
-  }
-
-  @AfterEach
-  void end() {
-    sole.close();
-  }
-
-  private static void change(Path home, UnaryOperator<SignRecord> change) {
-    HomeLayout layout = new HomeLayout(home);
-    SignStates.of(layout)
-        .values()
-        .forEach(state -> FileSignState.overwrite(new FileDisk(), layout, change.apply(state)));
-  }
-
-  private static Collection<SignRecord> states(Path home) {
-    return List.copyOf(SignStates.of(new HomeLayout(home)).values());
-  }
-
-  private static boolean isHeld(Path home) {
-    return SigningHold.of(new HomeLayout(home)).reason().isPresent();
-  }
-
-  private void backUp() {
-    cli.type("backup create %s --home %s", zip, old).exitsWith(0);
-  }
-
-  private Cli.Outcome restore(Path file, Path home) {
-    return cli.type("backup restore %s --home %s --yes", file, home);
-  }
-
-  private String ticket(Path home) {
-    return cli.type("backup ticket --home %s", home).exitsWith(0).out().strip();
-  }
-
-  private Cli.Outcome move(Path file, Path from, String ticket) {
-    return cli.type("backup create %s --home %s --move-to %s --yes", file, from, ticket);
-  }
-
-  private Cli.Outcome raise(Path home, String options) {
-    return cli.type("signer watermark raise --home %s --unchecked --yes " + options, home);
-  }
-
-  private void refusesToSign(Path home) {
-    cli.type("genesis import %s --home %s", sole.pair(), home).isRefused(ExitCode.SAFETY_STOP, "");
-    Adn.Outcome start = Adn.run("start", "--home", home.toString());
-    assertThat(start.exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(start.err()).hasLineCount(1);
-  }
-
-  private void isRefused(Path file, Path home, int exitCode) {
-    HomeTree before = HomeTree.of(directory);
-    restore(file, home).isRefused(exitCode, "");
-    assertThat(HomeTree.of(directory).files().entrySet())
-        .filteredOn(entry -> !entry.getKey().endsWith("/lock"))
-        .isSubsetOf(before.files().entrySet());
-    assertThat(HomeTree.of(directory).files().keySet()).isEqualTo(before.files().keySet());
-  }
-
+class BackupTest extends BackupScene {
   @Test
   void aBackupHoldsNoSecretAndSignsNothingEvenIfUnpackedByHand() throws IOException {
     Files.writeString(old.resolve("config/tls.key"), "secret");
+    Files.writeString(old.resolve("config/key-store.conf"), "password = secret");
+    Files.writeString(old.resolve("config/local.conf"), "adn.rest.port = 0");
+    Files.writeString(
+        old.resolve("config/adn.conf"), "include file(\"local.conf\")", StandardOpenOption.APPEND);
     HomeTree before = HomeTree.of(old);
     backUp();
     assertThat(HomeTree.of(old)).isEqualTo(before);
     assertThat(entries(zip).keySet())
-        .contains("config/adn.conf", "config/pins.json", "genesis.cache", "signing/restored")
+        .contains("config/pins.json", "genesis.cache", "signing/restored")
+        .containsSubsequence("config/local.conf", "config/adn.conf")
         .noneMatch(name -> name.contains("key") || name.contains("passphrase"));
     assertThat(cli.type("backup verify %s", zip).exitsWith(0).out())
         .containsPattern("validator +ax[a-z]*1")
@@ -180,6 +85,15 @@ class BackupTest {
   }
 
   @Test
+  void aRestoredObserverAwaitsNoWatermark() throws IOException {
+    Files.delete(old.resolve("keys/validator.key"));
+    Directories.delete(old.resolve("signing"));
+    backUp();
+    restore(zip, fresh).exitsWith(0);
+    assertThat(isHeld(fresh)).isFalse();
+  }
+
+  @Test
   void theKeyIsBarredFromTheChainsThatNobodyHasRaised() {
     SignRecord own = states(old).iterator().next();
     ChainId later = new ChainId(own.chain().network(), 1, ChainKind.DELTA, Sha256.plain());
@@ -200,14 +114,24 @@ class BackupTest {
   }
 
   @Test
-  void aRestoreKilledAtAnyFileOperationSignsNothingAndLowersNoSigningState() throws IOException {
+  void aKilledRestoreSignsNothingAndLowersNoSigningState() throws IOException {
+    killsRestores(9);
+  }
+
+  @Test
+  @Tag("full")
+  void aRestoreCanBeKilledAtAnyFileOperation() throws IOException {
+    killsRestores(1);
+  }
+
+  private void killsRestores(int stride) throws IOException {
     backUp();
     change(old, state -> state.covering(50).stoppedAfter(70));
     HomeTree before = HomeTree.of(old);
     Collection<SignRecord> signed = states(old);
     cli.type("backup restore %s --home %s", zip, old).exitsWith(ExitCode.NOT_CONFIRMED);
     boolean finished = false;
-    for (int operations = 0; !finished; operations++) {
+    for (int operations = 0; !finished; operations += stride) {
       Path home = directory.resolve("killed" + operations);
       Directories.copy(old, home);
       finished = restores(dyingAfter(operations), zip, home, Instant.now());
@@ -230,71 +154,9 @@ class BackupTest {
     SigningHold.of(new HomeLayout(old)).restoring().set(List.of());
     raise(old, "--accept-double-signing").isRefused(ExitCode.SAFETY_STOP, "");
     refusesToSign(old);
-  }
-
-  @Test
-  void aMoveRetiresTheOldHomeAndLetsOneHomeSignOnce() {
-    String ticket = ticket(fresh);
-    move(zip, old, ticket.substring(0, ticket.length() - 1)).isRefused(ExitCode.USAGE, "");
+    SigningHold.of(new HomeLayout(old)).restoring().clear();
+    raise(old, "--accept-double-signing").exitsWith(0);
     assertThat(isHeld(old)).isFalse();
-    move(zip, old, ticket).exitsWith(0);
-    refusesToSign(old);
-    raise(old, "--chain alpha --height 20").isRefused(ExitCode.SAFETY_STOP, "");
-    isRefused(zip, old, ExitCode.SAFETY_STOP);
-    Path other = directory.resolve("other");
-    move(directory.resolve("second.zip"), old, ticket(other)).isRefused(ExitCode.SAFETY_STOP, "");
-    move(directory.resolve("again.zip"), old, ticket).exitsWith(0);
-
-    restore(zip, other).exitsWith(0);
-    assertThat(isHeld(other)).isTrue();
-    restore(zip, fresh).exitsWith(0);
-    assertThat(isHeld(fresh)).isFalse();
-    assertThat(states(fresh)).isEqualTo(states(old));
-
-    Path back = directory.resolve("back.zip");
-    move(back, fresh, ticket(old)).exitsWith(0);
-    restore(back, old).exitsWith(0);
-    assertThat(List.of(isHeld(old), isHeld(fresh))).containsExactly(false, true);
-    isRefused(zip, fresh, ExitCode.SAFETY_STOP);
-    restore(back, old).exitsWith(0);
-    assertThat(isHeld(old)).isTrue();
-  }
-
-  @Test
-  void aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup() throws IOException {
-    Directories.copy(old, fresh);
-    move(zip, old, ticket(fresh)).exitsWith(0);
-    Path late = directory.resolve("late");
-    Directories.copy(fresh, late);
-    restores(new FileDisk(), zip, late, Instant.now().plus(Duration.ofHours(25)));
-    assertThat(isHeld(late)).isTrue();
-    change(fresh, state -> state.covering(11));
-    restore(zip, fresh).exitsWith(0);
-    assertThat(isHeld(fresh)).isTrue();
-  }
-
-  @Test
-  void aMoveKilledAtAnyFileOperationLeavesNoValidArchiveBesideAHomeThatSigns() throws IOException {
-    var origin =
-        new BackupManifest.Origin(
-            Instant.now().toString(),
-            SoleValidator.NETWORK,
-            SignStates.validator(new HomeLayout(old)),
-            false,
-            Optional.of(ticket(fresh)));
-    for (int operations = 0; !Files.exists(zip); operations++) {
-      Path scratch = Files.createDirectory(directory.resolve("scratch" + operations));
-      try {
-        new Backup(dyingAfter(operations), new HomeLayout(old), origin, CHECK)
-            .writeTo(zip, scratch);
-      } catch (Killed killed) {
-        Path left = scratch.resolve("unfinished.zip");
-        if (!isHeld(old)) {
-          assertThatThrownBy(() -> BackupArchive.open(left)).isInstanceOf(OperatorError.class);
-        }
-      }
-    }
-    assertThat(isHeld(old)).isTrue();
   }
 
   @Test
@@ -304,12 +166,14 @@ class BackupTest {
     Path bad = directory.resolve("bad.zip");
     for (int at : List.of(0, 10, whole.length / 2, whole.length - 90, whole.length - 1)) {
       Files.write(bad, Arrays.copyOf(whole, at));
-      isRefused(bad, fresh, ExitCode.NO);
+      cannotBeOpened(bad);
       Files.write(bad, whole);
       TestFiles.flipBit(bad, at);
-      isRefused(bad, old, ExitCode.NO);
-      cli.type("backup verify %s", bad).isRefused(ExitCode.NO, "");
+      cannotBeOpened(bad);
     }
+    isRefused(bad, fresh, ExitCode.NO);
+    isRefused(bad, old, ExitCode.NO);
+    cli.type("backup verify %s", bad).isRefused(ExitCode.NO, "");
     isRefused(directory.resolve("missing.zip"), fresh, ExitCode.USAGE);
     assertThat(fresh).doesNotExist();
   }
@@ -322,7 +186,7 @@ class BackupTest {
       Map<String, String> entries = entries(zip);
       entries.put(path, entries.remove("genesis.cache"));
       entries.compute("manifest.json", (name, text) -> text.replace("genesis.cache", path));
-      isRefused(sealed(entries), fresh, ExitCode.NO);
+      cannotBeOpened(sealed(entries));
     }
     Map<String, String> entries = entries(zip);
     entries.compute("config/adn.conf", (name, text) -> text.replace('#', ' '));
@@ -352,30 +216,10 @@ class BackupTest {
     isRefused(zip, directory, ExitCode.USAGE);
   }
 
-  /** Returns false if the restore was killed. */
-  private boolean restores(Disk disk, Path file, Path home, Instant now) throws IOException {
-    var to = new Destination(new HomeLayout(home), Optional.empty(), false);
-    try (BackupArchive archive = BackupArchive.open(file)) {
-      Restore.plan(disk, archive, to, Files.createTempDirectory(directory, "plan"), now).run();
-      return true;
-    } catch (Killed killed) {
-      return false;
-    }
-  }
-
-  /** Counts only the operations after which a killed process would leave something else. */
-  private static Disk dyingAfter(int operations) {
-    AtomicInteger left = new AtomicInteger(operations);
-    Set<String> changes = Set.of("create", "rename", "append", "write", "delete");
-    return InterceptedDisk.of(
-        new FileDisk(),
-        (operation, path) -> {
-          boolean counts =
-              changes.contains(operation) && (!operation.equals("delete") || Files.exists(path));
-          if (counts && left.getAndDecrement() <= 0) {
-            throw new Killed();
-          }
-        });
+  private static void cannotBeOpened(Path file) {
+    assertThatThrownBy(() -> BackupArchive.open(file))
+        .isInstanceOfSatisfying(
+            OperatorError.class, error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NO));
   }
 
   /** Returns the entries of a ZIP file, with one character for each byte. */

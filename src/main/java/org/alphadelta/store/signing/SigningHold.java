@@ -77,7 +77,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
 
   /** Returns one line that says why the home must not sign, or empty if it may. */
   public Optional<String> reason() {
-    return unfinished().or(this::moved).or(this::behind);
+    return unfinished().or(this::moved).or(this::behind).or(this::awaiting);
   }
 
   /** Fails with exit code 10 if the home must not sign. */
@@ -98,6 +98,18 @@ public record SigningHold(Disk disk, HomeLayout home) {
   /** Fails with exit code 10 if the home does not know its key's last signatures. */
   public void requireNotRestored() {
     refuse(behind());
+  }
+
+  /** Fails with exit code 10 if the home awaits a validator, which still runs in another home. */
+  public void requireNoTicket() {
+    refuse(awaiting());
+  }
+
+  private Optional<String> awaiting() {
+    return when(
+        ticket(),
+        "awaits a validator that is moving here. Restore the backup of that move first. If this"
+            + " is the validator's own home, delete signing/ticket; see docs/runbooks/move.md.");
   }
 
   private Optional<String> unfinished() {

@@ -1,0 +1,113 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.backup.Backup;
+import org.alphadelta.backup.BackupArchive;
+import org.alphadelta.backup.BackupManifest;
+import org.alphadelta.backup.HomeCheck;
+import org.alphadelta.backup.SignStates;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningHold;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests moves of a validator that has signed, without a running node. */
+@Tag("slow")
+@NotInMainnetBuild
+class MoveTest extends BackupScene {
+  private static final HomeCheck CHECK =
+      new HomeCheck(new JournalVerifier(NodeEvents.codecs(), Ed25519.verifier(), List.of()));
+
+  @Test
+  void aMoveRetiresTheOldHomeAndLetsOneHomeSignOnce() {
+    String ticket = ticket(fresh);
+    move(zip, old, ticket.substring(0, ticket.length() - 1)).isRefused(ExitCode.USAGE, "");
+    assertThat(isHeld(old)).isFalse();
+    move(zip, old, ticket).exitsWith(0);
+    refusesToSign(old);
+    raise(old, "--chain alpha --height 20").isRefused(ExitCode.SAFETY_STOP, "");
+    isRefused(zip, old, ExitCode.SAFETY_STOP);
+    Path other = directory.resolve("other");
+    move(directory.resolve("second.zip"), old, ticket(other)).isRefused(ExitCode.SAFETY_STOP, "");
+    move(directory.resolve("again.zip"), old, ticket).exitsWith(0);
+
+    restore(zip, other).exitsWith(0);
+    assertThat(isHeld(other)).isTrue();
+    restore(zip, fresh).exitsWith(0);
+    assertThat(isHeld(fresh)).isFalse();
+    assertThat(states(fresh)).isEqualTo(states(old));
+
+    Path back = directory.resolve("back.zip");
+    move(back, fresh, ticket(old)).exitsWith(0);
+    restore(back, old).exitsWith(0);
+    assertThat(List.of(isHeld(old), isHeld(fresh))).containsExactly(false, true);
+    isRefused(zip, fresh, ExitCode.SAFETY_STOP);
+    restore(back, old).exitsWith(0);
+    assertThat(isHeld(old)).isTrue();
+  }
+
+  @Test
+  void aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup() throws IOException {
+    Directories.copy(old, fresh);
+    move(zip, old, ticket(fresh)).exitsWith(0);
+    Path late = directory.resolve("late");
+    Directories.copy(fresh, late);
+    restores(new FileDisk(), zip, late, Instant.now().plus(Duration.ofHours(25)));
+    assertThat(isHeld(late)).isTrue();
+    change(fresh, state -> state.covering(11));
+    restore(zip, fresh).exitsWith(0);
+    assertThat(isHeld(fresh)).isTrue();
+  }
+
+  @Test
+  void aMoveKilledAtAnyFileOperationLeavesNoValidArchiveBesideAHomeThatSigns() throws IOException {
+    var origin =
+        new BackupManifest.Origin(
+            Instant.now().toString(),
+            SoleValidator.NETWORK,
+            SignStates.validator(new HomeLayout(old)),
+            false,
+            Optional.of(ticket(fresh)));
+    for (int operations = 0; !Files.exists(zip); operations++) {
+      Path scratch = Files.createDirectory(directory.resolve("scratch" + operations));
+      try {
+        new Backup(dyingAfter(operations), new HomeLayout(old), origin, CHECK)
+            .writeTo(zip, scratch);
+      } catch (Killed killed) {
+        Path left = scratch.resolve("unfinished.zip");
+        if (!isHeld(old)) {
+          assertThatThrownBy(() -> BackupArchive.open(left)).isInstanceOf(OperatorError.class);
+        }
+      }
+    }
+    assertThat(isHeld(old)).isTrue();
+  }
+
+  /** With keys and a configuration but no signing state, it would sign beside the old home. */
+  @Test
+  void aHomeThatAwaitsAMoveNeitherSignsNorMovesOn() {
+    Directories.copy(old.resolve("config"), fresh.resolve("config"));
+    Directories.copy(old.resolve("keys"), fresh.resolve("keys"));
+    String ticket = ticket(fresh);
+    refusesToSign(fresh);
+    move(zip, fresh, ticket).isRefused(ExitCode.SAFETY_STOP, "");
+    assertThat(SigningHold.of(new HomeLayout(fresh)).retired().isSet()).isFalse();
+  }
+}
