@@ -80,6 +80,16 @@ tests:
         eval_time: 5m
         exp_samples: [{labels: '{severity="warning"}', value: 1}]
 
+  - name: a node that waits for space is critical until it has some
+    interval: 5s
+    input_series:
+      - {series: 'adn_disk_free_bytes{instance="a"}', values: 2e9 0 33554431 33554432}
+    promql_expr_test:
+      - expr: count by (alertname, severity) (ALERTS{alertstate="firing"})
+        eval_time: 10s
+        exp_samples: [{labels: '{alertname="AdnDiskFull", severity="critical"}', value: 1}]
+      - {expr: 'ALERTS{alertname="AdnDiskFull"}', eval_time: 15s, exp_samples: []}
+
   - name: a node that restarts again and again fires, even if it is never down for long
     interval: 1m
     input_series:

@@ -13,6 +13,16 @@ groups:
           next_step: "Run 'systemctl status adn' on that machine, and read the last lines of the log."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/README.md"
 
+      # A node that waits for space still responds, so AdnNodeDown does not fire.
+      - alert: AdnDiskFull
+        expr: adn_disk_free_bytes < 32 * 1024 * 1024
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has stopped, because its disk is full."
+          next_step: "Free space on that volume or enlarge it. Never delete files in signing/ or journal/."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/full-disk.md"
+
       - alert: AdnNodeRestarting
         expr: changes(process_start_time_seconds{job="adn"}[10m]) >= 3
         labels:

@@ -2,6 +2,18 @@
 # A machine with systemd, and containers, for the tests of the packages. The machine's root is an overlay on this
 # machine's, so every write goes to memory. Everything shares one network namespace, which has only a loopback address.
 
+# own_namespaces COMMAND...: returns only in the sandbox. Elsewhere it runs the command there, and exits.
+own_namespaces() {
+  # Only the first process of new namespaces may mount anything.
+  [ $$ -ne 1 ] || [ -z "${SANDBOX:-}" ] || return 0
+  if [ -e /var/lib/adn ] || [ -e /usr/lib/adn ]; then
+    echo "adn is installed on this machine, and the sandbox would see its keys: the packages are not installed."
+    exit 0
+  fi
+  enter_sandbox "$@"
+  exit
+}
+
 # enter_sandbox COMMAND...: runs the command in new namespaces and a new control group, which end with it.
 enter_sandbox() {
   local group status=0

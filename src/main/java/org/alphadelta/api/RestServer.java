@@ -3,6 +3,7 @@ package org.alphadelta.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpServer;
@@ -10,6 +11,7 @@ import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.routes.ChainRoutes;
 import org.alphadelta.api.routes.EventRoutes;
+import org.alphadelta.api.routes.FullDiskRoutes;
 import org.alphadelta.api.routes.GovernanceRoutes;
 import org.alphadelta.api.routes.JournalRoutes;
 import org.alphadelta.api.routes.MappingRoutes;
@@ -19,6 +21,7 @@ import org.alphadelta.api.routes.NodeRoutes;
 import org.alphadelta.api.routes.OpenApi;
 import org.alphadelta.crypto.PemTls;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.metrics.HttpMetrics;
 
 /** The public HTTP port. It serves queries and accepts signed transactions, but never signs. */
 public final class RestServer {
@@ -26,14 +29,19 @@ public final class RestServer {
   private final RestSettings settings;
 
   public RestServer(NodePort node, EventCodecs codecs, RestSettings settings) {
-    RouteTable routes = new RouteTable(endpoints(node, codecs));
+    this(endpoints(node, codecs), Optional.of(node.metrics().http()), settings);
+  }
+
+  private RestServer(List<Operation> routes, Optional<HttpMetrics> metrics, RestSettings settings) {
     this.gateway =
         new HttpGateway(
-            routes,
-            authorization -> Optional.empty(),
-            settings.clients(),
-            Optional.of(node.metrics().http()));
+            new RouteTable(routes), authorization -> Optional.empty(), settings.clients(), metrics);
     this.settings = settings;
+  }
+
+  /** Returns the port of a node that waits for disk space; see {@link FullDiskRoutes}. */
+  public static RestServer ofFullDisk(LongSupplier freeBytes, RestSettings settings) {
+    return new RestServer(FullDiskRoutes.endpoints(freeBytes), Optional.empty(), settings);
   }
 
   /**

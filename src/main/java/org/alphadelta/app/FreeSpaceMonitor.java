@@ -3,6 +3,7 @@ package org.alphadelta.app;
 import akka.actor.typed.ActorSystem;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
 /**
@@ -17,6 +18,12 @@ final class FreeSpaceMonitor {
 
   private FreeSpaceMonitor() {}
 
+  /** Adds what the operator should do to the description of a full disk. */
+  static String withNextStep(String shortage) {
+    ConditionCode code = ConditionCode.DISK_LOW;
+    return shortage + ". " + code.nextStep() + " See " + code.page();
+  }
+
   /** Starts polling each volume. {@code stop} receives the reason when too little space is left. */
   static void start(ActorSystem<?> system, FreeSpaceCheck freeSpace, Consumer<String> stop) {
     system
@@ -24,7 +31,7 @@ final class FreeSpaceMonitor {
         .scheduleWithFixedDelay(
             Duration.ZERO,
             POLL_INTERVAL,
-            () -> freeSpace.shortage().ifPresent(stop),
+            () -> freeSpace.shortage().map(FreeSpaceMonitor::withNextStep).ifPresent(stop),
             system.executionContext());
   }
 }

@@ -195,7 +195,7 @@ final class NodeProcess {
     }
     Optional<String> full = freeSpace.shortage();
     if (full.isPresent()) {
-      return new Node.Stop(ExitCode.NO_ROOM, full.get());
+      return new Node.Stop(ExitCode.NO_ROOM, FreeSpaceMonitor.withNextStep(full.get()));
     }
     RestSettings rest;
     try {

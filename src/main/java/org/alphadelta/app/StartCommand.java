@@ -38,6 +38,7 @@ import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
@@ -68,6 +69,13 @@ final class StartCommand extends AdnCommand {
           "Run as an archive node, which serves the stored chains read-only. It needs no "
               + "keys and signs nothing.")
   private boolean archive;
+
+  @Option(
+      names = "--wait-for-space",
+      description =
+          "If the disk is full, wait until it has space instead of exiting with 12. "
+              + "Meanwhile, /metrics reports the full disk.")
+  private boolean waitForSpace;
 
   StartCommand(CliContext context) {
     this(context, new FileDisk(), Ed25519.verifier());
@@ -107,10 +115,18 @@ final class StartCommand extends AdnCommand {
       SigningHold.of(layout).requireNone(); // before the keys, which a retired home may have lost
     }
     LateFiles.requireSecrets(config);
+    awaitSpace(config, layout);
     if (config.clustered() && handedOver.filter(takeover(layout)::isDue).isPresent()) {
       leaveCluster(config);
     }
     return start(HomeFiles.config(existing, context), handedOver);
+  }
+
+  private void awaitSpace(NodeConfig config, HomeLayout layout) {
+    if (waitForSpace) {
+      FreeSpaceWait.await(
+          config, FreeSpaceCheck.of(layout, config.settings().get(ConfigKeys.DISK_WARN)));
+    }
   }
 
   private int start(NodeConfig config, Optional<GenesisPairId> handedOver)
@@ -231,6 +247,7 @@ final class StartCommand extends AdnCommand {
             context);
     HomeFiles.requireBuildRuns(config.network(), context.build());
     Pins pinned = HomeFiles.pins(config);
+    awaitSpace(config, layout);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       Takeover takeover = takeover(layout);
       Optional<GenesisPairId> served = takeover.archived();

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.node.NodePhase;
@@ -35,6 +36,12 @@ import org.alphadelta.core.condition.ConditionCode;
  * its status. The gauges are computed for each request, so none goes stale.
  */
 final class Metrics {
+  private static final PerNode DISK_FREE =
+      new PerNode(
+          "adn_disk_free_bytes",
+          "Free space on the fullest volume of the node's home",
+          NodeStatus::diskFreeBytes);
+
   private static final List<PerNode> PER_NODE =
       List.of(
           new PerNode(
@@ -59,10 +66,7 @@ final class Metrics {
               "adn_evidence",
               "Number of stored proofs of validator misbehaviour",
               NodeStatus::evidence),
-          new PerNode(
-              "adn_disk_free_bytes",
-              "Free space on the fullest volume of the node's home",
-              NodeStatus::diskFreeBytes),
+          DISK_FREE,
           new PerNode(
               "adn_upgrade_activation_height",
               "Alpha height at which a scheduled upgrade takes effect, or 0",
@@ -110,10 +114,22 @@ final class Metrics {
   private Metrics() {}
 
   static Answer text(NodeStatus status, MetricSnapshots recorded) {
+    return text(snapshots(status, recorded));
+  }
+
+  /** Returns the metrics of a node that waits for disk space. */
+  static Answer ofFullDisk(long freeBytes) {
+    return text(
+        MetricSnapshots.of(
+            conditions(ConditionCode.DISK_LOW::equals),
+            gauge(DISK_FREE.name(), DISK_FREE.help(), (double) freeBytes)));
+  }
+
+  private static Answer text(MetricSnapshots snapshots) {
     PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
-      writer.write(out, snapshots(status, recorded), EscapingScheme.UNDERSCORE_ESCAPING);
+      writer.write(out, snapshots, EscapingScheme.UNDERSCORE_ESCAPING);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the metrics to a buffer", e);
     }
@@ -139,7 +155,8 @@ final class Metrics {
                 status.upgrade().map(NodeStatus.UpgradeProgress::step))
             .help("1 for the step that the latest upgrade has reached, 0 for the others")
             .build());
-    all.metricSnapshot(conditions(status));
+    all.metricSnapshot(
+        conditions(code -> status.conditions().stream().anyMatch(one -> one.code() == code)));
     all.metricSnapshot(divergent(status));
     for (PerNode metric : PER_NODE) {
       all.metricSnapshot(gauge(metric.name(), metric.help(), metric.value().applyAsDouble(status)));
@@ -236,17 +253,16 @@ final class Metrics {
     return gauge;
   }
 
-  private static GaugeSnapshot conditions(NodeStatus status) {
+  private static GaugeSnapshot conditions(Predicate<ConditionCode> isActive) {
     GaugeSnapshot.Builder gauge =
         GaugeSnapshot.builder()
             .name("adn_condition")
             .help("1 for each active condition, 0 for the others");
     for (ConditionCode code : ConditionCode.values()) {
-      boolean active = status.conditions().stream().anyMatch(one -> one.code() == code);
       gauge.dataPoint(
           point(
               Labels.of("code", code.label(), "severity", code.severity().label()),
-              active ? 1 : 0));
+              isActive.test(code) ? 1 : 0));
     }
     return gauge.build();
   }

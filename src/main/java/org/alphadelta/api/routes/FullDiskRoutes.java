@@ -1,0 +1,46 @@
+package org.alphadelta.api.routes;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.core.condition.ConditionCode;
+
+/**
+ * The public routes of a node that waits for disk space. {@code /metrics} reports the full disk,
+ * and other queries fail with status 503 and the code {@code disk-full}.
+ */
+public final class FullDiskRoutes {
+  /** No route has a path with more segments. */
+  private static final int MOST_SEGMENTS = 8;
+
+  private FullDiskRoutes() {}
+
+  /** Returns the routes. {@code freeBytes} measures the fullest volume. */
+  public static List<Operation> endpoints(LongSupplier freeBytes) {
+    List<Operation> all = new ArrayList<>();
+    all.add(
+        Operation.get(
+            "/metrics",
+            "The full disk",
+            call -> completedFuture(Metrics.ofFullDisk(freeBytes.getAsLong()))));
+    for (int segments = 1; segments <= MOST_SEGMENTS; segments++) {
+      all.add(
+          Operation.get(
+              "/{any}".repeat(segments), "Any other query", call -> completedFuture(refusal())));
+    }
+    return all;
+  }
+
+  private static Answer refusal() {
+    return Problem.of(
+            Status.UNAVAILABLE, "disk-full", "The node waits, because its disk is full.", "")
+        .withHint(ConditionCode.DISK_LOW.nextStep())
+        .answer();
+  }
+}

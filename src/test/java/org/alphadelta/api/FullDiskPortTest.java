@@ -1,0 +1,40 @@
+package org.alphadelta.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.alphadelta.api.http.HttpServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class FullDiskPortTest {
+  @Test
+  void aNodeThatWaitsForSpaceReportsItsDiskAndRefusesQueries() throws Exception {
+    try (HttpServer port =
+            RestServer.ofFullDisk(() -> 4096, RestSettings.STANDARD).bind("127.0.0.1", 0);
+        HttpClient client = HttpClient.newHttpClient()) {
+      assertThat(get(client, port, "/metrics").body().lines())
+          .contains(
+              "adn_disk_free_bytes 4096.0",
+              "adn_condition{code=\"disk-low\",severity=\"warning\"} 1.0",
+              "adn_condition{code=\"chain-stalled\",severity=\"critical\"} 0.0");
+      for (String path : new String[] {"/readyz", "/testnet/alpha/height/latest"}) {
+        HttpResponse<String> refused = get(client, port, path);
+        assertThat(refused.statusCode()).isEqualTo(503);
+        assertThat(refused.body()).contains("urn:adn:problem:disk-full");
+      }
+    }
+  }
+
+  private static HttpResponse<String> get(HttpClient client, HttpServer port, String path)
+      throws IOException, InterruptedException {
+    return client.send(
+        HttpRequest.newBuilder(URI.create("http://" + port + path)).build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+}
