@@ -244,7 +244,7 @@ class BadInputIT {
     refuses(
         home,
         NO,
-        List.of("genesis.pair|found|expected|governors"),
+        List.of("genesis.pair|genesis-governors-differ|pins.json"),
         "genesis",
         "import",
         other.resolve("genesis.pair").toString(),
