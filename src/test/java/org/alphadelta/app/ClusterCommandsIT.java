@@ -16,7 +16,6 @@ import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.NotInMainnetBuild;
@@ -24,7 +23,6 @@ import org.alphadelta.app.Adn.Outcome;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.cluster.DatabaseRecords;
-import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.cluster.Schema;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -34,38 +32,15 @@ import org.alphadelta.harness.PgBouncer;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator types to bring a validator onto several machines, on a real PostgreSQL. */
 @NotInMainnetBuild
-class ClusterCommandsIT extends OnPostgres {
-
-  @TempDir private Path directory;
-  private Path home;
-  private Path pair;
-
-  @BeforeEach
-  void empty() throws IOException {
-    server().renew();
-    SoleValidator sole = SoleValidator.found(Files.createDirectories(directory.resolve("one")));
-    home = sole.home();
-    pair = sole.pair();
-  }
-
-  private static Outcome init(Path home, String machine, String... more) {
-    List<String> all =
-        new ArrayList<>(
-            List.of("cluster", "init", "--home", home.toString(), "--machine", machine));
-    all.addAll(List.of("--database", "127.0.0.1:" + server().port(), "--no-tls"));
-    all.addAll(List.of(more));
-    return Adn.run(all.toArray(String[]::new));
-  }
+class ClusterCommandsIT extends OnClusterHome {
 
   @Test
   void oneCommandAMachineIsEnoughAndWhatWasSignedIsReadFromTheDatabase() throws IOException {
@@ -473,125 +448,6 @@ class ClusterCommandsIT extends OnPostgres {
     isUsageError(Adn.run(command), "version " + Schema.VERSION + " or earlier");
   }
 
-  @Test
-  void aDatabaseInDoubtGivesNoValidatorBack() throws IOException {
-    init(home, "m1");
-    query("INSERT INTO adn.machine VALUES ('m2')");
-    query("UPDATE adn.seat SET epoch = epoch + 1, doubt = 'restored'");
-    assertThat(at(home, "cluster migrate --back --yes").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(home.resolve("follower")).exists();
-  }
-
-  /** Returns a copy of the home from before its migration, with the cluster key. */
-  private Path initWithASecondHome() throws IOException {
-    Path later = directory.resolve("later");
-    Directories.copy(home, later);
-    init(home, "m1");
-    Files.copy(
-        home.resolve("keys/cluster.key"),
-        later.resolve("keys/cluster.key"),
-        StandardCopyOption.COPY_ATTRIBUTES);
-    return later;
-  }
-
-  /** Starts the node. An unguarded node gets no further than its node key. */
-  private static void refusesToStartAlone(Path home) throws IOException {
-    Files.writeString(home.resolve("keys/node.key"), "unreadable");
-    Outcome start = at(home, "start");
-    assertThat(start.exitCode()).as(start.err()).isEqualTo(ExitCode.SAFETY_STOP);
-  }
-
-  @Test
-  void aHomeWithTheClusterKeySignsNothingAlthoughItsInitFailed() throws IOException {
-    Path later = initWithASecondHome();
-    assertThat(init(later, "m2", "--database-name", "typo").exitCode()).isEqualTo(ExitCode.USAGE);
-
-    for (String command :
-        List.of("journal retire --yes", "signer watermark raise --chain alpha --height 9 --yes")) {
-      isUsageError(at(later, command), "clustered validator");
-    }
-    Files.move(later.resolve("signing"), directory.resolve("never copied"));
-    assertThat(at(later, "genesis import " + pair).exitCode()).isZero();
-    assertThat(later.resolve("signing"))
-        .as("no attestation and no new signing state")
-        .doesNotExist();
-    Files.move(directory.resolve("never copied"), later.resolve("signing"));
-    refusesToStartAlone(later);
-  }
-
-  @Test
-  void aHomeWhoseInitLackedTheClusterKeyDoesNotStartAlone() throws IOException {
-    Path later = initWithASecondHome();
-    Files.delete(later.resolve("keys/cluster.key"));
-    isUsageError(init(later, "m2"), "cluster.key is missing");
-    refusesToStartAlone(later);
-  }
-
-  @Test
-  void noMachineOfAClusterFillsAnEmptyDatabaseOrCallsItWhole() throws IOException {
-    Path later = initWithASecondHome();
-    server().renew();
-
-    assertThat(init(later, "m2").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(init(home, "m1").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(at(home, "cluster migrate").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    for (String command : List.of("recover", "recover --complete", "migrate --back --yes")) {
-      isUsageError(at(home, "cluster " + command), "holds no validator");
-    }
-    assertThat(query("SELECT epoch FROM adn.seat")).isEqualTo("0");
-  }
-
-  @Test
-  void onlyTheFirstMachineRepeatsItsFailedMigration() throws IOException {
-    query("REVOKE INSERT ON adn.file FROM adn");
-    Path later = initWithASecondHome();
-    query("GRANT INSERT ON adn.file TO adn");
-    assertThat(init(later, "m2").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(init(home, "m1").exitCode()).isZero();
-    assertThat(init(later, "m2").exitCode()).isZero();
-  }
-
-  @Test
-  void aRestoredDatabaseIsNotReliedOnUntilEveryMachineHasReported() throws IOException {
-    Path later = initWithASecondHome();
-    init(later, "m2");
-    server().saveDump();
-    server().restoreDump();
-
-    assertThat(at(later, "cluster recover").exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(at(later, "cluster migrate --back --yes").exitCode())
-        .isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(at(home, "cluster recover").exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(at(later, "cluster migrate --back --yes").exitCode()).isZero();
-  }
-
-  @Test
-  void anOperatorDeclaresARestoreThatNoMachineCanDetect() throws IOException {
-    init(initWithASecondHome(), "m2");
-    Outcome declared = at(home, "cluster recover --restored -o json");
-    assertThat(declared.exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(declared.out()).containsPattern("\"silent\"\\W+m2\"\\s*]");
-    assertThat(query("SELECT doubt <> '' FROM adn.seat")).isEqualTo("t");
-  }
-
-  @Test
-  void aBackupOfTheHomeThatLeftTheClusterCannotLeaveItToo() throws IOException {
-    init(home, "m1");
-    Path backup = directory.resolve("backup");
-    Directories.copy(home, backup);
-    Path config = new HomeLayout(home).config();
-    String clustered = Files.readString(config);
-    assertThat(at(home, "cluster migrate --back --yes").exitCode()).isZero();
-
-    assertThat(at(backup, "cluster migrate --back --yes").exitCode())
-        .isEqualTo(ExitCode.SAFETY_STOP);
-
-    Files.writeString(config, clustered);
-    assertThat(at(home, "cluster migrate --back --yes").exitCode()).as("after a crash").isZero();
-    server().renew();
-    assertThat(init(home, "m1").exitCode()).as("a new cluster").isZero();
-  }
-
   /** Returns a usage error that is caused by options of {@code init}. */
   private static Mistake options(String what, String line, String... options) {
     return new Mistake(what, (test, home) -> List.of(options), ExitCode.USAGE, line);
@@ -602,21 +458,5 @@ class ClusterCommandsIT extends OnPostgres {
       Path file = Files.writeString(test.directory.resolve("password"), password + "\n");
       return List.of("--database-user", "locked", "--password-file", file.toString());
     };
-  }
-
-  private static Outcome at(Path home, String command) {
-    return Adn.run(Typed.words(command + " --home %s", home));
-  }
-
-  private static String query(String sql) {
-    return server().sql("adn", "-c", sql);
-  }
-
-  private static void isUsageError(Outcome outcome, String text) {
-    assertThat(outcome.exitCode()).as(outcome.toString()).isEqualTo(ExitCode.USAGE);
-    assertThat(outcome.err().lines().filter(line -> !line.startsWith("warning: ")))
-        .singleElement()
-        .asString()
-        .contains(text);
   }
 }
