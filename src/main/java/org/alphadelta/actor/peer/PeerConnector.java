@@ -22,7 +22,7 @@ final class PeerConnector {
    * The dispatcher for connections from untrusted hosts. It has its own thread, so that decrypting
    * and decoding their traffic never delays a vote.
    */
-  private static final String UNTRUSTED_DISPATCHER = "adn-strangers-dispatcher";
+  private static final String UNTRUSTED_DISPATCHER = "adn-untrusted-dispatcher";
 
   private static final String MEMBERS_DISPATCHER = "adn-members-dispatcher";
   private final NodeEnvironment environment;

@@ -360,7 +360,7 @@ class PeerOverSocketsTest {
     again.send(BLOCKS);
     node.next(PeerConnection.Received.class);
 
-    assertThat(node.readers.get(PeerClass.STRANGER)).contains("adn-strangers-dispatcher");
+    assertThat(node.readers.get(PeerClass.STRANGER)).contains("adn-untrusted-dispatcher");
     assertThat(node.readers.get(PeerClass.MEMBER)).contains("adn-members-dispatcher");
   }
 

@@ -68,7 +68,7 @@ public enum FloodKind {
    * A flood of forged attestations (signed statements that vouch for a genesis). The test counts
    * the attestations that the nodes have read.
    */
-  ATTESTATIONS_OF_STRANGERS(Network.WHOLE, 2, 0, 100),
+  UNTRUSTED_ATTESTATIONS(Network.WHOLE, 2, 0, 100),
   /**
    * A flood of more idle connections than a node has connection slots. The test counts the
    * connections that the nodes accepted.

@@ -170,7 +170,7 @@ final class FloodResources {
       case MEMBER_PROPOSALS -> new FloodFrames(governance.proposals(), FrameKind.GOODBYE, 0);
       case VOTE_CHANGES -> new FloodFrames(governance.voteChanges(), FrameKind.PONG, 0);
       case ENDPOINTS -> FloodFrames.unsolicited(statements.endpoints());
-      case ATTESTATIONS_OF_STRANGERS ->
+      case UNTRUSTED_ATTESTATIONS ->
           FloodFrames.unsolicited(statements.attestations(victims().getFirst().key()));
       case PROPOSALS ->
           FloodFrames.unsolicited(statements.proposals(fourth().validatorKeys(), working));
