@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Cli;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.PolkaCertificate;
@@ -26,6 +27,7 @@ import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
@@ -36,6 +38,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.JoinerProcess;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -48,8 +51,10 @@ import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +108,28 @@ class DepartedKeyIT {
         network.pacemaker(pair.chain(kind)).runTo(stayer.height(kind) + SNAPSHOT_HEIGHTS + 2);
       }
       isJoinedFromASnapshotAfterTheSplit(network, stayer);
+    }
+  }
+
+  /** The home would repeat the upgrade, and sign the new chains again from their first height. */
+  @Test
+  @Tag("full")
+  void theOldChainsCannotReleaseABackupOfAValidatorThatHasLeftThem() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
+      Path departed = network.members().getFirst().home();
+      LiveMember stayer = network.members().getLast();
+      Path zip = directory.resolve("backup.zip");
+      Path home = directory.resolve("restored");
+      ProposedUpgrade.adn("backup", "create", zip, "--home", departed);
+      ProposedUpgrade.adn("backup", "restore", zip, "--home", home);
+      Directories.copy(departed.resolve("keys"), home.resolve("keys"));
+      split(network, stayer);
+
+      String raise = "signer watermark raise --home %s --node %s --wait 0 --accept-double-signing";
+      new Cli()
+          .type(raise + " --yes", home, "http://127.0.0.1:" + stayer.restPort())
+          .isRefused(ExitCode.NO, "new chains");
+      assertThat(SigningHold.of(new HomeLayout(home)).restored().isSet()).isTrue();
     }
   }
 
