@@ -36,7 +36,8 @@ class RemovedDefenceTest {
   @Test
   @Tag("slow")
   void everyRowFitsTheSourcesAndNamesATest() {
-    assertThat(RemovedDefence.values())
+    assertThat(RemovedDefence.all()).extracting(RemovedDefence::name).doesNotHaveDuplicates();
+    assertThat(RemovedDefence.all())
         .allSatisfy(
             defence -> {
               assertThat(defence.edits())
@@ -52,7 +53,7 @@ class RemovedDefenceTest {
 
   static Stream<RemovedDefence> chosen() {
     String only = System.getProperty("defences.only", ".*");
-    return Stream.of(RemovedDefence.values()).filter(defence -> defence.name().matches(only));
+    return RemovedDefence.all().stream().filter(defence -> defence.name().matches(only));
   }
 
   @Tag("full")

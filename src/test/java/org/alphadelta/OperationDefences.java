@@ -1,0 +1,63 @@
+package org.alphadelta;
+
+import static org.alphadelta.RemovedDefence.edit;
+import static org.alphadelta.RemovedDefence.row;
+
+import java.util.List;
+
+/**
+ * The defences of a node's operation, such as its backups, restores and moves. See {@link
+ * RemovedDefence}.
+ */
+final class OperationDefences {
+  static final List<RemovedDefence> ROWS =
+      List.of(
+          row(
+              "RESTORED_KEY_IS_NOT_LOADED",
+              "app.BackupTest#aRestoredHomeSignsNothingUntilBothWatermarksAreRaised",
+              edit("cli.HomeFiles", "SigningHold.of(layout(config.home())).requireNone();", "")),
+          row(
+              "RESTORE_KEEPS_THE_HIGHER_STATE",
+              "app.BackupTest#aKilledRestoreSignsNothingAndLowersNoSigningState",
+              edit("backup.Restore", "SignStates::merge", "(own, older) -> older")),
+          row(
+              "MOVE_USES_UP_ITS_TICKET",
+              "app.MoveTest#aMoveRetiresTheOldHomeAndLetsOneHomeSignOnce",
+              edit("backup.Restore", "hold.ticket().clear();", "")),
+          row(
+              "BACKUP_PATHS_STAY_IN_THE_HOME",
+              "app.BackupTest#aResealedArchiveWithOtherPathsOrContentIsRefused",
+              edit("backup.BackupArchive", "!Contents.allows(entry.path()) ||", "")),
+          row(
+              "MOVE_RETIRES_BEFORE_THE_SEAL",
+              "app.MoveTest#aMoveKilledAtAnyFileOperationLeavesNoValidArchiveBesideAHomeThatSigns",
+              edit(
+                  "backup.Backup",
+                  "origin.moveTo().ifPresent(this::retire);",
+                  "ArchiveWriter.seal(disk, packed); origin.moveTo().ifPresent(this::retire);")),
+          row(
+              "MOVE_HOLDS_THE_NEW_HOME",
+              "app.MoveTest#aHomeThatAwaitsAMoveNeitherSignsNorMovesOn",
+              edit("store.signing.SigningHold", ".or(this::awaiting)", "")),
+          row(
+              "MOVE_EXPIRES",
+              "app.MoveTest#aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup",
+              edit("backup.Restore", "age.compareTo(MoveTicket.LIFETIME) > 0", "false")),
+          row(
+              "RESTORE_BARS_OTHER_CHAINS",
+              "app.BackupTest#theKeyIsBarredFromTheChainsThatNobodyHasRaised",
+              edit("cli.node.RestoredHome", "other.covering(FOR_EVER)", "other")),
+          row(
+              "NO_VOTE_BELOW_THE_WATERMARK",
+              "actor.governance.GovernorTest#aRestoredJournalSendsNoVoteBelowTheWatermark",
+              edit(
+                  "actor.governance.ForgottenVotes",
+                  "snapshot.height() < watermark(snapshot)",
+                  "false")),
+          row(
+              "FORGOTTEN_VOTE_IS_ADOPTED",
+              "actor.governance.GovernorTest#aRestoredJournalDoesNotUndoAVoteThatCameAfterIt",
+              edit("actor.governance.ForgottenVotes", "return adopted;", "return List.of();")));
+
+  private OperationDefences() {}
+}

@@ -1,0 +1,177 @@
+package org.alphadelta;
+
+import static org.alphadelta.RemovedDefence.edit;
+import static org.alphadelta.RemovedDefence.row;
+
+import java.util.List;
+
+/** The defences of state proofs and upgrade certificates. See {@link RemovedDefence}. */
+final class ProofDefences {
+  static final List<RemovedDefence> ROWS =
+      List.of(
+          row(
+              "TRUST_CHAIN",
+              "ledger.ChainTrustTest",
+              edit("ledger.ChainTrust", "header.chain().equals(chain)", "true")),
+          row(
+              "TRUST_COMMITTEE_OF_THE_HEIGHT",
+              "ledger.ChainTrustTest",
+              edit("ledger.ChainTrust", "header.committee().equals(committee.hash())", "true")),
+          row(
+              "TRUST_CERTIFIED_BLOCK",
+              "ledger.ChainTrustTest",
+              edit("ledger.ChainTrust", "&& certificate.value().equals(header.hash())", "")),
+          row(
+              "TRUST_CERTIFIED_HEIGHT",
+              "ledger.ChainTrustTest",
+              edit("ledger.ChainTrust", "certificate.height() == header.height() &&", "")),
+          row(
+              "TRUST_SPLIT_NAMES_STAYERS",
+              "ledger.ChainTrustTest",
+              edit("ledger.ChainTrust", "header.nextCommittee().equals(stayers.hash()) &&", "")),
+          row(
+              "TRUST_ONE_SPLIT",
+              "ledger.ChainTrustTest",
+              edit("ledger.ChainTrust", "fits(header, split.header())", "true")),
+          row(
+              "TRUST_SPLIT_TREES",
+              "ledger.ChainTrustTest",
+              edit(
+                  "ledger.ChainTrust", ".or(() -> checkTrees(split.header(), split.trees()))", "")),
+          row(
+              "PROOF_GOVERNANCE_AFTER_SPLIT",
+              "cli.node.ProofCommandTest#theRemainingValidatorCannotProveThatTheUpgradeWasRejected",
+              edit("ledger.ChainTrust", "checkGovernance(at, trees)", "Optional.empty()")),
+          row(
+              "PROOF_MERKLE_PATH",
+              "cli.node.ProofCommandTest#refusesAProofOfAnotherKeyStateOrGeneration",
+              edit("cli.client.ProvenEntry", "if (!proof.verify(root))", "if (false)")),
+          row(
+              "PROOF_FALSE_ABSENCE",
+              "ledger.ChainStateTest",
+              edit("ledger.StateProof", "&& isPossible(path)", "")),
+          row(
+              "PROOF_HEIGHT_ZERO",
+              "cli.node.ProofCommandTest#heightZeroProvesTheGenesisAndNeverABlock",
+              edit("cli.node.SavedResponses", "if (!stated.equals(height))", "if (false)")),
+          row(
+              "PROOF_READABLE_FIELDS",
+              "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
+              edit(
+                  "cli.node.SavedResponses", "else if (!shown.equals(proven))", "else if (false)")),
+          row(
+              "PROOF_UNKNOWN_FIELDS",
+              "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
+              edit(
+                  "cli.node.SavedResponses",
+                  "field : shown.properties()) {",
+                  "field : shown.properties()) { if (!proven.has(field.getKey())) continue;")),
+          row(
+              "PROOF_REPEATED_FIELDS",
+              "cli.node.ProofCommandTest#refusesRepeatedFieldsAndInputThatIsNotAFewObjects",
+              edit("api.json.Json", ".enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)", "")),
+          row(
+              "PROOF_SIZE",
+              "cli.node.ProofCommandTest#refusesInputThatIsTooLarge",
+              edit("api.json.Json", ".maxTokenCount(MAX_SAVED_TOKENS)", "")),
+          row(
+              "PROOF_TRANSACTIONS",
+              "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
+              edit("cli.node.SavedResponses", "if (response.has(\"transactions\")", "if (false")),
+          row(
+              "PROOF_FURTHER_BLOCKS",
+              "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
+              edit(
+                  "cli.node.SavedResponses",
+                  "proven.trust().checkHeader(header, certificate, proven.split())",
+                  "Optional.empty()")),
+          row(
+              "PROOF_KEY_SPELLING",
+              "cli.node.ProofCommandTest#refusesTheAbsenceOfAMisspelledKey",
+              edit(
+                  "api.json.StateApi",
+                  "Mappings.normalKey(chain.network(), at).equals(at.key())",
+                  "true")),
+          row(
+              "PROOF_EXPECTED_KEY",
+              "cli.node.ProofCommandTest#refusesATrueProofOfAnotherKeyOrOfALowerHeight",
+              edit("cli.client.ProvenEntry", "if (!proof.at().equals(expected))", "if (false)")),
+          row(
+              "PROOF_LEAST_HEIGHT",
+              "cli.node.ProofCommandTest#refusesATrueProofOfAnotherKeyOrOfALowerHeight",
+              edit("cli.client.MinHeightOption", "if (height < least)", "if (false)")),
+          row(
+              "PROOF_OF_PROPOSAL_CERTIFIED",
+              "cli.proposal.ProposalVerifyTest#aBlockNeedsTheCertificateOfItsCommittee",
+              edit(
+                  "cli.client.ProvenEntry",
+                  "trust.checkState(header, certificate, proof.mappings(), split)",
+                  "Optional.empty()")),
+          row(
+              "CERTIFICATE_LEADS_TO_FETCHED_GENESIS",
+              "cli.proposal.ProposalVerifyTest#oldPinsReachOnlyTheGenesisThatTheCertificatesName",
+              edit(
+                  "cli.client.RemoteGenesis",
+                  "line.newest().equals(Optional.of(pair.id()))",
+                  "true")),
+          row(
+              "CERTIFICATE_SOURCE",
+              "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+              edit(
+                  "genesis.UpgradeCheck",
+                  "return checkSource()",
+                  "return Optional.<Rejection>empty()")),
+          row(
+              "CERTIFICATE_ATTESTATIONS",
+              "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+              edit("genesis.UpgradeCheck", ".or(this::checkAttestations)", "")),
+          row(
+              "CERTIFICATE_PROPOSAL",
+              "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+              edit("genesis.UpgradeCheck", ".or(this::checkProposal)", "")),
+          row(
+              "CERTIFICATE_VOTES",
+              "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+              edit("genesis.UpgradeCheck", ".or(this::checkVotes)", "")),
+          row(
+              "CERTIFICATE_APPROVAL",
+              "genesis.UpgradeCertificatesTest#publicValidatorsAloneNeverMakeACertificate",
+              edit("genesis.UpgradeCheck", ".or(this::checkApproval)", "")),
+          row(
+              "CERTIFICATE_ACTIVATION",
+              "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+              edit("genesis.UpgradeCheck", ".or(this::checkActivation)", "")),
+          row(
+              "CERTIFICATE_COMMIT",
+              "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",
+              edit("genesis.UpgradeCheck", ".or(this::checkCommit)", "")),
+          row(
+              "CERTIFICATE_CONTRADICTION",
+              "cli.genesis.CertificateCommandTest",
+              edit("genesis.Succession", "if (next.isPresent() &&", "if (false &&")),
+          row(
+              "RETIRED_CERTIFICATE_IS_EVIDENCE",
+              "actor.genesis.HeldCertificatesTest",
+              edit("actor.genesis.HeldCertificates", "if (disputed.isEmpty())", "if (true)")),
+          row(
+              "RETIRED_CERTIFICATES_BOUNDED",
+              "actor.genesis.HeldCertificatesTest",
+              edit(
+                  "actor.genesis.HeldCertificates",
+                  "rivals.size() < MAX_PER_RETIRED_GENERATION &&",
+                  "")),
+          row(
+              "RETIRED_CERTIFICATE_AND_JOURNAL",
+              "inspect.verify.HomeComparisonTest#aRivalCertificateOfRetiredKeysDoesNotDiscreditTheJournal",
+              edit("inspect.verify.HomeComparison", "if (!isEvidence)", "if (true)")),
+          row(
+              "RETIRED_CHAIN_CANNOT_STOP",
+              "actor.node.StopTest#aFaultOfChainsBeforeThePinnedOnesDoesNotStopTheNode",
+              edit("actor.node.Node", "!pins.retires(unsafe.pair())", "true")),
+          row(
+              "RETIRED_EVIDENCE_SHARE",
+              "actor.chain.EvidenceKeeperTest#evidenceOfARetiredChainLeavesRoomForTheCurrentOne",
+              edit("actor.chain.EvidenceKeeper", "retired ? 2 : 1", "1")));
+
+  private ProofDefences() {}
+}

@@ -1,0 +1,188 @@
+package org.alphadelta;
+
+import static org.alphadelta.RemovedDefence.edit;
+import static org.alphadelta.RemovedDefence.row;
+
+import java.util.List;
+
+/** The defences of state chunks and snapshots. See {@link RemovedDefence}. */
+final class StateDefences {
+  static final List<RemovedDefence> ROWS =
+      List.of(
+          row(
+              "WORKING_CONNECTION_STAYS",
+              "actor.peer.ConnectionSlotsTest#aSecondMachineWithTheSameNodeKeyDoesNotEvictAWorkingConnection",
+              edit("actor.peer.ConnectionSlots", " && !isPreferred(older)", "")),
+          row(
+              "OLD_BLOCK_IS_NOT_READY",
+              "actor.chain.FreshnessCheckTest",
+              edit(
+                  "actor.chain.FreshnessCheck",
+                  "ageMillis > overdueMillis + DELAY_MILLIS",
+                  "false")),
+          row(
+              "LOG_LIMIT",
+              "log.LogThrottleTest#everNewKeysGainNoLinesAndHideNoValidator",
+              edit("log.LogThrottle", "window.written < limit.linesPerMinute()", "true")),
+          row(
+              "LOG_LIMIT_PER_PEER",
+              "log.LogThrottleTest#oneValidatorCannotUseUpTheLinesOfTheOthers",
+              edit(
+                  "log.LogThrottle",
+                  "window.byPeer.getOrDefault(peer, 0) < LINES_PER_PEER",
+                  "true")),
+          row(
+              "LOG_ESCAPES",
+              "log.LogLineTest#escapesLineBreaksInTextFromAPeer",
+              edit("log.LogFormat", "Printable.line(entry.message())", "entry.message()")),
+          row(
+              "LOG_QUEUE_BOUND",
+              "log.LogQueueTest#aBlockedStreamStallsNobodyAndItsLossIsReported",
+              edit("log.LogQueue", "chars + line.length() > CAPACITY_CHARS", "false")),
+          row(
+              "CHUNK_HASH",
+              "ledger.tree.StatePartitionerTest#aPartRefusesEveryOtherChunk",
+              edit("ledger.tree.StatePart", "return node.hash().equals(hash)", "return true")),
+          row(
+              "CHUNK_HASH_OVER_SOCKETS",
+              "chaos.AccountsJoinIT#aPeerThatSendsForgedAccountsIsNotAskedAgainAndOthersSendTheRightOnes",
+              edit("ledger.tree.StatePart", "return node.hash().equals(hash)", "return true")),
+          row(
+              "CHUNK_ORDER",
+              "ledger.tree.StatePartitionerTest#aPartRefusesEveryOtherChunk",
+              edit("ledger.tree.StatePart", "|| !StateChunk.ascend(leaves)", "")),
+          row(
+              "CHUNK_PLACE",
+              "actor.genesis.DishonestStatePeerTest#aTreeThatMisplacesRealChunksIsUnusableAndItsHonestServerStays",
+              edit("ledger.tree.StatePart", "astray.isPresent() ||", "")),
+          row(
+              "CHUNK_CHECKED_ON_ARRIVAL",
+              "actor.genesis.DishonestStatePeerTest#aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack",
+              edit("actor.genesis.StateDownload", "&& !chunk.hashesTo(hash)", "&& false")),
+          row(
+              "CHUNK_MISPLACED_IS_NOT_THE_PEERS_FAULT",
+              "actor.genesis.DishonestStatePeerTest#aTreeThatMisplacesRealChunksIsUnusableAndItsHonestServerStays",
+              edit("actor.genesis.StateDownload", "&& !chunk.hashesTo(hash)", "")),
+          row(
+              "CHUNK_CHECKED_ON_DISK",
+              "actor.genesis.DishonestStatePeerTest#aStoredChunkWithOtherContentIsFetchedAgainForAGenesis",
+              edit("actor.genesis.StateDownload", "one.hashesTo(part.hash())", "true")),
+          row(
+              "CHUNK_UNASKED",
+              "actor.genesis.DishonestStatePeerTest#aChunkThatNobodyAskedForIsNotRead",
+              edit(
+                  "actor.genesis.StateDownload",
+                  "if (!requests.expects(from, piece))",
+                  "if (false)")),
+          row(
+              "CHUNK_LIAR_BANNED",
+              "actor.genesis.DishonestStatePeerTest#aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack",
+              edit("actor.genesis.StateFetcher", "badPeers.add(from.nodeKey());", "")),
+          row(
+              "CHUNK_OUTLINE_ROOT",
+              "actor.genesis.DishonestStatePeerTest#aPeerThatSendsTheOutlineOfAnotherTreeIsDropped",
+              edit("actor.genesis.StateDownload", "|| !all.isOf(tree)", "")),
+          row(
+              "CHUNK_SLOW_OUTLINE_REPLACED",
+              "actor.genesis.DishonestStatePeerTest#anOutlineWhoseChunksNobodySendsIsReplaced",
+              edit("actor.genesis.StateDownload", "askForAnother(peers);", "")),
+          row(
+              "ACCOUNTS_COUNT",
+              "actor.genesis.DishonestStatePeerTest#accountsBeyondTheCountOfTheGenesisAreUnusable",
+              edit("genesis.AccountsCheck", "return count == expected.count()", "return true")),
+          row(
+              "ACCOUNTS_ADDRESS",
+              "actor.genesis.DishonestStatePeerTest#aKeyThatIsNoAddressIsUnusable",
+              edit("genesis.AccountsCheck", "Address.parse(network, entry.key().utf8());", "")),
+          row(
+              "ACCOUNTS_SEQUENCE",
+              "actor.genesis.DishonestStatePeerTest#anAccountThatHasAlreadySentATransactionIsUnusable",
+              edit("genesis.AccountsCheck", "|| account.nextSequence() != 0", "")),
+          row(
+              "ACCOUNTS_SUPPLY",
+              "actor.genesis.DishonestStatePeerTest#balancesThatOverflowTogetherAreUnusable",
+              edit("genesis.AccountsCheck", "supply += account.balance();", "")),
+          row(
+              "SNAPSHOT_CHECKED",
+              "actor.genesis.DishonestStatePeerTest#aForgedSnapshotIsRefusedThoughItsPeerServesItsState",
+              edit(
+                  "actor.genesis.SnapshotSearch",
+                  "Offer offer = new Offer(",
+                  "wrong = Optional.empty(); Offer offer = new Offer(")),
+          row(
+              "SNAPSHOT_CHECKED_OVER_SOCKETS",
+              "chaos.SnapshotJoinIT#aSnapshotThatTheCommitteeDidNotCertifyIsNotBegunWith",
+              edit(
+                  "actor.genesis.SnapshotSearch",
+                  "Offer offer = new Offer(",
+                  "wrong = Optional.empty(); Offer offer = new Offer(")),
+          row(
+              "SNAPSHOT_SIGNATURES",
+              "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+              edit(
+                  "ledger.ChainTrust",
+                  "Certificates.verify(certificate, chain, committee, verifier)",
+                  "Optional.empty()")),
+          row(
+              "SNAPSHOT_TREES",
+              "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+              edit("ledger.ChainTrust", ".or(() -> checkTrees(header, trees))", "")),
+          row(
+              "SNAPSHOT_TRANSACTIONS",
+              "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+              edit(
+                  "ledger.StateSnapshot",
+                  "|| !Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot())",
+                  "")),
+          row(
+              "SNAPSHOT_OF_DELTA",
+              "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+              edit(
+                  "ledger.sync.PairSnapshot",
+                  ".or(() -> delta.check(pair.chain(ChainKind.DELTA), founders, verifier))",
+                  "")),
+          row(
+              "SNAPSHOT_SPLIT_CONCEALED",
+              "chaos.SnapshotJoinIT#whoStaysCanNeitherMakeUpASplitNorChangeItsVotes",
+              edit("ledger.StateSnapshot", "!header.nextCommittee().equals(next.hash()) ||", "")),
+          row(
+              "SNAPSHOT_SPLIT_CERTIFIED",
+              "chaos.SnapshotJoinIT#whoStaysCanNeitherMakeUpASplitNorChangeItsVotes",
+              edit(
+                  "ledger.ChainTrust",
+                  ".or(() -> checkCertified(header, certificate, founders))",
+                  "")),
+          row(
+              "SNAPSHOT_SPLIT_VOTES",
+              "chaos.SnapshotJoinIT#whoStaysCanNeitherMakeUpASplitNorChangeItsVotes",
+              edit("ledger.ChainTrust", "checkGovernance(at, trees)", "Optional.empty()")),
+          row(
+              "SNAPSHOT_ANCHOR",
+              "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
+              edit("ledger.sync.PairSnapshot", "anchor >= alpha.header().height()", "true")),
+          row(
+              "SNAPSHOT_ONE_OFFER_PER_REQUEST",
+              "actor.genesis.DishonestStatePeerTest#onlyOneOfferIsReadPerRequest",
+              edit(
+                  "actor.genesis.SnapshotSearch",
+                  "!unanswered.remove(from) ||",
+                  "(unanswered.remove(from) && false) ||")),
+          row(
+              "SNAPSHOT_WITHHOLDER_RANKS_LOWER",
+              "actor.genesis.DishonestStatePeerTest#aSnapshotWhoseStateIsWithheldGivesWayToALowerOne",
+              edit(
+                  "actor.genesis.SnapshotSearch", "+ givenUp.getOrDefault(from.nodeKey(), 0)", "")),
+          row(
+              "SNAPSHOT_NEW_KEY_RANKS_LOWER",
+              "actor.genesis.DishonestStatePeerTest#aPeerThatWithholdsItsStateUnderEverNewKeysGivesWayToo",
+              edit("actor.genesis.SnapshotSearch", "abandoned++;", "")),
+          row(
+              "SNAPSHOT_CHUNKS_IN_PLACE",
+              "actor.genesis.DishonestStatePeerTest#aCertifiedSnapshotThatMisplacesChunksGivesWayToALowerOne",
+              edit(
+                  "actor.genesis.SnapshotSearch",
+                  "download.mismatch(part, chunk)",
+                  "Optional.empty()")));
+
+  private StateDefences() {}
+}
