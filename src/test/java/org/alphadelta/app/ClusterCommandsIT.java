@@ -57,7 +57,9 @@ class ClusterCommandsIT extends OnClusterHome {
     }
     JsonNode signed = SoleValidator.command("signer", "status", "--home", home.toString());
     assertThat(signed.path("sign_states")).hasSize(2);
-    assertThat(at(home, "journal checkpoint").exitCode()).isZero();
+    assertThat(at(home, "journal checkpoint").exitCode())
+        .as("nothing to sign yet")
+        .isEqualTo(ExitCode.NO);
     assertThat(at(home, "journal streams").exitCode()).isEqualTo(ExitCode.DONE);
     assertThat(at(home, "cluster status").exitCode()).isEqualTo(ExitCode.NO);
     assertThat(at(home, "cluster recover").exitCode()).isEqualTo(ExitCode.DONE);
