@@ -1,6 +1,7 @@
 package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -9,9 +10,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
@@ -37,6 +41,7 @@ import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.Histories;
@@ -173,6 +178,31 @@ class NodeCommandsTest {
         Responses.tally("rule", true));
 
     assertThat(run("proposal tally 5f5f5f5f --home HOME").exitsWith(0).out()).contains("needed 3");
+  }
+
+  @Test
+  void aWatchDoesNotRepeatTheTallyForEveryBlock() {
+    String request = "GET /v1/proposals/" + ID + "/tally";
+    TallyJson open = Responses.tally("rule", true);
+    node.on(request, open);
+    var watch =
+        CompletableFuture.supplyAsync(
+            () -> run("proposal watch ID --home HOME"), task -> new Thread(task).start());
+
+    for (TallyJson next :
+        List.of(
+            Records.with(open, "height", 8L),
+            Records.with(open, "status", ProposalStatus.REJECTED))) {
+      long polls = node.asked().stream().filter(asked -> asked.contains("/tally")).count();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () ->
+                  node.asked().stream().filter(asked -> asked.contains("/tally")).count() > polls);
+      node.on(request, next);
+    }
+
+    assertThat(watch.join().exitsWith(0).out()).doesNotContain("at height 8:").contains("rejected");
   }
 
   @Test

@@ -225,7 +225,7 @@ public interface NodeApi {
   }
 
   /** A measurement behind a condition. The name ends with the unit, if there is one. */
-  record NumberJson(String name, @Numeric long value) {}
+  record NumberJson(String name, long value) {}
 
   /** All proofs of misbehaviour that the node has stored. */
   record EvidenceJson(int count, List<KeyJson> offenders, List<OffenceJson> evidence) {}

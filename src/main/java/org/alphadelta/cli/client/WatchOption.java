@@ -3,7 +3,7 @@ package org.alphadelta.cli.client;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.core.OperatorError;
@@ -26,21 +26,18 @@ public final class WatchOption {
   private int interval = 1;
 
   /**
-   * Polls a node until a response satisfies {@code last}. A response is printed only if its text
-   * differs from that of the previous response.
+   * Polls a node until a response satisfies {@code last}. A response is printed only if it differs
+   * from the previous one in the part that {@code watched} extracts.
    */
   public <T> void until(
-      Predicate<T> last,
-      Request<T> request,
-      Function<T, List<String>> text,
-      BiConsumer<List<String>, T> print)
+      Predicate<T> last, Request<T> request, Function<T, List<?>> watched, Consumer<T> print)
       throws IOException, InterruptedException {
-    List<String> shown = List.of();
+    List<?> shown = List.of();
     T json = request.send();
     while (true) {
-      List<String> now = text.apply(json);
+      List<?> now = watched.apply(json);
       if (!now.equals(shown)) {
-        print.accept(now, json);
+        print.accept(json);
         shown = now;
       }
       if (last.test(json)) {

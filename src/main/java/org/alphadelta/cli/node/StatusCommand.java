@@ -74,12 +74,12 @@ public final class StatusCommand extends ContextCommand {
         status -> !watch,
         () -> node.get(path, StatusJson.class),
         StatusText::of,
-        (lines, status) -> {
+        status -> {
           if (!first.getAndSet(false) && format() == OutputFormat.TEXT) {
             shell().out().println();
           }
           print(
-              lines,
+              StatusText.of(status),
               JsonShape.of(StatusJson.class, status, homeKeys(nodeOption.home().map(Home::new))));
         });
     return ExitCode.DONE;

@@ -172,9 +172,9 @@ final class ProposalQueryCommands {
       watch.until(
           tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),
           () -> proposals.find(proposal, "/tally", TallyJson.class),
-          tally -> tally.map(json -> ProposalText.tally(json, interval)).orElse(List.of()),
-          (lines, tally) -> {
-            tally.ifPresent(json -> print(lines, json));
+          tally -> tally.map(Watch::count).orElse(List.of()),
+          tally -> {
+            tally.ifPresent(json -> print(ProposalText.tally(json, interval), json));
             isStored.set(tally.isPresent());
           });
       if (!isStored.get()) {
@@ -192,6 +192,12 @@ final class ProposalQueryCommands {
                     "activation_height",
                     done.activationHeight())));
       }
+    }
+
+    /** Returns the parts of a tally that do not change with every block. */
+    private static List<Object> count(TallyJson tally) {
+      return List.of(
+          tally.status(), tally.governors(), tally.publics(), tally.committed(), tally.divergent());
     }
   }
 }

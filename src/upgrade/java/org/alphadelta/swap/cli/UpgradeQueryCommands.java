@@ -85,7 +85,7 @@ final class UpgradeQueryCommands {
           Watch::isDone,
           () -> upgrades(journal, context.codecs()),
           UpgradeQueryCommands::text,
-          this::print);
+          json -> print(text(json), json));
       return ExitCode.DONE;
     }
 
