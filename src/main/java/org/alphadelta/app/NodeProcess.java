@@ -204,7 +204,11 @@ final class NodeProcess {
       return new Node.Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
     ProcessLog.starting(
-        context.build(), config, nodeKey.publicKey(), self.map(key -> new Address(network, key)));
+        context.build(),
+        config,
+        network,
+        nodeKey.publicKey(),
+        self.map(key -> new Address(network, key)));
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     chooseEngine().prepare(home.journal());
     NodeTls tls = NodeTls.of(nodeKey);

@@ -53,11 +53,15 @@ final class ProcessLog {
 
   /** {@code validator} is the validator that the node belongs to, even if it does not sign. */
   static void starting(
-      BuildInfo build, NodeConfig config, PublicKey nodeKey, Optional<Address> validator) {
+      BuildInfo build,
+      NodeConfig config,
+      NetworkId network,
+      PublicKey nodeKey,
+      Optional<Address> validator) {
     LogCode.NODE_STARTING
         .with("version", build.version())
         .with("build", build.kind())
-        .with("network", config.network())
+        .with("network", network)
         .with("role", config.role().label())
         .with("validator", validator.map(Address::toString).orElse(""))
         .with("node_key", nodeKey.hex())
@@ -67,7 +71,7 @@ final class ProcessLog {
             "adn {} ({} build) starts on {} as {}{}, with node key {} and home {}",
             build.version(),
             build.kind(),
-            config.network(),
+            network,
             config.role().label(),
             validator.map(address -> " " + address).orElse(""),
             nodeKey.brief(),

@@ -82,7 +82,9 @@ class LogIT {
       List<String> command =
           new ArrayList<>(List.of("sh", "-c", "head -c 65536 /dev/zero; exec \"$@\"", "sh"));
       command.addAll(Launch.ofBuiltJar().node(sole.home(), false));
-      Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
+      ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+      builder.environment().keySet().removeIf(name -> name.startsWith("ADN_"));
+      Process node = builder.start();
       try {
         await().atMost(SoleValidator.PATIENCE).until(() -> alphaHeight(sole) >= 5);
         assertThat(node.toHandle().destroy()).isTrue(); // Process.destroy would close the pipe
