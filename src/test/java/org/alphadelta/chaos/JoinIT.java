@@ -38,6 +38,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.ChunkFiles;
 import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -165,6 +166,12 @@ class JoinIT {
     return names == null ? 0 : names.length;
   }
 
+  /** A node that stops says goodbye to every peer, but must give no other reason. */
+  private static void isNotBlamed(GenesisPeer peer) {
+    assertThat(peer.heard(PeerMessage.Goodbye.class))
+        .allMatch(goodbye -> goodbye.reason() == GoodbyeReason.STOPPING);
+  }
+
   @Test
   void aDiskThatFailsIsNamedAndCostsTheHonestPeerNothing() throws Exception {
     GenesisPair pair = pair(10);
@@ -175,7 +182,7 @@ class JoinIT {
     joiner.start(FAILING, List.of("-Dadn.test.failing=" + triggers));
     assertThat(joiner.awaitEnd(PATIENCE)).isEqualTo(10);
     assertThat(joiner.said()).contains("genesis.cache", "Input/output error");
-    assertThat(peer.heard(PeerMessage.Goodbye.class)).isEmpty();
+    isNotBlamed(peer);
 
     joiner.start();
     awaitRunning(joiner);
@@ -210,7 +217,7 @@ class JoinIT {
             .matcher(joiner.said());
     assertThat(advice.find()).as(joiner.said()).isTrue();
     assertThat(peer.heard(GenesisMessage.GenesisChunkRequest.class)).isEmpty();
-    assertThat(peer.heard(PeerMessage.Goodbye.class)).isEmpty();
+    isNotBlamed(peer);
 
     joiner.start(JoinerProcess.MAIN, List.of(advice.group(1)));
     awaitRunning(joiner);
