@@ -11,6 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
@@ -77,12 +80,28 @@ class RunningJournalIT {
       sole.stop();
       Path export = Files.writeString(directory.resolve("export"), run(sole, "export"));
       List<String> all = run(sole, "show").lines().toList();
-      assertThat(followed.out().lines())
-          .as("each event once and in order, but for the last stop, which nobody followed")
-          .containsExactlyElementsOf(all.subList(0, all.size() - 1));
+      sawEachEventOnceAndInOrder(followed.out().lines().toList(), all);
       assertThat(Main.run(new Typed().shell(), "journal", "diff", export.toString(), home(sole)))
           .isZero();
     }
+  }
+
+  /**
+   * Streams are written independently, so only the order within each is fixed. The stream {@code
+   * node} goes on after the command has ended, with conditions and the last stop.
+   */
+  private static void sawEachEventOnceAndInOrder(List<String> followed, List<String> all) {
+    Map<String, List<String>> seen = byStream(followed);
+    Map<String, List<String>> stored = byStream(all);
+    stored.put("node", stored.get("node").subList(0, seen.get("node").size()));
+    assertThat(seen).isEqualTo(stored);
+  }
+
+  private static Map<String, List<String>> byStream(List<String> lines) {
+    return lines.stream()
+        .collect(
+            Collectors.groupingBy(
+                line -> line.split(" +", 3)[1], TreeMap::new, Collectors.toList()));
   }
 
   private static void sawEveryBlockAndTheVoteOnce(SoleValidator sole, Typed watched) {
