@@ -1,0 +1,259 @@
+package org.alphadelta.chaos.fault;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Scheduler;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
+
+/**
+ * Runs the faults of one scenario. It follows the history to learn where the network is, records
+ * when rules start and end, starts the calm period, and decides the route of each message.
+ */
+public final class FaultPlan implements RuleSchedule.Listener {
+  private static final Duration REORDER_WITHIN = Duration.ofMillis(200);
+  private static final Duration DELAY_BY = Duration.ofMillis(500);
+  private static final long BYTES_PER_SECOND = 16 * 1024;
+
+  private record MessageFault(NetworkFault fault, Rule rule, Draws draws) {}
+
+  private final Scenario scenario;
+  private final Scheduler scheduler;
+  private final History history;
+  private final Machines machines;
+  private final RuleSchedule schedule;
+  private final List<MessageFault> messageFaults = new ArrayList<>();
+  private final Map<String, Long> startMillis = new HashMap<>();
+  private final Map<String, Integer> starts = new HashMap<>();
+  private final Set<String> injected = new HashSet<>();
+  private final Map<List<String>, Long> linkBusyUntilMillis = new HashMap<>();
+  private Roster roster = new Roster(List.of());
+
+  /** Creates the plan and subscribes it to the history, which must still be empty. */
+  public FaultPlan(Scenario scenario, Scheduler scheduler, History history, Machines machines) {
+    this.scenario = scenario;
+    this.scheduler = scheduler;
+    this.history = history;
+    this.machines = machines;
+    this.schedule = new RuleSchedule(scenario.rules(), scheduler, this);
+    for (Rule rule : scenario.faults()) {
+      Labeled.of(NetworkFault.class, rule.does())
+          .ifPresent(fault -> messageFaults.add(new MessageFault(fault, rule, draws(rule))));
+    }
+    history.subscribe(entry -> follow(entry.event()));
+  }
+
+  /**
+   * Starts the rules that wait for nothing, and the timer of the calm period. Call it when the
+   * nodes are up.
+   */
+  public void begin() {
+    scenario.calm().ifPresent(calm -> scheduler.after(calm.atLatest().toMillis(), this::calm));
+    schedule.reached(ChainName.ALPHA, 1);
+  }
+
+  /** Returns the state of all rules, including the behaviours. */
+  public RuleSchedule schedule() {
+    return schedule;
+  }
+
+  private void follow(Event event) {
+    if (event instanceof Event.MessageSent(long id, Transmission sent)) {
+      sent.position()
+          .filter(position -> isOwn(sent))
+          .ifPresent(
+              position -> schedule.signed(sent.from(), sent.chain().orElseThrow(), position));
+    } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
+      reached(stored.chain(), stored.block().certificate().height() + 1);
+    } else if (event instanceof Event.ChainOpened opened && opened.chain() != ChainName.ALPHA) {
+      reached(opened.chain(), 1);
+    } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {
+      schedule.reached(node, step);
+    } else if (event instanceof Event.RunStarted started) {
+      roster = started.roster();
+    }
+  }
+
+  /** Returns whether the sender has signed this proposal or vote itself, rather than relayed it. */
+  private boolean isOwn(Transmission sent) {
+    ConsensusMessage message = sent.consensus().orElseThrow();
+    PublicKey signer =
+        message instanceof ConsensusMessage.VoteMessage vote
+            ? vote.vote().vote().validator()
+            : ((ConsensusMessage.ProposalMessage) message).proposal().proposal().proposer();
+    return roster.find(sent.from()).filter(node -> node.key().equals(signer)).isPresent();
+  }
+
+  private void reached(ChainName chain, long height) {
+    if (chain == ChainName.ALPHA
+        && scenario.calm().filter(calm -> height >= calm.height()).isPresent()) {
+      calm();
+    }
+    schedule.reached(chain, height);
+  }
+
+  private void calm() {
+    if (!schedule.isCalm()) {
+      schedule.calm();
+      history.record(new Event.CalmStarted());
+    }
+  }
+
+  @Override
+  public void started(Rule rule) {
+    Draws draws = draws(rule).of(starts.merge(rule.id(), 1, Integer::sum));
+    Optional<HostFault> fault = hostFault(rule);
+    if (fault.isPresent() && !draws.chance(rule.chance())) {
+      return;
+    }
+    injected.add(rule.id());
+    startMillis.put(rule.id(), scheduler.nowMillis());
+    history.record(new Event.RuleStarted(rule.id()));
+    fault.ifPresent(kind -> machines.inject(kind, rule, draws.of("effect")));
+  }
+
+  @Override
+  public void ended(Rule rule) {
+    if (injected.remove(rule.id())) {
+      history.record(new Event.RuleEnded(rule.id()));
+      hostFault(rule).ifPresent(kind -> machines.lift(kind, rule));
+    }
+  }
+
+  private static Optional<HostFault> hostFault(Rule rule) {
+    return rule.actor().isPresent() ? Optional.empty() : Labeled.of(HostFault.class, rule.does());
+  }
+
+  private Draws draws(Rule rule) {
+    return new Draws(scenario.seed()).of(rule.id());
+  }
+
+  /**
+   * Decides what happens to a message, and records which faults acted on it.
+   *
+   * @param key the message's number from {@link MessageKeys}
+   */
+  public Route route(Transmission transmission, long key) {
+    Route route = Route.UNDISTURBED;
+    for (MessageFault candidate : messageFaults) {
+      Rule rule = candidate.rule();
+      if (schedule.applies(rule, transmission)
+          && selects(candidate, transmission)
+          && candidate.draws().of(key).chance(rule.chance())) {
+        history.record(
+            new Event.RuleFired(
+                rule.id(), transmission.from(), rule.does(), Optional.of(transmission)));
+        route = apply(candidate, transmission, route, candidate.draws().of(key).of("effect"));
+        if (route.lostTo().isPresent()) {
+          break;
+        }
+      }
+    }
+    return route;
+  }
+
+  private Route apply(MessageFault fault, Transmission transmission, Route route, Draws draws) {
+    Rule rule = fault.rule();
+    Arguments arguments = rule.arguments();
+    return switch (fault.fault()) {
+      case DROP, PARTITION -> new Route(Optional.of(rule.id()), false, List.of());
+      case CORRUPT -> new Route(Optional.of(rule.id()), true, List.of());
+      case DUPLICATE ->
+          new Route(
+              Optional.empty(),
+              false,
+              Stream.concat(
+                      route.delaysMillis().stream(), Stream.of(route.delaysMillis().getLast()))
+                  .toList());
+      case DELAY -> delayed(route, arguments.duration("by").orElse(DELAY_BY).toMillis());
+      case REORDER ->
+          delayed(
+              route,
+              draws.below(
+                  1
+                      + Math.toIntExact(
+                          arguments.duration("within").orElse(REORDER_WITHIN).toMillis())));
+      case LIMIT_BANDWIDTH -> delayed(route, queueMillis(rule, transmission));
+    };
+  }
+
+  private static Route delayed(Route route, long millis) {
+    return new Route(
+        Optional.empty(),
+        false,
+        route.delaysMillis().stream().map(delay -> delay + millis).toList());
+  }
+
+  /** Puts a message into its link's queue, and returns the time until its last byte has left. */
+  private long queueMillis(Rule rule, Transmission transmission) {
+    long rate = Math.max(1, rule.arguments().number("per-second").orElse(BYTES_PER_SECOND));
+    long now = scheduler.nowMillis();
+    List<String> link = List.of(rule.id(), transmission.from(), transmission.to());
+    long until =
+        Math.max(now, linkBusyUntilMillis.getOrDefault(link, now))
+            + Math.ceilDiv(1_000L * transmission.message().canonical().length(), rate);
+    linkBusyUntilMillis.put(link, until);
+    return until - now;
+  }
+
+  private boolean selects(MessageFault fault, Transmission transmission) {
+    Arguments arguments = fault.rule().arguments();
+    List<String> kinds = arguments.list("kind");
+    return allows(arguments.list("from"), transmission.from())
+        && allows(arguments.list("to"), transmission.to())
+        && (kinds.isEmpty() || kinds.contains(transmission.kind().label()))
+        && (fault.fault() != NetworkFault.PARTITION || cuts(fault.rule(), transmission));
+  }
+
+  private static boolean allows(List<String> names, String name) {
+    return names.isEmpty() || names.contains(name);
+  }
+
+  private boolean cuts(Rule partition, Transmission transmission) {
+    Arguments arguments = partition.arguments();
+    List<List<String>> sides = arguments.sides("sides");
+    int from = side(sides, transmission.from());
+    int to = side(sides, transmission.to());
+    long age = scheduler.nowMillis() - startMillis.getOrDefault(partition.id(), 0L);
+    boolean healed =
+        arguments
+            .duration("flaps-every")
+            .filter(period -> age / Math.max(1, period.toMillis()) % 2 == 1)
+            .isPresent();
+    return from != to
+        && from >= 0
+        && to >= 0
+        && !healed
+        && (from == 0 || !arguments.flag("one-way"));
+  }
+
+  /**
+   * Returns the index of a node's side, or -1 if it has none. A single side faces all other nodes.
+   */
+  private static int side(List<List<String>> sides, String node) {
+    for (int i = 0; i < sides.size(); i++) {
+      if (sides.get(i).contains(node)) {
+        return i;
+      }
+    }
+    return sides.size() == 1 ? 1 : -1;
+  }
+}

@@ -1,0 +1,81 @@
+package org.alphadelta.chaos.fault;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.core.Labeled;
+
+/** The faults that affect one node's process, clock or disk. {@link Machines} injects them. */
+public enum HostFault implements Labeled {
+  KILL(
+      "Kills the node's process, and starts it again when the fault ends.",
+      "The node signs nothing twice, and catches up."),
+  POWER_LOSS(
+      "Kills the node and discards what it has not synced to disk.",
+      "The node has sent no signature that it forgets."),
+  PAUSE(
+      "Freezes the node's process, as a long garbage collection does.",
+      "The node continues safely with stale timers."),
+  RESTART_STORM(
+      "Kills the node again soon after each start.",
+      "A start can be interrupted anywhere.",
+      Parameter.optional(
+          "every",
+          Parameter.Type.DURATION,
+          "How long the node runs between two kills. The default is 2s.")),
+  CLOCK_JUMP(
+      "Sets the node's wall clock forwards or backwards.",
+      "Block times stay valid, and the other validators keep deciding.",
+      Parameter.optional("by", Parameter.Type.OFFSET, "The size of the jump. The default is 1h.")),
+  FULL_DISK(
+      "Makes the node's writes fail for lack of space.",
+      "The node stops, and continues when there is space."),
+  IO_ERROR(
+      "Makes the node's reads and writes fail.",
+      "The node stops, and sends nothing that it could not store."),
+  FAILED_FSYNC(
+      "Makes the node's fsync calls fail.",
+      "The node stops, and sends nothing that it could not sync."),
+  SLOW_FSYNC(
+      "Delays the node's fsync calls.",
+      "The node falls behind, and the others keep deciding.",
+      Parameter.optional(
+          "by", Parameter.Type.DURATION, "The delay of each call. The default is 300ms.")),
+  TORN_WRITE(
+      "Kills the node in the middle of a write, which leaves half a record.",
+      "The node discards the half record at its next start."),
+  FLIPPED_BIT(
+      "Kills the node and flips a bit in its signing files.",
+      "The node repairs the damage or refuses to sign."),
+  RESTORED_DISK(
+      "Copies the node's disk, and restarts the node from that copy when the fault ends.",
+      "The node notices its later signatures, and signs nothing twice.");
+
+  @SuppressWarnings("ImmutableEnumChecker") // A record of unmodifiable collections.
+  private final CatalogEntry entry;
+
+  HostFault(String description, String mustHold, Parameter... own) {
+    List<Parameter> parameters = new ArrayList<>();
+    parameters.add(
+        Parameter.required("node", Parameter.Type.NODE, "The node that suffers the fault."));
+    parameters.addAll(List.of(own));
+    // A real power loss cannot be injected into a process: the kernel keeps what was written.
+    Set<Mode> modes = name().equals("POWER_LOSS") ? Set.of(Mode.SIM) : CatalogEntry.BOTH;
+    entry =
+        new CatalogEntry(
+            label(),
+            CatalogEntry.Category.HOST_FAULT,
+            description,
+            mustHold,
+            modes,
+            parameters,
+            Set.of());
+  }
+
+  public CatalogEntry entry() {
+    return entry;
+  }
+}

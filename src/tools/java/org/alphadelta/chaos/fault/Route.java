@@ -1,0 +1,15 @@
+package org.alphadelta.chaos.fault;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the network faults do to one message.
+ *
+ * @param lostTo the rule that drops or damages the message, if there is one
+ * @param corrupted whether the message arrives damaged, so that the receiver closes the connection
+ * @param delaysMillis for each copy that arrives intact, the delay to add to the link's own
+ */
+public record Route(Optional<String> lostTo, boolean corrupted, List<Long> delaysMillis) {
+  public static final Route UNDISTURBED = new Route(Optional.empty(), false, List.of(0L));
+}

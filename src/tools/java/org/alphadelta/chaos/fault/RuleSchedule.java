@@ -1,0 +1,184 @@
+package org.alphadelta.chaos.fault;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.history.Scheduler;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.Position;
+
+/**
+ * Switches rules on and off as the network advances. A rule waits for its trigger or for the first
+ * height of its window. It ends after its duration, after its last height, or when the calm period
+ * begins.
+ */
+public final class RuleSchedule {
+  /** Is told when a rule is switched on or off. */
+  public interface Listener {
+    void started(Rule rule);
+
+    void ended(Rule rule);
+  }
+
+  private enum State {
+    WAITING,
+    ON,
+    OVER
+  }
+
+  private final List<Rule> rules;
+  private final Scheduler scheduler;
+  private final Listener listener;
+  private final Map<String, State> states = new HashMap<>();
+  private final Map<String, Position> lastTriggers = new HashMap<>();
+  private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
+  private boolean calm;
+
+  public RuleSchedule(List<Rule> rules, Scheduler scheduler, Listener listener) {
+    this.rules = List.copyOf(rules);
+    this.scheduler = scheduler;
+    this.listener = listener;
+    rules.forEach(rule -> states.put(rule.id(), State.WAITING));
+  }
+
+  /** Returns the height that a chain is deciding, or 0 if the chain has not started. */
+  public long height(ChainName chain) {
+    return heights.getOrDefault(chain, 0L);
+  }
+
+  public boolean isOn(Rule rule) {
+    return states.get(rule.id()) == State.ON;
+  }
+
+  public boolean isCalm() {
+    return calm;
+  }
+
+  /**
+   * Returns whether a rule applies to a message now, leaving its chance aside. A consensus message
+   * is judged by its own height, so that a window is exact even for a node that is ahead or behind.
+   */
+  public boolean applies(Rule rule, Transmission transmission) {
+    boolean timed = rule.at().isPresent() || rule.duration().isPresent();
+    if (calm || (timed && !isOn(rule))) {
+      return false;
+    }
+    Window window = rule.window();
+    Optional<ChainName> chain = transmission.chain();
+    if (window.chain().isPresent() && !window.chain().equals(chain)) {
+      return false;
+    }
+    OptionalInt round = transmission.round();
+    boolean inRound =
+        round.isPresent()
+            ? window.rounds().contains(round.getAsInt())
+            : window.rounds().equals(Span.ALL);
+    long height =
+        transmission
+            .consensus()
+            .filter(message -> chain.equals(Optional.of(window.counted())))
+            .map(ConsensusMessage::height)
+            .orElseGet(() -> height(window.counted()));
+    return inRound && window.heights().contains(height);
+  }
+
+  /** Reports that a chain is deciding this height. Lower heights than before are ignored. */
+  public void reached(ChainName chain, long height) {
+    if (height <= height(chain)) {
+      return;
+    }
+    heights.put(chain, height);
+    for (Rule rule : rules) {
+      if (rule.window().counted() != chain) {
+        continue;
+      }
+      if (rule.at()
+              .map(at -> at.round().isEmpty() && at.signs().isEmpty() && at.step().isEmpty())
+              .orElse(true)
+          && height >= firstHeight(rule)) {
+        start(rule);
+      }
+      if (height > rule.window().heights().last()) {
+        end(rule, State.OVER);
+      }
+    }
+  }
+
+  /** Reports that a node has sent a proposal or vote of its own. */
+  public void signed(String node, ChainName chain, Position position) {
+    for (Rule rule : rules) {
+      if (rule.at().isPresent()
+          && rule.window().counted() == chain
+          && states.get(rule.id()) == State.WAITING
+          && isTriggeredBy(rule, node, position)) {
+        lastTriggers.put(rule.id(), position);
+        start(rule);
+      }
+    }
+  }
+
+  private boolean isTriggeredBy(Rule rule, String node, Position position) {
+    Trigger at = rule.at().orElseThrow();
+    return (at.signs().isPresent() || at.round().isPresent())
+        && at.signs().orElse(position.step()) == position.step()
+        && position.round() >= at.round().orElse(0)
+        && position.height() >= firstHeight(rule)
+        && rule.window().heights().contains(position.height())
+        && position.compareTo(lastTriggers.getOrDefault(rule.id(), Position.NONE)) > 0
+        && counts(rule, node);
+  }
+
+  /** Reports that a node has reached a step of the upgrade. */
+  public void reached(String node, UpgradeStep step) {
+    for (Rule rule : rules) {
+      if (rule.at().flatMap(Trigger::step).equals(Optional.of(step)) && counts(rule, node)) {
+        start(rule);
+      }
+    }
+  }
+
+  /** Ends all rules for good. */
+  public void calm() {
+    calm = true;
+    rules.forEach(rule -> end(rule, State.OVER));
+  }
+
+  private static long firstHeight(Rule rule) {
+    return Math.max(
+        rule.window().heights().first(), rule.at().map(at -> at.height().orElse(0)).orElse(0L));
+  }
+
+  private static boolean counts(Rule rule, String node) {
+    return rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
+  }
+
+  private void start(Rule rule) {
+    if (states.get(rule.id()) != State.WAITING) {
+      return;
+    }
+    states.put(rule.id(), State.ON);
+    listener.started(rule);
+    State next = rule.at().filter(Trigger::repeats).isPresent() ? State.WAITING : State.OVER;
+    rule.duration().ifPresent(time -> scheduler.after(time.toMillis(), () -> end(rule, next)));
+  }
+
+  private void end(Rule rule, State next) {
+    State before = states.get(rule.id());
+    if (before != State.OVER) {
+      states.put(rule.id(), next);
+    }
+    if (before == State.ON) {
+      listener.ended(rule);
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package org.alphadelta.chaos.history;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.SignedTransaction;
+
+/** Something that happened in a run, as seen from outside the nodes. */
+public sealed interface Event {
+  /** The first event of every history. */
+  record RunStarted(Mode mode, Roster roster) implements Event {}
+
+  /** The true genesis of a pair. It precedes all events about that pair. */
+  record GenesisCreated(PairName pair, GenesisPair genesis) implements Event {}
+
+  /**
+   * A message has left a node.
+   *
+   * @param id numbers the messages of a run
+   */
+  record MessageSent(long id, Transmission transmission) implements Event {}
+
+  /** A message has reached a running node. A duplicated message is delivered more than once. */
+  record MessageDelivered(MessageSent sent) implements Event {}
+
+  /**
+   * A message will not arrive.
+   *
+   * @param rule the fault that dropped or damaged it, or empty if the connection or the receiver
+   *     was down
+   */
+  record MessageLost(MessageSent sent, Optional<String> rule) implements Event {}
+
+  /** A node has closed its connection to a peer because of something that the peer sent. */
+  record PeerDisconnected(String node, String peer, String reason) implements Event {}
+
+  /** A node has stored a block durably. */
+  record BlockStored(String node, ChainName chain, CertifiedBlock block) implements Event {}
+
+  /** A node has started a chain from a snapshot, so its next block follows this one. */
+  record SnapshotInstalled(String node, ChainName chain, long height, Hash block)
+      implements Event {}
+
+  record EvidenceRecorded(String node, ChainName chain, Evidence evidence) implements Event {}
+
+  record NodeStarted(String node) implements Event {}
+
+  /** A node's process has ended. {@code detail} gives the exit code or the node's last words. */
+  record NodeStopped(String node, StopCause cause, String detail) implements Event {}
+
+  /**
+   * A node has opened a chain after a start.
+   *
+   * @param height the newest block on its disk
+   * @param lastSigned the newest signature in its signing state, where that can be seen
+   */
+  record ChainOpened(String node, ChainName chain, long height, Optional<OwnMessage> lastSigned)
+      implements Event {}
+
+  /**
+   * A fault has rolled back or damaged a node's disk, so the node may have lost blocks and
+   * signatures.
+   */
+  record DiskDamaged(String node) implements Event {}
+
+  /** A validator has left a source chain, and must sign nothing above {@code lastHeight}. */
+  record ChainLeft(String node, ChainName chain, long lastHeight) implements Event {}
+
+  /** A joiner has accepted a genesis. */
+  record GenesisAccepted(String node, GenesisPairId pair) implements Event {}
+
+  /** A node has concluded that an upgrade proposal is approved or rejected. */
+  record ProposalDecided(String node, Hash proposal, boolean approved) implements Event {}
+
+  record UpgradeStepReached(String node, UpgradeStep step) implements Event {}
+
+  /** A behaviour or fault has been switched on. */
+  record RuleStarted(String rule) implements Event {}
+
+  record RuleEnded(String rule) implements Event {}
+
+  /**
+   * A behaviour or fault has acted. A rule without this event makes the verdict unknown.
+   *
+   * @param action what it did, in a few words, such as "sends a second prevote"
+   * @param subject the message that was forged, withheld, delayed or dropped
+   */
+  record RuleFired(String rule, String node, String action, Optional<Transmission> subject)
+      implements Event {}
+
+  /** All behaviours and faults have ended for good. */
+  record CalmStarted() implements Event {}
+
+  /** A client has sent a transaction to a node. {@code id} numbers the requests of a run. */
+  record ClientRequested(long id, String node, ChainName chain, SignedTransaction transaction)
+      implements Event {}
+
+  /**
+   * A node has answered a client. A request without an answer may or may not have taken effect.
+   *
+   * @param finalAt the height of the block that the node reports the transaction in, or empty if
+   *     the node refused it
+   */
+  record ClientAnswered(long id, OptionalLong finalAt, String detail) implements Event {}
+
+  /** The last event of a complete history. */
+  record RunEnded(EndCause cause) implements Event {}
+
+  /** Why a node's process has ended. */
+  enum StopCause implements Labeled {
+    /** The run has stopped the node in good order, or the node has handed over to another build. */
+    PLANNED,
+    KILLED,
+    POWER_LOSS,
+    /** The node has stopped itself after an injected disk fault, as it must. */
+    DISK_FAULT,
+    /** No injected fault explains the stop. For an honest node, this is a violation. */
+    CRASHED
+  }
+
+  /** Why a run has ended. */
+  enum EndCause implements Labeled {
+    /** Every honest node has reached its last height. */
+    FINISHED,
+    TIME_LIMIT,
+    /** A property is violated, so running on would only hide the cause. */
+    VIOLATION,
+    INTERRUPTED
+  }
+}

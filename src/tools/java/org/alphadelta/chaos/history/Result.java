@@ -1,0 +1,61 @@
+package org.alphadelta.chaos.history;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.chaos.scenario.ChainName;
+
+/**
+ * What the checker concludes from a history.
+ *
+ * @param summary the verdict and its main reason, in one sentence
+ * @param rules one element for each rule of the scenario, in its order
+ */
+public record Result(
+    Verdict verdict, String summary, List<PropertyResult> properties, List<RuleCount> rules) {
+  /**
+   * The outcome for one property.
+   *
+   * @param checked how often the property was checked, or for a situation, how often it was reached
+   * @param findings the first violations, or the reason why the verdict is unknown
+   */
+  public record PropertyResult(
+      String name, String description, Verdict verdict, long checked, List<Finding> findings) {
+    public PropertyResult {
+      findings = List.copyOf(findings);
+    }
+  }
+
+  /**
+   * One violation.
+   *
+   * @param nodes the nodes that it concerns
+   * @param culprits the validators whose own signatures prove that they broke the protocol
+   * @param entry the index of the history entry at which it became visible
+   */
+  public record Finding(
+      String sentence,
+      List<String> nodes,
+      List<String> culprits,
+      Optional<ChainName> chain,
+      OptionalLong height,
+      long entry) {
+    public Finding {
+      nodes = List.copyOf(nodes);
+      culprits = List.copyOf(culprits);
+    }
+  }
+
+  /** How often a rule acted. */
+  public record RuleCount(String id, String does, long fired) {}
+
+  public Result {
+    properties = List.copyOf(properties);
+    rules = List.copyOf(rules);
+  }
+
+  /** Returns the violated properties, the most serious first. */
+  public List<PropertyResult> violated() {
+    return properties.stream().filter(property -> property.verdict() == Verdict.INVALID).toList();
+  }
+}

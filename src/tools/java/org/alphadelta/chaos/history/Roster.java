@@ -1,0 +1,56 @@
+package org.alphadelta.chaos.history;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.PublicKey;
+
+/** The nodes of a run, with their keys. */
+public record Roster(List<Node> nodes) {
+  /** What a node is to the source chains. */
+  public enum Part implements Labeled {
+    GOVERNOR,
+    /** A validator that is not a governor. */
+    VALIDATOR,
+    JOINER,
+    /** An attacker from outside the committee. */
+    OUTSIDER
+  }
+
+  /**
+   * One node.
+   *
+   * @param key its validator key. Two nodes have the same key only if one is the other's twin.
+   */
+  public record Node(String name, Part part, PublicKey key, boolean byzantine) {
+    public boolean isMember() {
+      return part == Part.GOVERNOR || part == Part.VALIDATOR;
+    }
+  }
+
+  public Roster {
+    nodes = List.copyOf(nodes);
+  }
+
+  public Optional<Node> find(String name) {
+    for (Node node : nodes) {
+      if (node.name().equals(name)) {
+        return Optional.of(node);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the name of the first node with this key, or the start of the key if there is none. */
+  public String nameOf(PublicKey key) {
+    return nodes.stream()
+        .filter(node -> node.key().equals(key))
+        .map(Node::name)
+        .findFirst()
+        .orElseGet(key::brief);
+  }
+
+  public boolean isHonest(String name) {
+    return find(name).filter(node -> !node.byzantine()).isPresent();
+  }
+}

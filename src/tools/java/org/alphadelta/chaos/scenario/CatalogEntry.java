@@ -1,0 +1,55 @@
+package org.alphadelta.chaos.scenario;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.core.Labeled;
+
+/**
+ * Something that a scenario can name: a behaviour, a fault or a property.
+ *
+ * @param description one sentence on what it does or checks
+ * @param mustHold one sentence on how honest nodes must respond. It is empty for a property.
+ * @param needs what a scenario must contain, so that this entry can act
+ */
+public record CatalogEntry(
+    String name,
+    Category category,
+    String description,
+    String mustHold,
+    Set<Mode> runsOn,
+    List<Parameter> parameters,
+    Set<Need> needs) {
+  public static final Set<Mode> BOTH = Collections.unmodifiableSet(EnumSet.allOf(Mode.class));
+
+  /** Where in a scenario an entry may be named. */
+  public enum Category implements Labeled {
+    /** Under {@code byzantine}. */
+    BEHAVIOUR,
+    /** Under {@code faults}. It affects messages. */
+    NETWORK_FAULT,
+    /** Under {@code faults}. It affects one node's process, clock or disk. */
+    HOST_FAULT,
+    /** A property that is checked in every run. */
+    ALWAYS,
+    /** Under {@code expect.sometimes}. It is a situation that the run must reach. */
+    SOMETIMES
+  }
+
+  /** A part of a scenario without which an entry cannot act. */
+  public enum Need implements Labeled {
+    /** The acting node is a validator. */
+    MEMBER,
+    /** The acting node is a governor. */
+    GOVERNOR,
+    UPGRADE,
+    JOINER
+  }
+
+  public CatalogEntry {
+    runsOn = Collections.unmodifiableSet(EnumSet.copyOf(runsOn));
+    parameters = List.copyOf(parameters);
+    needs = Set.copyOf(needs);
+  }
+}

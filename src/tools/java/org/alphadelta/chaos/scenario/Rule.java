@@ -1,0 +1,48 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * One behaviour or fault of a scenario.
+ *
+ * @param id names the rule in histories and seeds its random draws. It is unique in a scenario, and
+ *     does not depend on rules of other kinds. See {@link #defaultId}.
+ * @param does the name of a {@link CatalogEntry}
+ * @param actor the Byzantine node that runs this behaviour, or empty for a fault
+ * @param at when the rule starts. If it is empty, the rule starts with the first height of its
+ *     window.
+ * @param duration how long the rule lasts ({@code for}). If it is empty, the rule ends with its
+ *     window or when the calm period begins.
+ * @param chance the probability, from 0 to 1, that the rule acts on a message. For a host fault,
+ *     the probability that it starts.
+ */
+public record Rule(
+    String id,
+    String does,
+    Optional<String> actor,
+    Window window,
+    Optional<Trigger> at,
+    Optional<Duration> duration,
+    double chance,
+    Arguments arguments) {
+  public Rule {
+    if (!(chance >= 0 && chance <= 1)) {
+      throw new IllegalArgumentException("a chance must be from 0 to 1, found " + chance);
+    }
+  }
+
+  /**
+   * Returns the id of a rule that has no {@code name}, such as "v4/mute", "drop" or "drop#2".
+   *
+   * @param ordinal counts the rules with the same kind and actor, from 1
+   */
+  public static String defaultId(String does, Optional<String> actor, int ordinal) {
+    return actor.map(node -> node + "/").orElse("") + does + (ordinal == 1 ? "" : "#" + ordinal);
+  }
+
+  /** Returns the node that this rule is about: its actor, or the {@code node} of a host fault. */
+  public Optional<String> node() {
+    return actor.or(() -> arguments.text("node"));
+  }
+}

@@ -1,0 +1,160 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.alphadelta.core.chain.NetworkId;
+
+/**
+ * A chaos test: a network, the rules that attack it, when it ends and what must hold.
+ *
+ * @param name the file's name without its extension
+ * @param about one sentence that says what the scenario shows
+ * @param transfersPerSecond the load that clients send to honest validators
+ * @param rules the behaviours and faults. A node is Byzantine if it is the actor of a rule. An
+ *     actor that is not a validator is an attacker from outside the committee.
+ */
+public record Scenario(
+    String name,
+    String about,
+    long seed,
+    Network network,
+    int transfersPerSecond,
+    List<Rule> rules,
+    Optional<Upgrade> upgrade,
+    List<Joiner> joiners,
+    Optional<Calm> calm,
+    End end,
+    Expectations expect) {
+  /**
+   * The validators and the chain parameters.
+   *
+   * @param governors the validators that approve upgrades and sign the genesis
+   * @param validators the other validators
+   * @param clustered the validators that run on several machines
+   * @param blockInterval the longest time for which a proposer waits for a transaction
+   * @param minBlockInterval the shortest time between two Alpha blocks
+   * @param deltaGate the Alpha height at which Delta starts, or empty if Delta never starts
+   */
+  public record Network(
+      List<String> governors,
+      List<String> validators,
+      List<String> clustered,
+      Duration blockInterval,
+      Duration minBlockInterval,
+      OptionalLong deltaGate) {
+    public Network {
+      governors = List.copyOf(governors);
+      validators = List.copyOf(validators);
+      clustered = List.copyOf(clustered);
+    }
+
+    /** Returns the whole committee, governors first. */
+    public List<String> members() {
+      return Stream.concat(governors.stream(), validators.stream()).toList();
+    }
+  }
+
+  /**
+   * An upgrade that the first Yes voter proposes. Validators in neither list do not vote.
+   *
+   * @param target the network of the new chains, or empty for the next generation of the same
+   *     network
+   * @param deltaGate the height of the new Alpha at which the new Delta starts
+   */
+  public record Upgrade(
+      Optional<NetworkId> target,
+      long activationHeight,
+      List<String> yes,
+      List<String> no,
+      long deltaGate) {
+    public Upgrade {
+      yes = List.copyOf(yes);
+      no = List.copyOf(no);
+    }
+  }
+
+  /**
+   * An honest observer that starts with nothing but the pins, when {@code chain} reaches {@code
+   * height}.
+   */
+  public record Joiner(String name, ChainName chain, long height) {}
+
+  /**
+   * The start of the period without attacks and faults: at an Alpha height, or after this much time
+   * if the chain does not get there.
+   */
+  public record Calm(long height, Duration atLatest) {}
+
+  /**
+   * The end of a run: when every honest node has reached its last height, or after {@code atMost}.
+   *
+   * @param height the last height of the source Alpha, for the nodes that stay on it
+   * @param heightAfterUpgrade the last height of both new chains, for the nodes that move to them
+   */
+  public record End(long height, long heightAfterUpgrade, Duration atMost) {}
+
+  /**
+   * What must hold besides the properties that are always checked.
+   *
+   * @param sometimes the situations that the run must reach
+   * @param evidenceAgainst the validators against which an honest node must record evidence
+   * @param decidesWithinRounds how many rounds a height may take once the calm period has begun
+   * @param allCaughtUp how soon after the calm period begins all honest nodes must have caught up
+   */
+  public record Expectations(
+      List<String> sometimes,
+      List<String> evidenceAgainst,
+      OptionalInt decidesWithinRounds,
+      Optional<Duration> allCaughtUp) {
+    public static final Expectations NONE =
+        new Expectations(List.of(), List.of(), OptionalInt.empty(), Optional.empty());
+
+    public Expectations {
+      sometimes = List.copyOf(sometimes);
+      evidenceAgainst = List.copyOf(evidenceAgainst);
+    }
+  }
+
+  public Scenario {
+    rules = List.copyOf(rules);
+    joiners = List.copyOf(joiners);
+  }
+
+  /** Returns the nodes that run a behaviour, in the order of their first rule. */
+  public List<String> byzantine() {
+    return rules.stream().flatMap(rule -> rule.actor().stream()).distinct().toList();
+  }
+
+  /** Returns the behaviours of one node. */
+  public List<Rule> rulesOf(String node) {
+    return rules.stream().filter(rule -> rule.actor().equals(Optional.of(node))).toList();
+  }
+
+  public List<Rule> faults() {
+    return rules.stream().filter(rule -> rule.actor().isEmpty()).toList();
+  }
+
+  public Scenario withSeed(long other) {
+    return new Scenario(
+        name,
+        about,
+        other,
+        network,
+        transfersPerSecond,
+        rules,
+        upgrade,
+        joiners,
+        calm,
+        end,
+        expect);
+  }
+
+  public Scenario withRules(List<Rule> other) {
+    return new Scenario(
+        name, about, seed, network, transfersPerSecond, other, upgrade, joiners, calm, end, expect);
+  }
+}

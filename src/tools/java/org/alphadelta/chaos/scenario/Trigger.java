@@ -1,0 +1,40 @@
+package org.alphadelta.chaos.scenario;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.consensus.message.SigningStep;
+
+/**
+ * The position at which a rule starts: a rule's {@code at} block. All given parts must hold at
+ * once. A trigger with {@code signs} but no {@code height} starts its rule again at every such
+ * signature.
+ *
+ * @param height holds once consensus has reached this height
+ * @param round holds for a signature in this round or a later one
+ * @param signs holds when a signed message of this kind leaves a node
+ * @param step holds when a node reaches this step of the upgrade
+ * @param by the node whose signature or step counts. If it is empty, the rule's own node counts, or
+ *     any node for a network fault.
+ */
+public record Trigger(
+    OptionalLong height,
+    OptionalInt round,
+    Optional<SigningStep> signs,
+    Optional<UpgradeStep> step,
+    Optional<String> by) {
+  public static Trigger atHeight(long height) {
+    return new Trigger(
+        OptionalLong.of(height),
+        OptionalInt.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** Returns whether the rule starts again after it has ended. */
+  public boolean repeats() {
+    return signs.isPresent() && height.isEmpty();
+  }
+}
