@@ -45,6 +45,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   private final Map<String, Integer> starts = new HashMap<>();
   private final Set<String> injected = new HashSet<>();
   private final Map<List<String>, Long> linkBusyUntilMillis = new HashMap<>();
+  private final Map<ChainName, Map<String, Long>> storedHeights = new HashMap<>();
   private Roster roster = new Roster(List.of());
 
   /** Creates the plan and subscribes it to the history, which must still be empty. */
@@ -82,14 +83,29 @@ public final class FaultPlan implements RuleSchedule.Listener {
           .ifPresent(
               position -> schedule.signed(sent.from(), sent.chain().orElseThrow(), position));
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
+      heightsOn(stored.chain()).put(stored.node(), stored.block().certificate().height());
       reached(stored.chain(), stored.block().certificate().height() + 1);
-    } else if (event instanceof Event.ChainOpened opened && opened.chain() != ChainName.ALPHA) {
-      reached(opened.chain(), 1);
+    } else if (event instanceof Event.ChainOpened opened) {
+      opened(opened);
     } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {
       schedule.reached(node, step);
     } else if (event instanceof Event.RunStarted started) {
       roster = started.roster();
     }
+  }
+
+  private void opened(Event.ChainOpened opened) {
+    if (roster.isHonest(opened.node())) {
+      heightsOn(opened.chain()).put(opened.node(), opened.height());
+    }
+    if (opened.chain() != ChainName.ALPHA) {
+      reached(opened.chain(), 1);
+    }
+  }
+
+  /** Returns the newest block of each honest node that runs this chain. */
+  private Map<String, Long> heightsOn(ChainName chain) {
+    return storedHeights.computeIfAbsent(chain, first -> new HashMap<>());
   }
 
   /** Returns whether the sender has signed this proposal or vote itself, rather than relayed it. */
@@ -220,7 +236,17 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return allows(arguments.list("from"), transmission.from())
         && allows(arguments.list("to"), transmission.to())
         && (kinds.isEmpty() || kinds.contains(transmission.kind().label()))
+        && (!arguments.flag("ahead") || touchesNodeAhead(transmission))
         && (fault.fault() != NetworkFault.PARTITION || cuts(fault.rule(), transmission));
+  }
+
+  private boolean touchesNodeAhead(Transmission transmission) {
+    Map<String, Long> heights = heightsOn(transmission.chain().orElse(ChainName.ALPHA));
+    long higher =
+        Math.max(
+            heights.getOrDefault(transmission.from(), 0L),
+            heights.getOrDefault(transmission.to(), 0L));
+    return heights.values().stream().anyMatch(height -> height < higher);
   }
 
   private static boolean allows(List<String> names, String name) {

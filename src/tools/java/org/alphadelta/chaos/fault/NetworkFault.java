@@ -60,6 +60,11 @@ public enum NetworkFault implements Labeled {
     parameters.add(
         Parameter.optional("kind", Parameter.Type.WORDS, "Affects only these kinds of message.")
             .oneOf(Arrays.stream(MessageKind.values()).map(MessageKind::label).toList()));
+    parameters.add(
+        Parameter.optional(
+            "ahead",
+            Parameter.Type.FLAG,
+            "Affects only the messages from and to nodes that have more blocks than another honest node."));
     entry =
         new CatalogEntry(
             label(),

@@ -70,7 +70,7 @@ public final class RuleSchedule {
    */
   public boolean applies(Rule rule, Transmission transmission) {
     boolean timed = rule.at().isPresent() || rule.duration().isPresent();
-    if (calm || (timed && !isOn(rule))) {
+    if ((calm && !rule.outlastsCalm()) || (timed && !isOn(rule))) {
       return false;
     }
     Window window = rule.window();
@@ -147,10 +147,10 @@ public final class RuleSchedule {
     }
   }
 
-  /** Ends all rules for good. */
+  /** Ends all rules for good, except those that {@linkplain Rule#outlastsCalm outlast the calm}. */
   public void calm() {
     calm = true;
-    rules.forEach(rule -> end(rule, State.OVER));
+    rules.stream().filter(rule -> !rule.outlastsCalm()).forEach(rule -> end(rule, State.OVER));
   }
 
   private static long firstHeight(Rule rule) {

@@ -98,7 +98,7 @@ public sealed interface Event {
   record RuleFired(String rule, String node, String action, Optional<Transmission> subject)
       implements Event {}
 
-  /** All behaviours and faults have ended for good. */
+  /** All behaviours and faults have ended for good, except those marked {@code through-calm}. */
   record CalmStarted() implements Event {}
 
   /** A client has sent a transaction to a node. {@code id} numbers the requests of a run. */

@@ -26,6 +26,9 @@ public record Rule(
     Optional<Duration> duration,
     double chance,
     Arguments arguments) {
+  /** The name of the flag that {@link #outlastsCalm} reads. Every rule accepts it. */
+  public static final String THROUGH_CALM = "through-calm";
+
   public Rule {
     if (!(chance >= 0 && chance <= 1)) {
       throw new IllegalArgumentException("a chance must be from 0 to 1, found " + chance);
@@ -39,6 +42,14 @@ public record Rule(
    */
   public static String defaultId(String does, Optional<String> actor, int ordinal) {
     return actor.map(node -> node + "/").orElse("") + does + (ordinal == 1 ? "" : "#" + ordinal);
+  }
+
+  /**
+   * Returns whether the rule goes on in the calm period. Consensus promises progress on a healthy
+   * network whatever the Byzantine validators do, and some bugs show only while they stay silent.
+   */
+  public boolean outlastsCalm() {
+    return arguments.flag(THROUGH_CALM);
   }
 
   /** Returns the node that this rule is about: its actor, or the {@code node} of a host fault. */
