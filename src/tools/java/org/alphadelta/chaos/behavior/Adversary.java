@@ -1,0 +1,319 @@
+package org.alphadelta.chaos.behavior;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.alphadelta.chaos.fault.RuleSchedule;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Runs the behaviours of one Byzantine node. A message passes the node's rules in the order of the
+ * scenario, and each rule sees what the rules before it have left. Where no rule applies, the node
+ * is honest. Each start of the node needs a new adversary.
+ *
+ * <p>Any method, and any timer, throws an {@link OperatorError} if a behaviour fails.
+ */
+public final class Adversary implements Interceptor {
+  /** The time between two calls of {@link Behavior#tick}. */
+  public static final long TICK_MILLIS = 250;
+
+  /** The name of the behaviour for which the engine starts a second copy of a node. */
+  public static final String TWIN = "twin";
+
+  /** The second copy of "v4" is "v4" with this suffix. */
+  public static final String TWIN_SUFFIX = "-twin";
+
+  private final Host host;
+  private final Scenario scenario;
+  private final RuleSchedule schedule;
+  private final boolean secondCopy;
+  private final List<Context> rules = new ArrayList<>();
+  private final Set<Context> started = new HashSet<>();
+  private final Map<ChainName, ChainMemory> memories = new EnumMap<>(ChainName.class);
+
+  /** The added messages that wait until the message in hand has passed. */
+  private final Deque<Transmission> added = new ArrayDeque<>();
+
+  private boolean handling;
+  private boolean stopped;
+  private long ticks;
+
+  public Adversary(Host host, Scenario scenario, Behaviors behaviors, RuleSchedule schedule) {
+    this.host = host;
+    this.scenario = scenario;
+    this.schedule = schedule;
+    String name = host.name();
+    this.secondCopy = name.endsWith(TWIN_SUFFIX) && scenario.rulesOf(name).isEmpty();
+    String actor = secondCopy ? name.substring(0, name.length() - TWIN_SUFFIX.length()) : name;
+    for (Rule rule : scenario.rulesOf(actor)) {
+      rules.add(new Context(this, rule, behaviors.create(rule.does())));
+    }
+  }
+
+  /** Starts the ticks. */
+  public void start() {
+    host.scheduler().after(0, this::tick);
+  }
+
+  /** Ends all behaviours and their timers, because the node stops. */
+  public void stop() {
+    stopped = true;
+    switchRules();
+  }
+
+  private void tick() {
+    if (stopped) {
+      return;
+    }
+    switchRules();
+    Draws occasion = new Draws(ticks++).of("tick");
+    for (Context rule : rules) {
+      if (started.contains(rule) && rule.isLucky(occasion)) {
+        rule.call("tick()", () -> rule.behavior().tick(rule));
+      }
+    }
+    if (!schedule.isCalm()) {
+      host.scheduler().after(TICK_MILLIS, this::tick);
+    }
+  }
+
+  private void switchRules() {
+    for (Context rule : rules) {
+      boolean on = !stopped && schedule.isOn(rule.rule());
+      if (on && started.add(rule)) {
+        rule.call("start()", () -> rule.behavior().start(rule));
+      } else if (!on && started.remove(rule)) {
+        rule.call("end()", () -> rule.behavior().end(rule));
+      }
+    }
+  }
+
+  @Override
+  public void sending(Transmission outgoing) {
+    Optional<ChainMemory> memory = outgoing.chain().flatMap(this::memory);
+    memory.ifPresent(known -> follow(known, outgoing));
+    if (secondCopy && outgoing.consensus().isPresent() && !isTwinAt(outgoing)) {
+      // Outside its rule, the second copy only follows the chain.
+      memory.ifPresent(known -> withheld(known, outgoing, true));
+      if (outgoing.position().isPresent()) {
+        return;
+      }
+    }
+    Optional<Transmission> discreet =
+        memory.isEmpty() || (schedule.isCalm() && !secondCopy)
+            ? Optional.of(outgoing)
+            : filtered(
+                outgoing,
+                m -> memory.get().filter().outgoing(m, outgoing.to(), quorum(memory.get())));
+    memory.ifPresent(known -> withheld(known, outgoing, true));
+    discreet.ifPresent(
+        message ->
+            handle(
+                message,
+                true,
+                passed -> {
+                  if (passed.equals(outgoing)) {
+                    memory.ifPresent(known -> withheld(known, outgoing, false));
+                  }
+                  transmit(passed);
+                }));
+  }
+
+  @Override
+  public void receiving(Transmission incoming) {
+    see(incoming);
+    handle(incoming, false, this::deliver);
+  }
+
+  private boolean isTwinAt(Transmission message) {
+    return rules.stream()
+        .anyMatch(rule -> rule.rule().does().equals(TWIN) && applies(rule, message));
+  }
+
+  private static void withheld(ChainMemory memory, Transmission own, boolean withheld) {
+    own.consensus().ifPresent(message -> memory.filter().sent(message, own.to(), withheld));
+  }
+
+  /** Learns the height from what the honest node sends. */
+  private void follow(ChainMemory memory, Transmission own) {
+    if (own.message() instanceof PeerMessage.ChainStatus status && status.height() > 0) {
+      memory.reached(status.height() + 1);
+    }
+    own.position().ifPresent(position -> memory.reached(position.height()));
+    see(own);
+  }
+
+  private void see(Transmission transmission) {
+    Optional<ConsensusMessage> message = transmission.consensus();
+    Optional<Roster.Node> sender = host.roster().find(transmission.from());
+    if (message.isPresent() && sender.isPresent()) {
+      transmission
+          .chain()
+          .flatMap(this::memory)
+          .ifPresent(memory -> memory.saw(message.get(), sender.get().key()));
+    }
+  }
+
+  private void handle(Transmission message, boolean outgoing, Consumer<Transmission> end) {
+    switchRules();
+    boolean outermost = !handling;
+    handling = true;
+    try {
+      pass(message, outgoing, end);
+      while (outermost && !added.isEmpty()) {
+        transmit(added.remove());
+      }
+    } finally {
+      handling = !outermost;
+    }
+  }
+
+  /** Gives a message to each rule that applies, and what is left of it to {@code end}. */
+  private void pass(Transmission original, boolean outgoing, Consumer<Transmission> end) {
+    Transmission current = original;
+    long delayMillis = 0;
+    for (Context rule : rules) {
+      if (applies(rule, original)) {
+        Message message = offer(rule, current, outgoing);
+        if (message.isDropped()) {
+          return;
+        }
+        current = message.transmission();
+        delayMillis += message.delayMillis();
+      }
+    }
+    Transmission result = current;
+    if (delayMillis == 0) {
+      end.accept(result);
+    } else {
+      host.scheduler()
+          .after(
+              delayMillis,
+              () -> {
+                if (!stopped) {
+                  end.accept(result);
+                }
+              });
+    }
+  }
+
+  /** Draws the rule's chance once for each position, so that all receivers see the same outcome. */
+  private boolean applies(Context rule, Transmission message) {
+    if (stopped || !schedule.applies(rule.rule(), message)) {
+      return false;
+    }
+    ChainName chain = message.chain().orElse(ChainName.ALPHA);
+    return rule.rule().chance() == 1
+        || rule.isLucky(
+            new Draws(message.kind().ordinal())
+                .of(chain.ordinal())
+                .of(
+                    message
+                        .consensus()
+                        .map(ConsensusMessage::height)
+                        .orElseGet(() -> schedule.height(chain)))
+                .of(message.round().orElse(-1)));
+  }
+
+  private static Message offer(Context rule, Transmission before, boolean outgoing) {
+    Message message =
+        new Message(
+            before, outgoing ? before.to() : before.from(), before.chain().flatMap(rule::chain));
+    if (outgoing) {
+      rule.call("sending()", () -> rule.behavior().sending(message, rule));
+    } else {
+      rule.call("receiving()", () -> rule.behavior().receiving(message, rule));
+    }
+    Transmission after = message.transmission();
+    if (message.isDropped()) {
+      rule.fired((outgoing ? "withholds " : "ignores ") + Wording.of(before), before);
+    } else if (message.isReplaced()) {
+      rule.fired((outgoing ? "forges " : "pretends to receive ") + Wording.of(after), after);
+    } else if (message.delayMillis() > 0) {
+      rule.fired("delays " + Wording.of(after) + " by " + message.delayMillis() + " ms", after);
+    }
+    return message;
+  }
+
+  private void transmit(Transmission outgoing) {
+    see(outgoing);
+    host.transmit(outgoing);
+  }
+
+  private void deliver(Transmission incoming) {
+    incoming
+        .chain()
+        .flatMap(this::memory)
+        .map(memory -> filtered(incoming, m -> memory.filter().incoming(m, quorum(memory))))
+        .orElse(Optional.of(incoming))
+        .ifPresent(host::deliver);
+  }
+
+  private static int quorum(ChainMemory memory) {
+    return (int) Quorum.agreementNeeded(memory.committee().size());
+  }
+
+  private static Optional<Transmission> filtered(
+      Transmission transmission, Function<ConsensusMessage, Optional<ConsensusMessage>> filter) {
+    return transmission.message() instanceof PeerMessage.ConsensusFrame frame
+        ? filter
+            .apply(frame.message())
+            .map(
+                kept ->
+                    kept.equals(frame.message())
+                        ? transmission
+                        : transmission.carrying(
+                            new PeerMessage.ConsensusFrame(frame.chain(), kept)))
+        : Optional.of(transmission);
+  }
+
+  void add(Transmission message) {
+    if (handling) {
+      added.add(message);
+    } else {
+      transmit(message);
+    }
+  }
+
+  Optional<ChainMemory> memory(ChainName chain) {
+    if (!memories.containsKey(chain)) {
+      host.genesis(chain.pair())
+          .map(
+              pair ->
+                  new ChainMemory(
+                      new Forger(pair.id().chain(chain.kind()), host.signer()), pair.committee()))
+          .ifPresent(memory -> memories.put(chain, memory));
+    }
+    Optional<ChainMemory> memory = Optional.ofNullable(memories.get(chain));
+    memory.ifPresent(known -> known.reached(schedule.height(chain)));
+    return memory;
+  }
+
+  boolean mayAttack() {
+    return !stopped && !schedule.isCalm();
+  }
+
+  Host host() {
+    return host;
+  }
+
+  Scenario scenario() {
+    return scenario;
+  }
+}

@@ -1,0 +1,96 @@
+package org.alphadelta.chaos.behavior;
+
+import java.util.List;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.wire.PeerMessage;
+
+/** One chain as a behaviour sees it: its height, its validators, and ways to forge and send. */
+public final class Chain {
+  private final Context context;
+  private final ChainName name;
+  private final ChainMemory memory;
+
+  Chain(Context context, ChainName name, ChainMemory memory) {
+    this.context = context;
+    this.name = name;
+    this.memory = memory;
+  }
+
+  public ChainName name() {
+    return name;
+  }
+
+  /** Returns the height that the chain is deciding, or 0 if it has not started. */
+  public long height() {
+    return memory.height();
+  }
+
+  public Committee committee() {
+    return memory.committee();
+  }
+
+  /** Returns how many validators form a quorum. */
+  public int quorum() {
+    return (int) Quorum.agreementNeeded(committee().size());
+  }
+
+  /** Returns the name of the validator whose turn it is to propose. */
+  public String proposer(long height, int round) {
+    return context.roster().nameOf(Proposers.ROTATING.proposer(height, round, committee()));
+  }
+
+  public Timeouts timeouts() {
+    return context.host().timeouts(name);
+  }
+
+  /** Returns the peers that are connected now. */
+  public List<String> peers() {
+    return context.host().peers(name.pair());
+  }
+
+  /** Returns the honest validators of this chain, whether they are connected or not. */
+  public List<String> honestValidators() {
+    return validators(false);
+  }
+
+  /** Returns the other Byzantine validators of this chain. */
+  public List<String> accomplices() {
+    return validators(true).stream().filter(node -> !node.equals(context.self())).toList();
+  }
+
+  private List<String> validators(boolean byzantine) {
+    return context.roster().nodes().stream()
+        .filter(node -> node.byzantine() == byzantine && committee().contains(node.key()))
+        .map(Roster.Node::name)
+        .toList();
+  }
+
+  /** Returns the signer of votes, proposals and polkas for this chain. */
+  public Forger forger() {
+    return memory.forger();
+  }
+
+  /** Returns the recent proposals, blocks and prevotes, including those from before the rule. */
+  public Sightings seen() {
+    return memory.sightings();
+  }
+
+  /**
+   * Sends an additional message. It follows the message that the behaviour is handling, and no
+   * other rule sees it. Nothing happens if the peer is not connected.
+   */
+  public void send(String peer, ConsensusMessage message) {
+    context.send(peer, name.pair(), new PeerMessage.ConsensusFrame(name.kind(), message));
+  }
+
+  /** Sends an additional message to all peers. */
+  public void broadcast(ConsensusMessage message) {
+    List.copyOf(peers()).forEach(peer -> send(peer, message));
+  }
+}

@@ -1,0 +1,149 @@
+package org.alphadelta.chaos.behavior;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.Block;
+
+/** Signs anything with a Byzantine node's key, and derives other blocks from genuine ones. */
+public final class Forger {
+  /** A broadcast asks for the same signature once for each peer. */
+  private static final int REMEMBERED_SIGNATURES = 16;
+
+  private static final Hash WRONG_HASH = Sha256.tagged("adn/chaos/wrong");
+
+  private final ChainId chain;
+  private final Signer signer;
+  private final BoundedMap<Bytes, Signature> signatures = new BoundedMap<>(REMEMBERED_SIGNATURES);
+
+  public Forger(ChainId chain, Signer signer) {
+    this.chain = chain;
+    this.signer = signer;
+  }
+
+  /** Returns the identity of the chain, which every signature covers. */
+  public ChainId chain() {
+    return chain;
+  }
+
+  public PublicKey key() {
+    return signer.publicKey();
+  }
+
+  /** Returns a hash that belongs to no block and no state. */
+  public static Hash wrongHash() {
+    return WRONG_HASH;
+  }
+
+  /** Signs a vote. If it names another validator, its signature is invalid. */
+  public VoteMessage sign(Vote vote) {
+    return new VoteMessage(new SignedVote(vote, sign(vote.signingBytes(chain))));
+  }
+
+  /** Signs a proposal, and attaches a block and a polka, neither of which has to match it. */
+  public ProposalMessage sign(
+      BlockProposal proposal, Optional<Block> block, Optional<PolkaCertificate> polka) {
+    return new ProposalMessage(
+        new SignedProposal(proposal, sign(proposal.signingBytes(chain)), polka),
+        block.map(Block::canonical));
+  }
+
+  private Signature sign(Bytes bytes) {
+    Signature signature = signatures.get(bytes).orElseGet(() -> signer.sign(bytes));
+    signatures.put(bytes, signature);
+    return signature;
+  }
+
+  /** Returns this node's vote for a block's hash, or for nil if {@code value} is empty. */
+  public VoteMessage vote(VoteType type, long height, int round, Optional<Hash> value) {
+    return sign(new Vote(type, height, round, value, key()));
+  }
+
+  /** Returns a vote with the height, round and step of {@code like}, but for another value. */
+  public VoteMessage vote(Vote like, Optional<Hash> value) {
+    return vote(like.type(), like.height(), like.round(), value);
+  }
+
+  /** Returns a vote for nil with the height, round and step of {@code like}. */
+  public VoteMessage nil(Vote like) {
+    return vote(like, Optional.empty());
+  }
+
+  /** Returns a proposal of a block as a new one, whatever the lock and whoever's turn it is. */
+  public ProposalMessage proposal(int round, Block block) {
+    return sign(
+        new BlockProposal(block.height(), round, block.hash(), Optional.empty(), key()),
+        Optional.of(block),
+        Optional.empty());
+  }
+
+  /** Returns a proposal which claims that the block had a polka in {@code validRound}. */
+  public ProposalMessage reproposal(
+      int round, Block block, int validRound, Optional<PolkaCertificate> polka) {
+    return sign(
+        new BlockProposal(block.height(), round, block.hash(), Optional.of(validRound), key()),
+        Optional.of(block),
+        polka);
+  }
+
+  /** Returns an invalid polka, which repeats this node's prevote under each of the given keys. */
+  public PolkaCertificate forgedPolka(long height, int round, Hash value, List<PublicKey> names) {
+    Signature signature =
+        vote(VoteType.PREVOTE, height, round, Optional.of(value)).vote().signature();
+    return PolkaCertificate.of(
+        height,
+        round,
+        value,
+        names.stream().distinct().map(name -> new VoteSignature(name, signature)).toList());
+  }
+
+  /** Returns a different block that is just as valid. It is one millisecond later. */
+  public static Block another(Block block) {
+    return withTime(block, block.header().timeMillis() + 1);
+  }
+
+  /** Returns the block with another timestamp, in milliseconds since the Unix epoch. */
+  public static Block withTime(Block block, long timeMillis) {
+    return with(block, timeMillis, block.header().stateRoot());
+  }
+
+  /** Returns the block with a wrong state root, which makes it invalid. */
+  public static Block withWrongState(Block block) {
+    return with(block, block.header().timeMillis(), WRONG_HASH);
+  }
+
+  private static Block with(Block block, long timeMillis, Hash stateRoot) {
+    Header h = block.header();
+    return new Block(
+        new Header(
+            h.chain(),
+            h.height(),
+            timeMillis,
+            h.previous(),
+            h.transactionRoot(),
+            stateRoot,
+            h.committee(),
+            h.nextCommittee(),
+            h.proposer(),
+            h.upgrade(),
+            h.anchor()),
+        block.transactions());
+  }
+}

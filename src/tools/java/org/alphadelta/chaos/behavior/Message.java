@@ -1,0 +1,130 @@
+package org.alphadelta.chaos.behavior;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.alphadelta.chaos.history.MessageKind;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * A message between a Byzantine node and one peer, in either direction. It goes on unchanged unless
+ * the behaviour calls {@link #drop}, {@link #replace} or {@link #delay}. These calls count only
+ * until the behaviour's method returns.
+ */
+public final class Message {
+  private final Transmission original;
+  private final String peer;
+  private final Optional<Chain> chain;
+  private Transmission current;
+  private boolean dropped;
+  private long delayMillis;
+
+  Message(Transmission transmission, String peer, Optional<Chain> chain) {
+    this.original = transmission;
+    this.current = transmission;
+    this.peer = peer;
+    this.chain = chain;
+  }
+
+  /** Returns the receiver of an outgoing message, or the sender of an incoming message. */
+  public String peer() {
+    return peer;
+  }
+
+  public MessageKind kind() {
+    return current.kind();
+  }
+
+  public PeerMessage content() {
+    return current.message();
+  }
+
+  public Transmission transmission() {
+    return current;
+  }
+
+  /**
+   * Returns whether the message belongs to consensus or block sync, and so has a {@link #chain}.
+   */
+  public boolean hasChain() {
+    return chain.isPresent();
+  }
+
+  /**
+   * Returns the chain that the message is about.
+   *
+   * @throws IllegalStateException unless {@link #hasChain}
+   */
+  public Chain chain() {
+    return chain.orElseThrow(
+        () ->
+            new IllegalStateException(
+                "a message of the kind '" + kind().label() + "' has no chain"));
+  }
+
+  public Optional<ConsensusMessage> consensus() {
+    return current.consensus();
+  }
+
+  /** Returns the vote, if this is a prevote or a precommit. */
+  public Optional<Vote> vote() {
+    return consensus()
+        .flatMap(
+            m ->
+                m instanceof VoteMessage vote ? Optional.of(vote.vote().vote()) : Optional.empty());
+  }
+
+  /** Returns the proposal, if this is one. */
+  public Optional<BlockProposal> proposal() {
+    return consensus()
+        .flatMap(
+            m ->
+                m instanceof ProposalMessage p
+                    ? Optional.of(p.proposal().proposal())
+                    : Optional.empty());
+  }
+
+  /** Returns the block of a proposal, if this node has seen it. */
+  public Optional<Block> block() {
+    return proposal().flatMap(p -> chain().seen().block(p.height(), p.value()));
+  }
+
+  /** Discards the message. The node's own vote or proposal then stays out of its answers too. */
+  public void drop() {
+    dropped = true;
+  }
+
+  /** Passes on another message of the same chain instead. */
+  public void replace(ConsensusMessage other) {
+    replace(new PeerMessage.ConsensusFrame(chain().name().kind(), other));
+  }
+
+  /** Passes on another message instead. */
+  public void replace(PeerMessage other) {
+    current = current.carrying(Objects.requireNonNull(other, "the replacement is null"));
+  }
+
+  /** Holds the message back. Later messages overtake it. */
+  public void delay(Duration time) {
+    delayMillis += Math.max(0, time.toMillis());
+  }
+
+  boolean isDropped() {
+    return dropped;
+  }
+
+  boolean isReplaced() {
+    return !current.equals(original);
+  }
+
+  long delayMillis() {
+    return delayMillis;
+  }
+}

@@ -1,0 +1,120 @@
+package org.alphadelta.chaos.behavior;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.HeightAnswer;
+import org.alphadelta.consensus.message.ConsensusMessage.HeightQuery;
+import org.alphadelta.consensus.message.ConsensusMessage.PolkaMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.ValueRequest;
+import org.alphadelta.consensus.message.ConsensusMessage.ValueResponse;
+import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+
+/**
+ * Keeps the two faces of a Byzantine node apart on one chain. The honest node inside would stop if
+ * it saw a signature of its key that it did not make (consensus rule 25). It would also give away,
+ * in its answers and polkas, the votes that a behaviour has withheld from a peer.
+ */
+final class SelfFilter {
+  private static final int MOST_SIGNATURES = 256;
+
+  private final PublicKey key;
+
+  /** For each recent signature of the honest node, the peers from which it has been withheld. */
+  private final BoundedMap<Signature, Set<String>> own = new BoundedMap<>(MOST_SIGNATURES);
+
+  SelfFilter(PublicKey key) {
+    this.key = key;
+  }
+
+  /** Notes whether a vote or proposal of the honest node has been withheld from a peer. */
+  void sent(ConsensusMessage message, String peer, boolean withheld) {
+    if (message instanceof VoteMessage m) {
+      sent(m.vote().signature(), peer, withheld);
+    } else if (message instanceof ProposalMessage m) {
+      sent(m.proposal().signature(), peer, withheld);
+    }
+  }
+
+  private void sent(Signature signature, String peer, boolean withheld) {
+    Set<String> peers = own.get(signature).orElseGet(HashSet::new);
+    own.put(signature, peers);
+    if (withheld) {
+      peers.add(peer);
+    } else {
+      peers.remove(peer);
+    }
+  }
+
+  /** Removes the signatures of this key that the honest node has not made. */
+  Optional<ConsensusMessage> incoming(ConsensusMessage message, int quorum) {
+    return without(key, signature -> own.get(signature).isEmpty(), quorum, message);
+  }
+
+  /** Removes the signatures that have been withheld from a peer from an answer or a polka. */
+  Optional<ConsensusMessage> outgoing(ConsensusMessage message, String peer, int quorum) {
+    return message instanceof HeightAnswer || message instanceof PolkaMessage
+        ? without(
+            key,
+            signature -> own.get(signature).filter(peers -> peers.contains(peer)).isPresent(),
+            quorum,
+            message)
+        : Optional.of(message);
+  }
+
+  /** Removes the unwanted signatures of a key. A polka survives if it still has a quorum. */
+  static Optional<ConsensusMessage> without(
+      PublicKey key, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) {
+    Sieve sieve = new Sieve(key, unwanted, quorum);
+    return switch (message) {
+      case VoteMessage m -> sieve.passes(m.vote()) ? Optional.of(m) : Optional.empty();
+      case ProposalMessage m -> sieve.of(m.proposal()).map(p -> new ProposalMessage(p, m.body()));
+      case PolkaMessage m -> sieve.of(m.certificate()).map(PolkaMessage::new);
+      case HeightAnswer m ->
+          Optional.of(
+              new HeightAnswer(
+                  m.height(),
+                  m.proposals().stream().flatMap(p -> sieve.of(p).stream()).toList(),
+                  m.votes().stream().filter(sieve::passes).toList(),
+                  m.polkas().stream().flatMap(p -> sieve.of(p).stream()).toList()));
+      case ValueRequest m -> Optional.of(m);
+      case ValueResponse m -> Optional.of(m);
+      case HeightQuery m -> Optional.of(m);
+    };
+  }
+
+  private record Sieve(PublicKey key, Predicate<Signature> unwanted, int quorum) {
+    boolean passes(PublicKey signer, Signature signature) {
+      return !signer.equals(key) || !unwanted.test(signature);
+    }
+
+    boolean passes(SignedVote signed) {
+      return passes(signed.vote().validator(), signed.signature());
+    }
+
+    Optional<SignedProposal> of(SignedProposal signed) {
+      return Optional.of(signed)
+          .filter(p -> passes(p.proposal().proposer(), p.signature()))
+          .map(p -> new SignedProposal(p.proposal(), p.signature(), p.polka().flatMap(this::of)));
+    }
+
+    Optional<PolkaCertificate> of(PolkaCertificate polka) {
+      List<VoteSignature> kept =
+          polka.signatures().stream().filter(s -> passes(s.validator(), s.signature())).toList();
+      return kept.size() >= quorum
+          ? Optional.of(new PolkaCertificate(polka.height(), polka.round(), polka.value(), kept))
+          : Optional.empty();
+    }
+  }
+}
