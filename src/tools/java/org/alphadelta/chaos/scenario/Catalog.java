@@ -12,4 +12,15 @@ public record Catalog(List<CatalogEntry> entries) {
   public Optional<CatalogEntry> find(String name) {
     return entries.stream().filter(entry -> entry.name().equals(name)).findFirst();
   }
+
+  /** Returns the entries of these categories, in the order of the catalogue. */
+  public List<CatalogEntry> of(CatalogEntry.Category... categories) {
+    return entries.stream()
+        .filter(entry -> List.of(categories).contains(entry.category()))
+        .toList();
+  }
+
+  public List<String> names(CatalogEntry.Category... categories) {
+    return of(categories).stream().map(CatalogEntry::name).toList();
+  }
 }

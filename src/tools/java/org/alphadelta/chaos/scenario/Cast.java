@@ -1,0 +1,65 @@
+package org.alphadelta.chaos.scenario;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The nodes and chains that the rules of a scenario may name.
+ *
+ * @param nodes the validators, joiners, outsiders and twins
+ * @param upgrades whether the scenario has an upgrade
+ * @param joins whether the scenario has a joiner
+ */
+record Cast(Scenario.Network network, List<String> nodes, boolean upgrades, boolean joins) {
+  /** Reads the name of a chain that exists in this scenario. */
+  Optional<ChainName> chain(Field field) {
+    Optional<ChainName> chain = field.label("chain", List.of(ChainName.values()));
+    if (chain.filter(name -> name.pair() == PairName.TARGET && !upgrades).isPresent()) {
+      field.refuse("Only an upgrade creates this chain. Add an 'upgrade {}' block.");
+    }
+    if (chain.equals(Optional.of(ChainName.DELTA)) && network.deltaGate().isEmpty()) {
+      field.refuse("Delta never starts in this scenario. Set 'network.delta-starts-at'.");
+    }
+    return chain;
+  }
+
+  /** Reports at {@code where} why an entry cannot act on this node, or in one of these modes. */
+  void check(CatalogEntry entry, Optional<String> node, Set<Mode> modes, Field where) {
+    String name = "'" + entry.name() + "' ";
+    for (CatalogEntry.Need need : CatalogEntry.Need.values()) {
+      if (entry.needs().contains(need)) {
+        unmet(need, node).ifPresent(reason -> where.refuse(name + reason));
+      }
+    }
+    if (!entry.runsOn().containsAll(modes)) {
+      where.refuse(
+          entry.runsOn().contains(Mode.SIM)
+              ? name + "runs only in the simulator. Use --on sim."
+              : name + "runs only on real processes. Use --on real.");
+    }
+  }
+
+  private Optional<String> unmet(CatalogEntry.Need need, Optional<String> node) {
+    return switch (need) {
+      case MEMBER -> outside(node, "validator", network.members());
+      case GOVERNOR -> outside(node, "governor", network.governors());
+      case UPGRADE ->
+          Optional.of("needs an upgrade. Add an 'upgrade {}' block.").filter(text -> !upgrades);
+      case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
+    };
+  }
+
+  private static Optional<String> outside(Optional<String> node, String noun, List<String> group) {
+    return node.filter(name -> !group.contains(name))
+        .map(
+            name ->
+                "needs a "
+                    + noun
+                    + ", and "
+                    + name
+                    + " is not one. Choose from "
+                    + String.join(", ", group)
+                    + ".");
+  }
+}

@@ -1,0 +1,135 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * The values that a scenario file may leave out. The end and the calm period follow from the rest
+ * of the scenario, so that every rule gets its turn even on a slow machine.
+ */
+public record Defaults(
+    Scenario.Network network,
+    List<Rule> rules,
+    Optional<Scenario.Upgrade> upgrade,
+    List<Scenario.Joiner> joiners) {
+  public static final long SEED = 1;
+  public static final int GOVERNORS = 4;
+  public static final Duration BLOCK_INTERVAL = Duration.ofMillis(200);
+  public static final long DELTA_GATE = 3;
+  public static final int TRANSFERS_PER_SECOND = 5;
+  public static final long JOINER_HEIGHT = 5;
+  public static final long HEIGHT_AFTER_UPGRADE = 10;
+
+  /** How many heights are left when the calm period begins. */
+  static final long CALM_HEIGHTS = 5;
+
+  private static final long LEAST_END_HEIGHT = 20;
+  private static final long HEIGHTS_AFTER_LAST_RULE = 10;
+
+  /** The Alpha blocks in which an upgrade is proposed and voted on, and the two frozen ones. */
+  private static final long UPGRADE_BLOCKS = 18;
+
+  private static final long SPARE_UPGRADE_BLOCKS = 15;
+  private static final Duration SPARE_TIME = Duration.ofSeconds(30);
+
+  public static Defaults of(Scenario scenario) {
+    return new Defaults(
+        scenario.network(), scenario.rules(), scenario.upgrade(), scenario.joiners());
+  }
+
+  /** Returns {@code count} names that follow the first {@code before}, such as v5 and v6. */
+  public static List<String> names(int before, int count) {
+    return IntStream.rangeClosed(before + 1, before + count).mapToObj(i -> "v" + i).toList();
+  }
+
+  /**
+   * Returns the lowest activation height of an upgrade. Proposals are accepted once Delta has
+   * started, and the chain demands one block of notice for each validator.
+   */
+  public static long earliestActivation(Scenario.Network network) {
+    return network.deltaGate().orElse(0) + UPGRADE_BLOCKS + network.members().size();
+  }
+
+  public static long activation(Scenario.Network network) {
+    return earliestActivation(network) + SPARE_UPGRADE_BLOCKS;
+  }
+
+  public long endHeight() {
+    return Math.max(LEAST_END_HEIGHT, lastNamed(PairName.SOURCE) + HEIGHTS_AFTER_LAST_RULE);
+  }
+
+  public long heightAfterUpgrade() {
+    return lastNamed(PairName.TARGET) + HEIGHT_AFTER_UPGRADE;
+  }
+
+  /** Returns the time limit of a run with these last heights. */
+  public Duration atMost(long endHeight, long heightAfterUpgrade) {
+    long heights = endHeight + (upgrade.isPresent() ? heightAfterUpgrade : 0);
+    return wholeSeconds(timeForRules().plus(SPARE_TIME).multipliedBy(2).plus(timeFor(heights)));
+  }
+
+  /** Returns a calm period that begins shortly before the end, but cuts no rule short. */
+  public Scenario.Calm calm(Scenario.End end) {
+    long interval = Math.max(1, network.minBlockInterval().toMillis());
+    long busyUntil =
+        rules.stream()
+            .filter(rule -> rule.window().counted().pair() == PairName.SOURCE)
+            .mapToLong(
+                rule ->
+                    lastNamed(rule) + rule.duration().orElse(Duration.ZERO).toMillis() / interval)
+            .reduce(lastNamed(PairName.SOURCE), Math::max);
+    long height = Math.max(end.height() - CALM_HEIGHTS, busyUntil + CALM_HEIGHTS) + 1;
+    Duration half = Duration.ofMillis(end.atMost().toMillis() / 2);
+    Duration time =
+        wholeSeconds(timeForRules().plus(network.blockInterval().multipliedBy(3 * end.height())));
+    return new Scenario.Calm(height, time.compareTo(half) < 0 ? time : half);
+  }
+
+  private Duration timeForRules() {
+    long heights = lastNamed(PairName.SOURCE) + (upgrade.isPresent() ? heightAfterUpgrade() : 0);
+    return wholeSeconds(
+        rules.stream()
+            .flatMap(rule -> rule.duration().stream())
+            .reduce(SPARE_TIME.plus(timeFor(heights)), Duration::plus));
+  }
+
+  /** Allows each height two block intervals, and half a second for each validator. */
+  private Duration timeFor(long heights) {
+    return network
+        .blockInterval()
+        .multipliedBy(2)
+        .plusMillis(500L * network.members().size())
+        .multipliedBy(heights);
+  }
+
+  private static Duration wholeSeconds(Duration time) {
+    return Duration.ofSeconds(time.toSeconds());
+  }
+
+  /** Returns the greatest height of a pair that a rule, a joiner or the upgrade names. */
+  private long lastNamed(PairName pair) {
+    LongStream ofRules =
+        rules.stream()
+            .filter(rule -> rule.window().counted().pair() == pair)
+            .mapToLong(this::lastNamed);
+    LongStream ofJoiners =
+        joiners.stream()
+            .filter(joiner -> joiner.chain().pair() == pair)
+            .mapToLong(Scenario.Joiner::height);
+    long activation =
+        pair == PairName.SOURCE ? upgrade.map(Scenario.Upgrade::activationHeight).orElse(0L) : 0;
+    return LongStream.concat(ofRules, ofJoiners).reduce(activation, Math::max);
+  }
+
+  private long lastNamed(Rule rule) {
+    Span heights = rule.window().heights();
+    long named =
+        Math.max(
+            heights.last() == Long.MAX_VALUE ? heights.first() : heights.last(),
+            rule.at().map(at -> at.height().orElse(0)).orElse(0L));
+    return named + (rule.window().counted() == ChainName.DELTA ? network.deltaGate().orElse(0) : 0);
+  }
+}

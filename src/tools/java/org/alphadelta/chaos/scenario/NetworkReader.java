@@ -1,0 +1,167 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import org.alphadelta.core.chain.NetworkId;
+
+/** Reads the parts of a scenario that introduce nodes and chains. */
+final class NetworkReader {
+  static final List<String> NETWORK_KEYS =
+      List.of(
+          "governors",
+          "validators",
+          "clustered",
+          "block-interval",
+          "min-block-interval",
+          "delta-starts-at");
+
+  private static final String TWIN = "-twin";
+
+  /** Node names become directory names. */
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,23}");
+
+  private final List<String> nodes = new ArrayList<>();
+
+  /** Returns the names of all nodes that have been read. */
+  List<String> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  Scenario.Network network(Field network) {
+    network.block(NETWORK_KEYS);
+    List<String> governors = committee(network.get("governors"), 1, Defaults.GOVERNORS);
+    List<String> validators = committee(network.get("validators"), 0, 0);
+    if (nodes.size() > Limits.VALIDATORS) {
+      network.refuse("A scenario may have at most " + Limits.VALIDATORS + " validators.");
+    }
+    Duration interval =
+        network
+            .get("block-interval")
+            .duration(Duration.ofMillis(1), Limits.BLOCK_INTERVAL)
+            .orElse(Defaults.BLOCK_INTERVAL);
+    Field gate = network.get("delta-starts-at");
+    return new Scenario.Network(
+        governors,
+        validators,
+        network.get("clustered").someOf("validator", nodes),
+        interval,
+        network.get("min-block-interval").duration(Duration.ZERO, interval).orElse(interval),
+        gate.is("never") ? OptionalLong.empty() : OptionalLong.of(gate(gate)));
+  }
+
+  private static long gate(Field gate) {
+    return gate.number(1, Limits.HEIGHT).orElse(Defaults.DELTA_GATE);
+  }
+
+  /** Reads a list of new names, or a count of validators that are named v1, v2 and so on. */
+  private List<String> committee(Field field, int least, int standard) {
+    int before = nodes.size();
+    if (field.isList() && field.elements().size() >= least) {
+      field.elements().forEach(one -> one.text().ifPresent(name -> add(name, one)));
+    } else {
+      Optional<Long> count =
+          field.isNumber()
+              ? field.number(least, Limits.VALIDATORS)
+              : field.wrong("a count or a list of names, such as 4 or [v1, v2, v3, v4]");
+      Defaults.names(before, count.map(Long::intValue).orElse(standard))
+          .forEach(name -> add(name, field));
+    }
+    return List.copyOf(nodes.subList(before, nodes.size()));
+  }
+
+  private void add(String name, Field where) {
+    if (!NAME.matcher(name).matches() || name.endsWith(TWIN)) {
+      where.refuse(
+          "'"
+              + name
+              + "' cannot name a node. Use up to 24 small letters, digits and hyphens, begin with"
+              + " a letter, and do not end with '-twin'.");
+    }
+    if (nodes.contains(name)) {
+      where.refuse("Two nodes are named '" + name + "'. Rename one of them.");
+    } else {
+      nodes.add(name);
+    }
+  }
+
+  Optional<Scenario.Upgrade> upgrade(Field upgrade, Scenario.Network network) {
+    if (!upgrade.isGiven()) {
+      return Optional.empty();
+    }
+    upgrade.block(List.of("target", "activation-height", "yes", "no", "delta-starts-at"));
+    if (network.deltaGate().isEmpty()) {
+      upgrade.refuse("A chain accepts upgrades only after Delta has started. Remove 'never'.");
+    }
+    List<String> members = network.members();
+    List<String> no = upgrade.get("no").someOf("validator", members);
+    List<String> yes =
+        upgrade.get("yes").isGiven()
+            ? upgrade.get("yes").someOf("validator", members)
+            : members.stream().filter(name -> !no.contains(name)).toList();
+    if (yes.isEmpty()) {
+      upgrade.get("yes").refuse("An upgrade needs a Yes voter, who proposes it.");
+    }
+    yes.stream()
+        .filter(no::contains)
+        .forEach(name -> upgrade.get("no").refuse(name + " cannot vote both Yes and No."));
+    return Optional.of(
+        new Scenario.Upgrade(
+            upgrade.get("target").label("network", List.of(NetworkId.values())),
+            activation(upgrade.get("activation-height"), network),
+            yes,
+            no,
+            gate(upgrade.get("delta-starts-at"))));
+  }
+
+  private static long activation(Field field, Scenario.Network network) {
+    long height = field.number(1, Limits.HEIGHT).orElse(Defaults.activation(network));
+    long earliest = Defaults.earliestActivation(network);
+    if (height < earliest) {
+      field.refuse(
+          "The validators cannot propose, approve and prepare an upgrade by height "
+              + height
+              + ". The earliest activation height is "
+              + earliest
+              + ".");
+    }
+    return height;
+  }
+
+  /** Reads one joiner: a name, or a block with a name and a start. */
+  Optional<Scenario.Joiner> joiner(Field joiner, Cast cast) {
+    Field name = joiner.isBlock() ? joiner.get("name") : joiner;
+    if (joiner.isBlock()) {
+      joiner.block(List.of("name", "at", "chain")).get("at").block(List.of("height"));
+    }
+    if (!name.isGiven()) {
+      joiner.refuse("A joiner needs a name, as in { name = j1, at.height = 10 }.");
+    }
+    ChainName chain = cast.chain(joiner.get("chain")).orElse(ChainName.ALPHA);
+    long height =
+        joiner.get("at").get("height").number(1, Limits.HEIGHT).orElse(Defaults.JOINER_HEIGHT);
+    Optional<String> text = name.text();
+    text.ifPresent(given -> add(given, name));
+    return text.map(given -> new Scenario.Joiner(given, chain, height));
+  }
+
+  /** Adds the outsiders and twins that the {@code byzantine} block introduces. */
+  void attackers(Field byzantine, Scenario.Network network) {
+    int outsiders = 0;
+    for (String name : byzantine.keys()) {
+      Field rules = byzantine.get(name);
+      if (!network.members().contains(name)) {
+        add(name, rules);
+        if (++outsiders == Limits.OUTSIDERS + 1) {
+          rules.refuse("A scenario may have at most " + Limits.OUTSIDERS + " outsiders.");
+        }
+      }
+      if (rules.elements().stream().anyMatch(rule -> rule.get("does").is("twin"))) {
+        nodes.add(name + TWIN);
+      }
+    }
+  }
+}

@@ -1,0 +1,214 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.scenario.CatalogEntry.Category;
+import org.alphadelta.consensus.message.SigningStep;
+
+/** Reads the behaviours and faults of a scenario, and checks each against its catalogue entry. */
+final class RuleReader {
+  private static final List<String> COMMON_KEYS =
+      List.of("does", "at", "for", "heights", "rounds", "chain", "chance", "name");
+  private static final List<String> TRIGGER_KEYS =
+      List.of("height", "round", "signs", "step", "by");
+  private static final List<SigningStep> SIGNATURES =
+      List.of(SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT);
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9/#._ -]{0,79}");
+
+  private final Catalog catalog;
+  private final Cast cast;
+  private final Set<Mode> modes;
+  private final Map<Rule, Field> read = new LinkedHashMap<>();
+  private final Set<String> ids = new HashSet<>();
+
+  RuleReader(Catalog catalog, Cast cast, Set<Mode> modes) {
+    this.catalog = catalog;
+    this.cast = cast;
+    this.modes = modes;
+  }
+
+  /** Returns the rules that have been read, each with its place in the file. */
+  Map<Rule, Field> rules() {
+    return read;
+  }
+
+  /** Reads the behaviours of a node, or the faults if {@code actor} is empty. */
+  void readAll(Field list, Optional<String> actor) {
+    for (Field element : list.elements()) {
+      if (read.size() == Limits.RULES) {
+        element.refuse("A scenario may have at most " + Limits.RULES + " rules.");
+        return;
+      }
+      Field rule = element.named("");
+      if (!element.isBlock()) {
+        element.wrong("a rule such as { does = " + (actor.isPresent() ? "mute" : "drop") + " }");
+      } else if (!rule.get("does").isGiven()) {
+        rule.refuse("This rule needs 'does = NAME'. 'adn chaos list' shows the names.");
+      } else {
+        read(rule, entry(rule.get("does"), actor), actor);
+      }
+    }
+  }
+
+  private Optional<CatalogEntry> entry(Field does, Optional<String> actor) {
+    List<String> behaviours = catalog.names(Category.BEHAVIOUR);
+    List<String> faults = catalog.names(Category.NETWORK_FAULT, Category.HOST_FAULT);
+    List<String> own = actor.isPresent() ? behaviours : faults;
+    for (String misplaced : actor.isPresent() ? faults : behaviours) {
+      if (does.is(misplaced) && !own.contains(misplaced)) {
+        does.refuse(
+            actor.isPresent()
+                ? "'" + misplaced + "' is a fault. Move this rule to 'faults'."
+                : "'" + misplaced + "' is a behaviour. Move this rule to 'byzantine.NODE'.");
+        return Optional.empty();
+      }
+    }
+    return does.oneOf(actor.isPresent() ? "behaviour" : "fault", own).flatMap(catalog::find);
+  }
+
+  /** Reads a rule. The common keys are checked even if its kind is not known. */
+  private void read(Field field, Optional<CatalogEntry> kind, Optional<String> actor) {
+    Window window =
+        new Window(
+            cast.chain(field.get("chain")),
+            field.get("heights").span().orElse(Span.ALL),
+            field.get("rounds").span().orElse(Span.ALL));
+    Optional<Trigger> at = trigger(field.get("at"), window);
+    Optional<Duration> duration =
+        field.get("for").duration(Duration.ofMillis(1), Limits.RULE_DURATION);
+    double chance = field.get("chance").probability().orElse(1.0);
+    if (kind.isEmpty()) {
+      return;
+    }
+    CatalogEntry entry = kind.get();
+    String id = id(field, entry.name(), actor);
+    Rule rule =
+        new Rule(id, entry.name(), actor, window, at, duration, chance, arguments(field, entry));
+    cast.check(entry, rule.node(), modes, field.get("does"));
+    read.put(rule, field);
+  }
+
+  private String id(Field field, String does, Optional<String> actor) {
+    long before =
+        read.keySet().stream()
+            .filter(rule -> rule.does().equals(does) && rule.actor().equals(actor))
+            .count();
+    Field name = field.get("name");
+    Optional<String> given = name.text();
+    if (given.filter(text -> !NAME.matcher(text).matches()).isPresent()) {
+      name.wrong("at most 80 letters, digits, spaces and hyphens");
+    }
+    String id = given.orElse(Rule.defaultId(does, actor, (int) before + 1));
+    if (!ids.add(id)) {
+      name.refuse("Two rules are named '" + id + "'. Give this rule another 'name'.");
+    }
+    return id;
+  }
+
+  private Optional<Trigger> trigger(Field at, Window window) {
+    if (!at.isBlock()) {
+      return at.wrong("a position such as { height = 20 } or { signs = precommit }");
+    }
+    at.block(TRIGGER_KEYS);
+    Optional<Long> height = at.get("height").number(1, Limits.HEIGHT);
+    Optional<Long> round = at.get("round").number(0, Limits.NUMBER);
+    Optional<SigningStep> signs = at.get("signs").label("message", SIGNATURES);
+    Optional<UpgradeStep> step = at.get("step").label("step", List.of(UpgradeStep.values()));
+    Optional<String> by = at.get("by").oneOf("node", cast.nodes());
+    if (at.keys().stream().allMatch("by"::equals)) {
+      at.refuse("'at' needs a height, a round, 'signs' or 'step'.");
+    }
+    if (step.isPresent() && !cast.upgrades()) {
+      at.get("step").refuse("'at.step' names a step of an upgrade. Add an 'upgrade {}' block.");
+    }
+    if (step.isPresent() && (height.isPresent() || round.isPresent() || signs.isPresent())) {
+      at.refuse("'at.step' cannot be combined with a height, a round or 'signs'.");
+    }
+    if (height.filter(first -> first > window.heights().last()).isPresent()) {
+      at.refuse("'at.height' is above this rule's heights, so the rule would never start.");
+    }
+    return Optional.of(
+        new Trigger(
+            height.map(OptionalLong::of).orElse(OptionalLong.empty()),
+            round.map(n -> OptionalInt.of(n.intValue())).orElse(OptionalInt.empty()),
+            signs,
+            step,
+            by));
+  }
+
+  private Arguments arguments(Field rule, CatalogEntry entry) {
+    List<String> keys = new ArrayList<>();
+    Arguments arguments = Arguments.NONE;
+    for (Parameter parameter : entry.parameters()) {
+      keys.add(parameter.name());
+      Field field = rule.get(parameter.name());
+      if (field.isGiven()) {
+        Optional<Arguments.Value> value = value(field, parameter);
+        arguments = value.isEmpty() ? arguments : arguments.with(parameter.name(), value.get());
+      } else if (parameter.required()) {
+        rule.refuse(
+            "'" + entry.name() + "' needs '" + parameter.name() + "'. " + parameter.description());
+      }
+    }
+    keys.addAll(COMMON_KEYS);
+    rule.block(keys);
+    return arguments;
+  }
+
+  private Optional<Arguments.Value> value(Field field, Parameter parameter) {
+    Duration most = Limits.RULE_DURATION;
+    return switch (parameter.type()) {
+      case NODE -> field.oneOf("node", cast.nodes()).map(Arguments.Text::new);
+      case NODES -> Optional.of(new Arguments.Words(nodes(field)));
+      case SIDES -> sides(field).map(Arguments.Sides::new);
+      case WORD -> word(field, parameter).map(Arguments.Text::new);
+      case WORDS ->
+          Optional.of(
+              new Arguments.Words(
+                  filled(field).stream().flatMap(one -> word(one, parameter).stream()).toList()));
+      case NUMBER -> field.number(0, Limits.NUMBER).map(Arguments.Amount::new);
+      case SIZE -> field.bytes().map(Arguments.Amount::new);
+      case DURATION -> field.duration(Duration.ZERO, most).map(Arguments.Time::new);
+      case OFFSET ->
+          field
+              .duration(Limits.RUN_DURATION.negated(), Limits.RUN_DURATION)
+              .map(Arguments.Time::new);
+      case FLAG -> field.flag().map(Arguments.Flag::new);
+    };
+  }
+
+  private static Optional<String> word(Field field, Parameter parameter) {
+    return parameter.choices().isEmpty()
+        ? field.text()
+        : field.oneOf(parameter.name(), parameter.choices());
+  }
+
+  private List<String> nodes(Field field) {
+    return filled(field).stream().flatMap(one -> one.oneOf("node", cast.nodes()).stream()).toList();
+  }
+
+  /** Refuses an empty list, which the engines could not tell from an absent one. */
+  private static List<Field> filled(Field field) {
+    if (field.elements().isEmpty()) {
+      field.wrong("a list that is not empty");
+    }
+    return field.elements();
+  }
+
+  private Optional<List<List<String>>> sides(Field field) {
+    if (!field.isList() || !field.elements().stream().allMatch(Field::isList)) {
+      return field.wrong("a list of lists of nodes, such as [[v1], [v2, v3]]");
+    }
+    return Optional.of(filled(field).stream().map(this::nodes).toList());
+  }
+}

@@ -1,0 +1,229 @@
+package org.alphadelta.chaos.scenario;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.alphadelta.chaos.scenario.CatalogEntry.Category;
+import org.alphadelta.core.OperatorError;
+
+/** Reads a scenario file. {@code docs/chaos-scenarios.md} describes the format. */
+public final class ScenarioReader {
+  private static final List<String> KEYS =
+      List.of(
+          "about",
+          "seed",
+          "network",
+          "load",
+          "byzantine",
+          "faults",
+          "upgrade",
+          "joiners",
+          "calm",
+          "end",
+          "expect");
+  private static final Duration MILLISECOND = Duration.ofMillis(1);
+
+  private final Field root;
+  private final Catalog catalog;
+  private final Set<Mode> modes;
+
+  private ScenarioReader(Field root, Catalog catalog, Set<Mode> modes) {
+    this.root = root;
+    this.catalog = catalog;
+    this.modes = modes;
+  }
+
+  /**
+   * Reads a scenario, whichever modes can run it.
+   *
+   * @param name the file's path for error messages. Without its directory and its extension, it is
+   *     the scenario's name.
+   * @throws OperatorError with exit code 2 and a line "FILE:LINE: sentence" for each problem
+   */
+  public static Scenario read(String name, String text, Catalog catalog) {
+    return read(name, text, catalog, Set.of());
+  }
+
+  /** Reads a scenario, and also reports each rule that one of these modes cannot run. */
+  public static Scenario read(String name, String text, Catalog catalog, Set<Mode> modes) {
+    Problems problems = new Problems(name);
+    String base = name.substring(name.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
+    Scenario scenario =
+        new ScenarioReader(ScenarioText.parse(text, problems), catalog, modes).scenario(base);
+    if (!problems.isEmpty()) {
+      throw problems.error();
+    }
+    return scenario;
+  }
+
+  private Scenario scenario(String name) {
+    checkTopLevel();
+    NetworkReader nodes = new NetworkReader();
+    Scenario.Network network = nodes.network(root.get("network"));
+    Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network);
+    Map<Scenario.Joiner, Field> joiners =
+        joiners(nodes, new Cast(network, List.of(), upgrade.isPresent(), true));
+    nodes.attackers(root.get("byzantine"), network);
+    Cast cast = new Cast(network, nodes.nodes(), upgrade.isPresent(), !joiners.isEmpty());
+    Map<Rule, Field> rules = rules(cast);
+    Defaults defaults =
+        new Defaults(network, List.copyOf(rules.keySet()), upgrade, List.copyOf(joiners.keySet()));
+    Scenario.End end = end(defaults);
+    rules.forEach((rule, field) -> checkStart(rule, field, end));
+    joiners.forEach((joiner, field) -> checkStart(joiner.chain(), joiner.height(), field, end));
+    return new Scenario(
+        name,
+        root.get("about").text().orElse(""),
+        root.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE).orElse(Defaults.SEED),
+        network,
+        load(root.get("load")),
+        defaults.rules(),
+        upgrade,
+        defaults.joiners(),
+        calm(root.get("calm"), defaults.calm(end)),
+        end,
+        expectations(root.get("expect"), cast));
+  }
+
+  private void checkTopLevel() {
+    for (String key : root.keys()) {
+      Field field = root.get(key);
+      if (NetworkReader.NETWORK_KEYS.contains(key)) {
+        field.refuse("Unknown key '" + key + "'. Did you mean 'network." + key + "'?");
+      } else if (!KEYS.contains(key)) {
+        root.problems().unknown(field.line(), "key", key, KEYS);
+      }
+    }
+  }
+
+  private static int load(Field load) {
+    return load.block(List.of("transfers-per-second"))
+        .get("transfers-per-second")
+        .number(0, Limits.TRANSFERS_PER_SECOND)
+        .map(Long::intValue)
+        .orElse(Defaults.TRANSFERS_PER_SECOND);
+  }
+
+  private Map<Scenario.Joiner, Field> joiners(NetworkReader nodes, Cast cast) {
+    Map<Scenario.Joiner, Field> joiners = new LinkedHashMap<>();
+    for (Field field : root.get("joiners").elements()) {
+      nodes.joiner(field, cast).ifPresent(joiner -> joiners.put(joiner, field));
+    }
+    if (joiners.size() > Limits.JOINERS) {
+      root.get("joiners").refuse("A scenario may have at most " + Limits.JOINERS + " joiners.");
+    }
+    return joiners;
+  }
+
+  private Map<Rule, Field> rules(Cast cast) {
+    RuleReader reader = new RuleReader(catalog, cast, modes);
+    Field byzantine = root.get("byzantine");
+    byzantine.keys().forEach(node -> reader.readAll(byzantine.get(node), Optional.of(node)));
+    reader.readAll(root.get("faults"), Optional.empty());
+    return reader.rules();
+  }
+
+  private Scenario.End end(Defaults defaults) {
+    Field end = root.get("end").block(List.of("height", "height-after-upgrade", "at-most"));
+    long calmHeight = calmHeight(root.get("calm")).orElse(0L);
+    long height =
+        end.get("height")
+            .number(1, Limits.HEIGHT)
+            .orElse(Math.max(defaults.endHeight(), calmHeight + Defaults.CALM_HEIGHTS));
+    Field after = end.get("height-after-upgrade");
+    long heightAfter = after.number(0, Limits.HEIGHT).orElse(defaults.heightAfterUpgrade());
+    defaults
+        .upgrade()
+        .map(Scenario.Upgrade::activationHeight)
+        .filter(activation -> activation > height && root.get("end").get("height").isGiven())
+        .ifPresent(
+            activation ->
+                end.get("height")
+                    .refuse(
+                        "The run would end before the upgrade activates at height "
+                            + activation
+                            + ". Raise 'end.height' or leave it out."));
+    Duration standard = defaults.atMost(height, heightAfter);
+    Duration atMost =
+        end.get("at-most")
+            .duration(MILLISECOND, Limits.RUN_DURATION)
+            .or(
+                () ->
+                    calmTime(root.get("calm"))
+                        .filter(time -> time.compareTo(standard) >= 0)
+                        .map(standard::plus))
+            .orElse(standard);
+    return new Scenario.End(height, heightAfter, atMost);
+  }
+
+  private static Optional<Long> calmHeight(Field calm) {
+    return calm.get("height").number(1, Limits.NUMBER);
+  }
+
+  private static Optional<Duration> calmTime(Field calm) {
+    return calm.get("at-latest").duration(Duration.ZERO, Limits.RUN_DURATION);
+  }
+
+  private static Optional<Scenario.Calm> calm(Field calm, Scenario.Calm standard) {
+    if (calm.is("never")) {
+      return Optional.empty();
+    }
+    calm.block(List.of("height", "at-latest"));
+    return Optional.of(
+        new Scenario.Calm(
+            calmHeight(calm).orElse(standard.height()),
+            calmTime(calm).orElse(standard.atLatest())));
+  }
+
+  private static void checkStart(Rule rule, Field field, Scenario.End end) {
+    ChainName chain = rule.window().counted();
+    checkStart(chain, rule.window().heights().first(), field.get("heights"), end);
+    rule.at()
+        .ifPresent(
+            at -> checkStart(chain, at.height().orElse(0), field.get("at").get("height"), end));
+  }
+
+  private static void checkStart(ChainName chain, long height, Field where, Scenario.End end) {
+    boolean source = chain.pair() == PairName.SOURCE;
+    long last = source ? end.height() : end.heightAfterUpgrade();
+    if (height > last) {
+      where.refuse(
+          "This would start at height "
+              + height
+              + ", but the run ends at height "
+              + last
+              + ". Start earlier, or raise "
+              + (source ? "'end.height'." : "'end.height-after-upgrade'."));
+    }
+  }
+
+  private Scenario.Expectations expectations(Field expect, Cast cast) {
+    expect.block(List.of("sometimes", "evidence-against", "after-calm"));
+    Field afterCalm =
+        expect.get("after-calm").block(List.of("decides-within-rounds", "all-caught-up"));
+    if (afterCalm.isGiven() && root.get("calm").is("never")) {
+      afterCalm.refuse("'after-calm' needs a calm period. Remove 'calm = never'.");
+    }
+    List<String> situations = new ArrayList<>();
+    for (Field field : expect.get("sometimes").elements()) {
+      Optional<CatalogEntry> entry =
+          field.oneOf("situation", catalog.names(Category.SOMETIMES)).flatMap(catalog::find);
+      entry.ifPresent(known -> cast.check(known, Optional.empty(), modes, field));
+      entry.ifPresent(known -> situations.add(known.name()));
+    }
+    return new Scenario.Expectations(
+        situations.stream().distinct().toList(),
+        expect.get("evidence-against").someOf("validator", cast.network().members()),
+        afterCalm
+            .get("decides-within-rounds")
+            .number(1, Limits.NUMBER)
+            .map(rounds -> OptionalInt.of(rounds.intValue()))
+            .orElse(OptionalInt.empty()),
+        afterCalm.get("all-caught-up").duration(MILLISECOND, Limits.RUN_DURATION));
+  }
+}

@@ -1,0 +1,105 @@
+package org.alphadelta.chaos.scenario;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import java.io.File;
+import java.net.URL;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Parses the HOCON of a scenario. Includes and substitutions are refused, so that the file alone
+ * says what a run does, and a scenario from somebody else reads nothing on this machine.
+ */
+final class ScenarioText {
+  private static final Pattern INCLUDE = Pattern.compile("^[^#]*\\binclude\\s");
+  private static final Pattern SUBSTITUTION = Pattern.compile("^[^#]*(\\$\\{|\\+=)");
+  private static final Pattern LIST =
+      Pattern.compile("^\\s*(faults|joiners|byzantine\\.[\\w-]+)\\s*[=:]\\s*\\[");
+
+  private ScenarioText() {}
+
+  /** Returns the top level of the file, or throws the error of {@code problems}. */
+  static Field parse(String text, Problems problems) {
+    if (text.length() > Limits.CHARACTERS) {
+      problems.add(1, "A scenario may have at most " + Limits.CHARACTERS + " characters.");
+      throw problems.error();
+    }
+    List<String> lines = text.lines().toList();
+    try {
+      Config config =
+          ConfigFactory.parseString(
+              text, ConfigParseOptions.defaults().setIncluder(new NoIncludes()));
+      if (config.isResolved()) {
+        refuseRepeatedLists(lines, problems);
+        return new Field("", config.root(), 1, problems);
+      }
+      problems.add(
+          lineOf(SUBSTITUTION, lines), "A scenario cannot use ${...} or +=. Write the value out.");
+    } catch (UnsupportedOperationException included) {
+      problems.add(lineOf(INCLUDE, lines), "A scenario cannot include files. Copy their text in.");
+    } catch (ConfigException e) {
+      String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+      problems.add(
+          e.origin() == null ? 1 : e.origin().lineNumber(),
+          "This is not valid HOCON: " + message.replaceFirst("^String: [\\d-]+: ", ""));
+    } catch (StackOverflowError deep) {
+      problems.add(1, "The blocks or lists of this file are nested too deeply.");
+    }
+    throw problems.error();
+  }
+
+  /** In HOCON a second list silently replaces the first, which would drop rules from the test. */
+  private static void refuseRepeatedLists(List<String> lines, Problems problems) {
+    Set<String> seen = new HashSet<>();
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher list = LIST.matcher(lines.get(i));
+      if (list.find() && !seen.add(list.group(1))) {
+        problems.add(i + 1, "'" + list.group(1) + "' is given twice. Merge the two lists.");
+      }
+    }
+  }
+
+  private static int lineOf(Pattern pattern, List<String> lines) {
+    return 1 + (int) lines.stream().takeWhile(line -> !pattern.matcher(line).find()).count();
+  }
+
+  private static final class NoIncludes
+      implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
+    @Override
+    public ConfigIncluder withFallback(ConfigIncluder fallback) {
+      return this;
+    }
+
+    @Override
+    public ConfigObject include(ConfigIncludeContext context, String what) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ConfigObject includeFile(ConfigIncludeContext context, File what) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public ConfigObject includeResources(ConfigIncludeContext context, String what) {
+      throw new UnsupportedOperationException();
+    }
+  }
+}

@@ -1,0 +1,245 @@
+package org.alphadelta.chaos.scenario;
+
+import com.typesafe.config.ConfigUtil;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.alphadelta.core.Labeled;
+
+/**
+ * Writes a scenario as a short file without default values. {@link ScenarioReader} reads it back
+ * equal, provided that the behaviours come first among its rules, grouped by node.
+ */
+public final class ScenarioWriter {
+  private static final Pattern BARE =
+      Pattern.compile("(?!true|false|null|include$)[a-z][a-z0-9-]*");
+
+  /** The keys of one block. */
+  private static final class Keys {
+    private final List<String> written = new ArrayList<>();
+
+    Keys add(String key, Object value) {
+      written.add(key + " = " + value);
+      return this;
+    }
+
+    <T> Keys unless(T standard, String key, T value, Function<T, Object> text) {
+      return value.equals(standard) ? this : add(key, text.apply(value));
+    }
+
+    <T> Keys unlessEmpty(String key, List<T> values, Function<List<T>, Object> text) {
+      return values.isEmpty() ? this : add(key, text.apply(values));
+    }
+
+    <T> Keys optional(String key, Optional<T> value, Function<T, Object> text) {
+      return value.map(given -> add(key, text.apply(given))).orElse(this);
+    }
+
+    Keys block(String key, Keys inner) {
+      if (!inner.written.isEmpty()) {
+        written.add(
+            key + (inner.written.size() == 1 ? "." + inner.written.getFirst() : " " + inner));
+      }
+      return this;
+    }
+
+    @Override
+    public String toString() {
+      return written.isEmpty() ? "{}" : "{ " + String.join(", ", written) + " }";
+    }
+  }
+
+  private ScenarioWriter() {}
+
+  public static String write(Scenario scenario) {
+    Keys file =
+        new Keys()
+            .unless("", "about", scenario.about(), ConfigUtil::quoteString)
+            .unless(Defaults.SEED, "seed", scenario.seed(), seed -> seed)
+            .block("network", network(scenario.network()))
+            .unless(
+                Defaults.TRANSFERS_PER_SECOND,
+                "load.transfers-per-second",
+                scenario.transfersPerSecond(),
+                rate -> rate);
+    scenario
+        .upgrade()
+        .ifPresent(upgrade -> file.written.add("upgrade " + upgrade(upgrade, scenario.network())));
+    file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
+    for (String node : scenario.byzantine()) {
+      file.add("byzantine." + word(node), rules(scenario.rulesOf(node)));
+    }
+    file.unlessEmpty("faults", scenario.faults(), ScenarioWriter::rules);
+    ending(scenario, file);
+    file.block("expect", expectations(scenario.expect()));
+    return String.join("\n", file.written) + "\n";
+  }
+
+  /** Returns a duration as a scenario file has it, such as "200ms", "5s" or "1h". */
+  public static String text(Duration time) {
+    long millis = time.toMillis();
+    if (millis % 1_000 != 0) {
+      return millis + "ms";
+    }
+    if (millis == 0 || millis % 3_600_000 != 0) {
+      return millis / 1_000 + "s";
+    }
+    return millis % 86_400_000 == 0 ? time.toDays() + "d" : time.toHours() + "h";
+  }
+
+  /** Returns a parameter's value as a scenario file has it. */
+  public static String text(Arguments.Value value) {
+    return switch (value) {
+      case Arguments.Text(String text) -> word(text);
+      case Arguments.Words(List<String> words) -> words(words);
+      case Arguments.Sides(List<List<String>> sides) -> list(sides, ScenarioWriter::words);
+      case Arguments.Amount(long number) -> String.valueOf(number);
+      case Arguments.Time(Duration time) -> text(time);
+      case Arguments.Flag(boolean set) -> String.valueOf(set);
+    };
+  }
+
+  private static Keys network(Scenario.Network network) {
+    List<String> governors = network.governors();
+    return new Keys()
+        .unless(Defaults.names(0, Defaults.GOVERNORS), "governors", governors, all -> nodes(0, all))
+        .unlessEmpty("validators", network.validators(), all -> nodes(governors.size(), all))
+        .unlessEmpty("clustered", network.clustered(), ScenarioWriter::words)
+        .unless(
+            Defaults.BLOCK_INTERVAL,
+            "block-interval",
+            network.blockInterval(),
+            ScenarioWriter::text)
+        .unless(
+            network.blockInterval(),
+            "min-block-interval",
+            network.minBlockInterval(),
+            ScenarioWriter::text)
+        .unless(
+            Defaults.DELTA_GATE,
+            "delta-starts-at",
+            network.deltaGate().orElse(-1),
+            gate -> gate < 0 ? "never" : gate);
+  }
+
+  private static Object nodes(int before, List<String> names) {
+    return names.equals(Defaults.names(before, names.size())) ? names.size() : words(names);
+  }
+
+  private static Keys upgrade(Scenario.Upgrade upgrade, Scenario.Network network) {
+    List<String> others =
+        network.members().stream().filter(name -> !upgrade.no().contains(name)).toList();
+    return new Keys()
+        .optional("target", upgrade.target(), Labeled::label)
+        .unless(
+            Defaults.activation(network), "activation-height", upgrade.activationHeight(), h -> h)
+        .unless(others, "yes", upgrade.yes(), ScenarioWriter::words)
+        .unlessEmpty("no", upgrade.no(), ScenarioWriter::words)
+        .unless(Defaults.DELTA_GATE, "delta-starts-at", upgrade.deltaGate(), gate -> gate);
+  }
+
+  private static String joiner(Scenario.Joiner joiner) {
+    Keys keys =
+        new Keys()
+            .add("name", word(joiner.name()))
+            .unless(ChainName.ALPHA, "chain", joiner.chain(), Labeled::label)
+            .unless(Defaults.JOINER_HEIGHT, "at.height", joiner.height(), height -> height);
+    return keys.written.size() == 1 ? word(joiner.name()) : keys.toString();
+  }
+
+  private static String rules(List<Rule> rules) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < rules.size(); i++) {
+      Rule rule = rules.get(i);
+      long ordinal =
+          rules.subList(0, i + 1).stream()
+              .filter(other -> other.does().equals(rule.does()))
+              .count();
+      lines.add(rule(rule, Rule.defaultId(rule.does(), rule.actor(), (int) ordinal)));
+    }
+    return lines.size() == 1
+        ? "[" + lines.getFirst() + "]"
+        : lines.stream().collect(Collectors.joining("\n  ", "[\n  ", "\n]"));
+  }
+
+  private static String rule(Rule rule, String defaultId) {
+    Keys keys = new Keys().add("does", word(rule.does()));
+    rule.arguments().values().forEach((name, value) -> keys.add(word(name), text(value)));
+    Window window = rule.window();
+    return keys.optional("chain", window.chain(), Labeled::label)
+        .unless(Span.ALL, "heights", window.heights(), span -> "\"" + span + "\"")
+        .unless(Span.ALL, "rounds", window.rounds(), span -> "\"" + span + "\"")
+        .block("at", rule.at().map(ScenarioWriter::trigger).orElseGet(Keys::new))
+        .optional("for", rule.duration(), ScenarioWriter::text)
+        .unless(1.0, "chance", rule.chance(), chance -> BigDecimal.valueOf(chance).toPlainString())
+        .unless(defaultId, "name", rule.id(), ScenarioWriter::word)
+        .toString();
+  }
+
+  private static Keys trigger(Trigger at) {
+    return new Keys()
+        .unless(-1L, "height", at.height().orElse(-1), height -> height)
+        .unless(-1, "round", at.round().orElse(-1), round -> round)
+        .optional("signs", at.signs(), Labeled::label)
+        .optional("step", at.step(), Labeled::label)
+        .optional("by", at.by(), ScenarioWriter::word);
+  }
+
+  private static void ending(Scenario scenario, Keys file) {
+    Defaults defaults = Defaults.of(scenario);
+    Scenario.End end = scenario.end();
+    Optional<Scenario.Calm> calm = scenario.calm();
+    Duration limit = defaults.atMost(end.height(), end.heightAfterUpgrade());
+    Keys ending =
+        new Keys()
+            .add("height", end.height())
+            .unless(
+                defaults.heightAfterUpgrade(),
+                "height-after-upgrade",
+                end.heightAfterUpgrade(),
+                height -> height);
+    if (!end.atMost().equals(limit)
+        || calm.filter(given -> given.atLatest().compareTo(limit) >= 0).isPresent()) {
+      ending.add("at-most", text(end.atMost()));
+    }
+    if (calm.isEmpty()) {
+      file.add("calm", "never");
+    } else if (!calm.get().equals(defaults.calm(end))) {
+      file.block(
+          "calm",
+          new Keys()
+              .add("height", calm.get().height())
+              .add("at-latest", text(calm.get().atLatest())));
+    }
+    file.block("end", ending);
+  }
+
+  private static Keys expectations(Scenario.Expectations expect) {
+    return new Keys()
+        .unlessEmpty("sometimes", expect.sometimes(), ScenarioWriter::words)
+        .unlessEmpty("evidence-against", expect.evidenceAgainst(), ScenarioWriter::words)
+        .block(
+            "after-calm",
+            new Keys()
+                .unless(
+                    -1, "decides-within-rounds", expect.decidesWithinRounds().orElse(-1), n -> n)
+                .optional("all-caught-up", expect.allCaughtUp(), ScenarioWriter::text));
+  }
+
+  private static String word(String text) {
+    return BARE.matcher(text).matches() ? text : ConfigUtil.quoteString(text);
+  }
+
+  private static String words(List<String> words) {
+    return list(words, ScenarioWriter::word);
+  }
+
+  private static <T> String list(List<T> elements, Function<T, String> text) {
+    return elements.stream().map(text).collect(Collectors.joining(", ", "[", "]"));
+  }
+}
