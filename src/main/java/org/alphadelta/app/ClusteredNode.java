@@ -40,7 +40,6 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -84,6 +83,7 @@ final class ClusteredNode {
   private final Pins pins;
   private final NodeProcess.Keys keys;
   private final HomeLayout home;
+  private final NodeWiring wiring;
   private final Disk disk;
   private final NodeConfig holding;
   private final NodeConfig following;
@@ -108,13 +108,14 @@ final class ClusteredNode {
       new AtomicReference<>(Optional.empty());
 
   private ClusteredNode(
-      CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, Disk disk)
+      CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, NodeWiring wiring)
       throws IOException, ConfigException, KeyFileException {
     this.context = context;
     this.pins = pins;
     this.keys = keys;
     this.home = HomeFiles.layout(config.home());
-    this.disk = disk;
+    this.wiring = wiring;
+    this.disk = wiring.disk();
     this.holding = config;
     this.following =
         HomeFiles.config(
@@ -153,9 +154,10 @@ final class ClusteredNode {
   /**
    * Runs until the process must exit, and returns the exit code. The caller holds the home's lock.
    */
-  static int run(CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, Disk disk)
+  static int run(
+      CliContext context, NodeConfig config, Pins pins, NodeProcess.Keys keys, NodeWiring wiring)
       throws IOException, ConfigException, KeyFileException {
-    return new ClusteredNode(context, config, pins, keys, disk).run();
+    return new ClusteredNode(context, config, pins, keys, wiring).run();
   }
 
   private void stop() {
@@ -270,7 +272,7 @@ final class ClusteredNode {
                             SharedBlocks.NONE,
                             endpoints,
                             node -> holder)),
-                Ed25519.verifier(),
+                wiring,
                 journaling -> (node, environment) -> Optional.empty()));
     onStop(() -> incarnation.over("told to stop"));
     return incarnation.run(
@@ -370,7 +372,7 @@ final class ClusteredNode {
                 taken.shared().blocks(),
                 endpoints,
                 route::signs)),
-        Ed25519.verifier(),
+        wiring,
         journaling -> Upgrades.succession(journaling, context::runs));
   }
 

@@ -11,11 +11,7 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.cluster.cli.ClusterCommand;
 import org.alphadelta.config.BuildInfo;
-import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.FileDisk;
 import picocli.CommandLine;
 
 /** Entry point of the process: runs one command and exits with its code. */
@@ -26,8 +22,7 @@ public final class Main {
     Dial.disableNameCache();
     Shell shell = Shell.ofProcess();
     boolean isNode = args.length > 0 && args[0].equals("start");
-    System.exit(
-        isNode ? ProcessLog.run(node(context(shell), new FileDisk()), args) : run(shell, args));
+    System.exit(isNode ? start(context(shell), NodeWiring.standard(), args) : run(shell, args));
   }
 
   /** Runs one command and returns its exit code. */
@@ -48,7 +43,7 @@ public final class Main {
     CliContext context = context(shell);
     Optional<CommandLine> named =
         name.equals("start")
-            ? Optional.of(node(context, new FileDisk()))
+            ? Optional.of(node(context, NodeWiring.standard()))
             : Commands.named(context, name);
     return named.orElseGet(() -> commands(context, List.of())).execute(args);
   }
@@ -74,20 +69,17 @@ public final class Main {
   }
 
   /**
-   * Returns a command-line parser whose only command is {@code adn start}. The node does its file
-   * operations through {@code disk}, which lets tests inject disk failures.
+   * Runs {@code adn start} as the only command of this process, and returns its exit code.
+   *
+   * @param args the command line, which begins with "start"
    */
-  public static CommandLine node(CliContext context, Disk disk) {
-    return node(context, disk, Ed25519.verifier());
+  public static int start(CliContext context, NodeWiring wiring, String... args) {
+    return ProcessLog.run(node(context, wiring), args);
   }
 
-  /**
-   * Returns a command-line parser whose only command is {@code adn start}. The node does its file
-   * operations through {@code disk} and checks signatures with {@code verifier}, which lets a
-   * benchmark measure them.
-   */
-  public static CommandLine node(CliContext context, Disk disk, SignatureVerifier verifier) {
-    return Commands.of(context, List.of(new StartCommand(context, disk, verifier)));
+  /** Returns a command-line parser whose only command is {@code adn start}. */
+  public static CommandLine node(CliContext context, NodeWiring wiring) {
+    return Commands.of(context, List.of(new StartCommand(context, wiring)));
   }
 
   /**

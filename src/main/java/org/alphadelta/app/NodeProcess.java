@@ -90,7 +90,8 @@ final class NodeProcess {
   private final Disk disk;
   private final NodeMetrics metrics;
   private final SignatureVerifier verifier;
-  private final InstantSource clock = InstantSource.system();
+  private final NodeWiring wiring;
+  private final InstantSource clock;
   private final NodeShutdown shutdown = new NodeShutdown();
   private final AnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
@@ -130,14 +131,14 @@ final class NodeProcess {
   /**
    * Prepares a node without starting it.
    *
-   * @param verifier verifies signatures; the node caches the valid ones
+   * @param wiring supplies everything but the disk, which is part of {@code storage}
    * @param upgrades creates the actor that carries out upgrades
    */
   NodeProcess(
       Definition definition,
       Keys keys,
       NodeStorage storage,
-      SignatureVerifier verifier,
+      NodeWiring wiring,
       Function<Journaling, UpgradeProtocol.Upgrades> upgrades) {
     this.context = definition.context();
     this.upgrades = upgrades;
@@ -145,7 +146,9 @@ final class NodeProcess {
     this.metrics = definition.metrics();
     this.disk = new TimedDisk(storage.disk(), metrics.disk(), MonotonicClock.system());
     this.home = storage.home();
-    this.verifier = new VerifiedSignatures(verifier);
+    this.verifier = new VerifiedSignatures(wiring.verifier());
+    this.wiring = wiring;
+    this.clock = wiring.clock();
     this.config = definition.config();
     this.pins = definition.pins();
     this.network = pins.network();
@@ -212,7 +215,7 @@ final class NodeProcess {
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     chooseEngine().prepare(home.journal());
     NodeTls tls = NodeTls.of(nodeKey);
-    PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), clock);
+    PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), wiring);
     ActorSystem<Node.Command> system =
         ActorSystem.create(Node.create(setup(peers, recovered)), "adn", settings.akka(storage));
 

@@ -26,7 +26,6 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
@@ -37,7 +36,6 @@ import org.alphadelta.home.Takeover;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -59,7 +57,7 @@ import picocli.CommandLine.Option;
 final class StartCommand extends AdnCommand {
   private final CliContext context;
   private final Disk disk;
-  private final SignatureVerifier verifier;
+  private final NodeWiring wiring;
 
   @Mixin private final HomeOption home = new HomeOption();
 
@@ -78,14 +76,14 @@ final class StartCommand extends AdnCommand {
   private boolean waitForSpace;
 
   StartCommand(CliContext context) {
-    this(context, new FileDisk(), Ed25519.verifier());
+    this(context, NodeWiring.standard());
   }
 
-  StartCommand(CliContext context, Disk disk, SignatureVerifier verifier) {
+  StartCommand(CliContext context, NodeWiring wiring) {
     super(context.shell());
     this.context = context;
-    this.disk = disk;
-    this.verifier = verifier;
+    this.disk = wiring.disk();
+    this.wiring = wiring;
   }
 
   @Override
@@ -158,7 +156,7 @@ final class StartCommand extends AdnCommand {
               new NodeProcess.Definition(context, config, pins),
               new NodeProcess.Keys(nodeKey, validator),
               NodeStorage.local(disk, layout),
-              verifier,
+              wiring,
               journaling -> Upgrades.succession(journaling, context::runs))
           .run(recovered);
     }
@@ -207,7 +205,7 @@ final class StartCommand extends AdnCommand {
         pins,
         new NodeProcess.Keys(
             HomeFiles.nodeKey(config), Optional.of(HomeFiles.validatorKey(config))),
-        disk);
+        wiring);
   }
 
   /**
@@ -264,7 +262,7 @@ final class StartCommand extends AdnCommand {
               new NodeProcess.Definition(context, config, pins),
               new NodeProcess.Keys(KeyPair.generate(context.shell().random()), Optional.empty()),
               NodeStorage.local(disk, layout),
-              verifier,
+              wiring,
               journaling -> (node, environment) -> earlier.map(first -> swappedTo(served, node)))
           .run(recovered);
     }

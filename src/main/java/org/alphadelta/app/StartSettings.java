@@ -5,7 +5,6 @@ import akka.actor.setup.ActorSystemSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +39,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         Runtime.getRuntime().maxMemory(), config.p2p().memory(), config.p2p().maxPeers());
   }
 
-  PeerSettings peers(int port, NodeTls tls, KnownEndpoints endpoints, InstantSource clock) {
+  PeerSettings peers(int port, NodeTls tls, KnownEndpoints endpoints, NodeWiring wiring) {
     Map<ListenAddress, Optional<PublicKey>> named = new LinkedHashMap<>();
     for (PeerAddress peer : config.p2p().peers()) {
       named.put(peer.address(), peer.nodeKey());
@@ -56,8 +55,9 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         HANDSHAKE,
         SILENCE,
         "adn " + context.build().version() + " " + context.build().kind(),
-        clock,
-        MonotonicClock.system());
+        wiring.clock(),
+        MonotonicClock.system(),
+        wiring.peers());
   }
 
   Timeouts timeouts() {

@@ -21,7 +21,9 @@ final class NodeOnAFailingDisk {
   public static void main(String[] arguments) {
     Path triggers = Path.of(System.getProperty(TRIGGERS, ""));
     Disk disk = InterceptedDisk.of(new FileDisk(), (what, file) -> fail(what, file, triggers));
-    System.exit(Main.node(Main.context(Shell.ofProcess()), disk).execute(arguments));
+    System.exit(
+        Main.node(Main.context(Shell.ofProcess()), NodeWiring.standard().with(disk))
+            .execute(arguments));
   }
 
   private static void fail(String operation, Path file, Path triggers) {

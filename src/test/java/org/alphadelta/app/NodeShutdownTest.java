@@ -26,7 +26,6 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.store.disk.FileDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,7 +140,7 @@ class NodeShutdownTest {
         new NodeProcess.Definition(context, config, HomeFiles.pins(config)),
         new NodeProcess.Keys(HomeFiles.nodeKey(config), Optional.empty()),
         NodeStorage.local(new FileDisk(), HomeFiles.layout(home)),
-        Ed25519.verifier(),
+        NodeWiring.standard(),
         journaling -> upgrades);
   }
 

@@ -5,7 +5,6 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.config.BuildInfo;
-import org.alphadelta.store.disk.FileDisk;
 
 /**
  * Runs commands as if this were another build. The dev and network-upgrades builds differ only in
@@ -19,7 +18,8 @@ final class OtherBuild {
   /** Runs {@code adn start} as the build that {@link #PROPERTY} names. */
   public static void main(String[] arguments) {
     BuildInfo.Kind kind = BuildInfo.Kind.valueOf(System.getProperty(PROPERTY));
-    System.exit(Main.node(context(kind, Shell.ofProcess()), new FileDisk()).execute(arguments));
+    System.exit(
+        Main.node(context(kind, Shell.ofProcess()), NodeWiring.standard()).execute(arguments));
   }
 
   /** Runs a command in this process. */

@@ -18,6 +18,7 @@ import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.peer.HeapShare;
 import org.alphadelta.actor.peer.KnownEndpoints;
+import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.actor.peer.PeerSettings;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.MonotonicClock;
@@ -83,7 +84,8 @@ public final class SocketJoiner implements AutoCloseable {
         Duration.ofSeconds(60),
         "test",
         InstantSource.system(),
-        MonotonicClock.system());
+        MonotonicClock.system(),
+        PeerInterceptor.NONE);
   }
 
   /** Waits for the next notification of this type, and records progress reports meanwhile. */

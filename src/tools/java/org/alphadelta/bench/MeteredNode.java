@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.alphadelta.app.Main;
+import org.alphadelta.app.NodeWiring;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.Ed25519;
@@ -51,7 +52,9 @@ final class MeteredNode {
           meter.count(Long.BYTES);
           return verifier.verify(key, message, signature);
         };
-    System.exit(Main.node(Main.context(Shell.ofProcess()), disk, counting).execute(arguments));
+    System.exit(
+        Main.node(Main.context(Shell.ofProcess()), NodeWiring.standard().with(disk).with(counting))
+            .execute(arguments));
   }
 
   /**

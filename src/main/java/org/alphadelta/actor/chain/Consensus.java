@@ -71,7 +71,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * Before consensus signs again, it checks that its record of signed messages is not behind this
    * vote.
    */
-  record OwnSeen(SignedVote vote) implements Command {}
+  public record OwnSeen(SignedVote vote) implements Command {}
 
   /**
    * An upgrade was activated at this height. The validators in {@code departed} voted for it and

@@ -53,6 +53,12 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   /** Sends a goodbye and closes the connection. */
   public record Close(GoodbyeReason reason, String text) implements Command {}
 
+  /** Like {@link Send}, but past the {@link PeerInterceptor}. */
+  record Transmit(SharedFrame frame, Runnable written) implements Command {}
+
+  /** Routes a message of the {@link PeerInterceptor} as if it had been read from the socket. */
+  record Deliver(PeerMessage message) implements Command {}
+
   /** Sets the actors that receive this connection's messages. */
   record Route(List<Recipient<?>> recipients) implements Command {
     Route {
@@ -189,7 +195,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         return unlessOver();
       }
       case MemoryGranted found -> reader.memoryGranted();
-      case Send send -> send(send.frame(), send.written().orElse(() -> {}));
+      case Send send -> offer(send.frame(), send.written().orElse(() -> {}));
+      case Transmit transmit -> send(transmit.frame(), transmit.written());
+      case Deliver deliver -> reader.deliver(deliver.message());
       case Route to -> {
         to.recipients().stream()
             .map(Recipient::actor)
@@ -273,6 +281,11 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
 
     @Override
+    public boolean isTaken(PeerConnection.Received received) {
+      return settings.interceptor().takesIncoming(received);
+    }
+
+    @Override
     public void pause(Duration pause) {
       timers.startSingleTimer(new PauseOver(), pause);
     }
@@ -280,6 +293,15 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     @Override
     public void close(GoodbyeReason reason, String text) {
       Peer.this.close(reason, text);
+    }
+  }
+
+  private void offer(SharedFrame frame, Runnable written) {
+    if (!(frame.message() instanceof PeerMessage message
+        && settings
+            .interceptor()
+            .takesOutgoing(other.connection().orElseThrow(), message, written))) {
+      send(frame, written);
     }
   }
 

@@ -33,6 +33,9 @@ final class PeerReader {
     /** Handles a control message, such as a ping or a goodbye. */
     void onControl(PeerMessage message);
 
+    /** Offers a message to the {@link PeerInterceptor}, and returns whether it takes it. */
+    boolean isTaken(PeerConnection.Received received);
+
     /** Schedules a call of {@link #pauseOver} after the given time. */
     void pause(Duration pause);
 
@@ -100,6 +103,15 @@ final class PeerReader {
     router.open(recipients);
     charge(0);
     read();
+  }
+
+  /** Routes a message that did not come from the socket. */
+  void deliver(PeerMessage message) {
+    if (!stopped) {
+      router.route(
+          other.connection().orElseThrow(),
+          new MessageRouter.Arrived(message, message.canonical().length(), Optional.empty()));
+    }
   }
 
   void handled(long delivery) {
@@ -226,11 +238,20 @@ final class PeerReader {
         if (whole.kind().isFor(Destination.CONNECTION)) {
           connection.onControl(message);
         } else {
-          router.route(
-              other.connection().orElseThrow(),
-              new MessageRouter.Arrived(message, whole.content().length(), memory));
+          offer(new MessageRouter.Arrived(message, whole.content().length(), memory));
         }
       }
+    }
+  }
+
+  /** A message that the interceptor takes counts as delivered to the connection's own actor. */
+  private void offer(MessageRouter.Arrived arrived) {
+    PeerConnection from = other.connection().orElseThrow();
+    PeerMessage message = arrived.message();
+    if (connection.isTaken(new PeerConnection.Received(from, message, gate.nextDelivery()))) {
+      gate.delivered(from.peer(), message.frameKind(), arrived.bytes(), arrived.lease());
+    } else {
+      router.route(from, arrived);
     }
   }
 

@@ -34,7 +34,8 @@ public record PeerSettings(
     Duration silence,
     String software,
     InstantSource clock,
-    MonotonicClock ticks) {
+    MonotonicClock ticks,
+    PeerInterceptor interceptor) {
   public PeerSettings {
     peers = Map.copyOf(peers);
   }

@@ -355,6 +355,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       return;
     }
     connections.put(connection.peer(), slot);
+    settings.interceptor().opened(connection);
     introduce(connection, served.recipients(connection));
     gossip.greet(connection, now());
     served.announceUpgrade(connection); // it may have been scheduled after the hello
@@ -365,6 +366,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     ConnectionSlots.Slot slot = connections.remove(peer);
     if (slot != null) {
       roster.closed(slot.connection());
+      settings.interceptor().closed(slot.connection(), slot.connection().standing().departure());
       served
           .recipients(slot.connection())
           .forEach(to -> to.tell(new PeerConnection.Closed(slot.connection())));

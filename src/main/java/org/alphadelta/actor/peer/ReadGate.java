@@ -42,6 +42,11 @@ final class ReadGate {
     paused = false;
   }
 
+  /** Returns the number that the next call of {@link #delivered} will return. */
+  long nextDelivery() {
+    return last + 1;
+  }
+
   /**
    * Records that a peer's message was delivered to an actor. Returns the number to pass to {@link
    * #handled} when the actor has finished with the message.

@@ -73,6 +73,11 @@ final class ListeningNode implements AutoCloseable {
 
   /** Starts the node. {@code named} lists the configured peers to dial. */
   ListeningNode(Path home, Patience patience, List<ListenAddress> named) {
+    this(home, patience, named, PeerInterceptor.NONE);
+  }
+
+  ListeningNode(
+      Path home, Patience patience, List<ListenAddress> named, PeerInterceptor interceptor) {
     this.port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
     PeerSettings settings =
         new PeerSettings(
@@ -88,7 +93,8 @@ final class ListeningNode implements AutoCloseable {
             patience.silence(),
             "test",
             InstantSource.system(),
-            MonotonicClock.system());
+            MonotonicClock.system(),
+            interceptor);
     this.peers = kit.spawn(Peers.create(settings, Pairs.observer(home, PAIR)));
     serve(chain.getRef());
     try {

@@ -26,6 +26,7 @@ public final class NoPeers {
         Duration.ofSeconds(30),
         "test",
         InstantSource.system(),
-        MonotonicClock.system());
+        MonotonicClock.system(),
+        PeerInterceptor.NONE);
   }
 }

@@ -42,6 +42,11 @@ class PeerReaderTest {
           public void onControl(PeerMessage message) {}
 
           @Override
+          public boolean isTaken(PeerConnection.Received received) {
+            return false;
+          }
+
+          @Override
           public void pause(Duration pause) {
             pauses.add(pause);
           }

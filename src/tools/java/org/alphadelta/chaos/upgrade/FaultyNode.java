@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.app.Main;
+import org.alphadelta.app.NodeWiring;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.codec.Canonical;
@@ -61,7 +62,10 @@ public final class FaultyNode {
             home, file, plan, passed -> StepHomes.beside(file).save(home.home(), passed));
     CliContext context = announced(Main.context(Shell.ofProcess()), injector::persist);
     System.exit(
-        Main.node(context, InterceptedDisk.of(new FileDisk(), injector::before, injector::after))
+        Main.node(
+                context,
+                NodeWiring.standard()
+                    .with(InterceptedDisk.of(new FileDisk(), injector::before, injector::after)))
             .execute(arguments));
   }
 
