@@ -1,0 +1,315 @@
+package org.alphadelta.chaos.search;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+
+/**
+ * The ways to make a failing scenario smaller. Each method returns its candidates, the boldest
+ * first.
+ *
+ * <p>No candidate makes an expectation harder to meet. Time limits and bounds stay, no fault lasts
+ * longer, and a validator against which evidence is expected keeps its behaviours and its time.
+ */
+final class Reductions {
+  /** The smallest committee that tolerates a fault. Any fault would stall a smaller one. */
+  private static final int FEWEST_VALIDATORS = 4;
+
+  private Reductions() {}
+
+  /** Removes the expectations that the failure is not about. */
+  static List<Scenario> fewerExpectations(Failure failure) {
+    Scenario.Expectations e = failure.scenario().expect();
+    Stream<Scenario.Expectations> fewer =
+        Stream.of(
+            Scenario.Expectations.NONE,
+            new Scenario.Expectations(
+                List.of(), e.evidenceAgainst(), e.decidesWithinRounds(), e.allCaughtUp()),
+            new Scenario.Expectations(
+                e.sometimes(), List.of(), e.decidesWithinRounds(), e.allCaughtUp()),
+            new Scenario.Expectations(
+                e.sometimes(), e.evidenceAgainst(), OptionalInt.empty(), e.allCaughtUp()),
+            new Scenario.Expectations(
+                e.sometimes(), e.evidenceAgainst(), e.decidesWithinRounds(), Optional.empty()));
+    return fewer.map(expect -> Draft.of(failure.scenario(), d -> d.expect = expect)).toList();
+  }
+
+  /** Removes all rules that have not acted, and all that were over long before the failure. */
+  static List<Scenario> withoutIdleRules(Failure failure) {
+    Set<String> idle =
+        failure.result().rules().stream()
+            .filter(count -> count.fired() == 0)
+            .map(Result.RuleCount::id)
+            .collect(Collectors.toUnmodifiableSet());
+    Predicate<Rule> isIdle = rule -> idle.contains(rule.id());
+    Predicate<Rule> isOver = rule -> rule.window().heights().last() < failure.height() - 1;
+    return List.of(
+        without(failure.scenario(), isIdle.or(isOver)), without(failure.scenario(), isIdle));
+  }
+
+  /** Removes each half of the rules, then each quarter, and so on down to each pair. */
+  static List<Scenario> withoutRuleGroups(Failure failure) {
+    List<Rule> rules = failure.scenario().rules();
+    List<Scenario> candidates = new ArrayList<>();
+    for (int size = rules.size() / 2; size > 1; size /= 2) {
+      for (List<Rule> group : Lists.partition(rules, size)) {
+        candidates.add(without(failure.scenario(), group::contains));
+      }
+    }
+    return candidates;
+  }
+
+  static List<Scenario> withoutOneRule(Failure failure) {
+    Scenario scenario = failure.scenario();
+    return scenario.rules().stream().map(rule -> without(scenario, rule::equals)).toList();
+  }
+
+  private static Scenario without(Scenario scenario, Predicate<Rule> unwanted) {
+    return scenario.withRules(
+        scenario.rules().stream().filter(r -> isPinned(scenario, r) || !unwanted.test(r)).toList());
+  }
+
+  private static boolean isPinned(Scenario scenario, Rule rule) {
+    return rule.actor().filter(scenario.expect().evidenceAgainst()::contains).isPresent();
+  }
+
+  /** Removes the load, the upgrade, a joiner, the clusters, Delta, or an unused calm period. */
+  static List<Scenario> withoutParts(Failure failure) {
+    Scenario scenario = failure.scenario();
+    Scenario.Network n = scenario.network();
+    List<Consumer<Draft>> changes = new ArrayList<>();
+    changes.add(d -> d.transfersPerSecond = 0);
+    changes.add(d -> d.upgrade = Optional.empty());
+    for (Scenario.Joiner joiner : scenario.joiners()) {
+      changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
+    }
+    changes.add(
+        d ->
+            d.network =
+                new Scenario.Network(
+                    n.governors(),
+                    n.validators(),
+                    List.of(),
+                    n.blockInterval(),
+                    n.minBlockInterval(),
+                    n.deltaGate()));
+    changes.add(
+        d ->
+            d.network =
+                new Scenario.Network(
+                    n.governors(),
+                    n.validators(),
+                    n.clustered(),
+                    n.blockInterval(),
+                    n.minBlockInterval(),
+                    OptionalLong.empty()));
+    if (!failure.reachedCalm()) {
+      changes.add(d -> d.calm = Optional.empty());
+    }
+    return changes.stream().map(change -> Draft.of(scenario, change)).toList();
+  }
+
+  /** Removes one validator, together with the rules that are only about it. */
+  static List<Scenario> withoutValidator(Failure failure) {
+    Scenario scenario = failure.scenario();
+    List<String> members = scenario.network().members();
+    return members.reversed().stream()
+        .filter(node -> members.size() > FEWEST_VALIDATORS)
+        .filter(node -> !scenario.expect().evidenceAgainst().contains(node))
+        .map(node -> Draft.of(scenario, d -> remove(d, node)))
+        .toList();
+  }
+
+  private static void remove(Draft d, String node) {
+    Scenario.Network n = d.network;
+    d.network =
+        new Scenario.Network(
+            except(n.governors(), node),
+            except(n.validators(), node),
+            except(n.clustered(), node),
+            n.blockInterval(),
+            n.minBlockInterval(),
+            n.deltaGate());
+    d.upgrade =
+        d.upgrade.map(
+            u ->
+                new Scenario.Upgrade(
+                    u.target(),
+                    u.activationHeight(),
+                    except(u.yes(), node),
+                    except(u.no(), node),
+                    u.deltaGate()));
+    d.rules = d.rules.stream().flatMap(rule -> except(rule, node).stream()).toList();
+  }
+
+  private static Optional<Rule> except(Rule rule, String node) {
+    if (rule.node().equals(Optional.of(node))
+        || rule.at().flatMap(Trigger::by).equals(Optional.of(node))) {
+      return Optional.empty();
+    }
+    RuleDraft draft = new RuleDraft(rule);
+    for (Map.Entry<String, Arguments.Value> argument : rule.arguments().values().entrySet()) {
+      if (argument.getValue() instanceof Arguments.Words(List<String> words)) {
+        if (words.equals(List.of(node))) {
+          return Optional.empty(); // An empty list would mean all nodes.
+        }
+        draft.with(argument.getKey(), except(words, node));
+      } else if (argument.getValue() instanceof Arguments.Sides(List<List<String>> sides)) {
+        List<List<String>> left =
+            sides.stream().map(side -> except(side, node)).filter(side -> !side.isEmpty()).toList();
+        if (left.isEmpty()) {
+          return Optional.empty();
+        }
+        draft.with(argument.getKey(), new Arguments.Sides(left));
+      }
+    }
+    return Optional.of(draft.build());
+  }
+
+  private static List<String> except(List<String> nodes, String node) {
+    return nodes.stream().filter(other -> !other.equals(node)).toList();
+  }
+
+  /** Ends the run at the height of the failure, or just after it. */
+  static List<Scenario> endingAtFailure(Failure failure) {
+    return endingAt(
+        failure.scenario(), LongStream.of(0, 1, 2).map(more -> failure.height() + more));
+  }
+
+  /** Ends the run earlier than the failure, which another seed may bring forward. */
+  static List<Scenario> endingEarlier(Failure failure) {
+    long last = failure.scenario().end().height();
+    return endingAt(failure.scenario(), LongStream.of(last / 4, last / 2));
+  }
+
+  private static List<Scenario> endingAt(Scenario scenario, LongStream heights) {
+    return heights
+        .filter(height -> height >= 1 && height < scenario.end().height())
+        .filter(height -> scenario.expect().evidenceAgainst().isEmpty())
+        .mapToObj(height -> Draft.of(scenario, d -> move(d, old -> Math.min(old, height))))
+        .toList();
+  }
+
+  private static void move(Draft d, LongUnaryOperator height) {
+    d.end =
+        new Scenario.End(
+            height.applyAsLong(d.end.height()), d.end.heightAfterUpgrade(), d.end.atMost());
+    d.calm =
+        d.calm.map(calm -> new Scenario.Calm(height.applyAsLong(calm.height()), calm.atLatest()));
+  }
+
+  /** Removes the heights before the failure, by moving every rule towards height 1. */
+  static List<Scenario> startingSooner(Failure failure) {
+    Scenario scenario = failure.scenario();
+    if (scenario.upgrade().isPresent()
+        || !scenario.joiners().isEmpty()
+        || !scenario.expect().evidenceAgainst().isEmpty()) {
+      return List.of();
+    }
+    long most = failure.height() - 1;
+    // A whole number of turns through the committee keeps the proposers.
+    long turns = most - most % scenario.network().members().size();
+    return LongStream.of(turns, most, most - 1, most / 2)
+        .filter(by -> by > 0)
+        .distinct()
+        .mapToObj(by -> Draft.of(scenario, d -> shift(d, by)))
+        .toList();
+  }
+
+  private static void shift(Draft d, long by) {
+    LongUnaryOperator sooner = h -> h == 0 || h == Long.MAX_VALUE ? h : Math.max(1, h - by);
+    move(d, sooner);
+    d.rules =
+        d.rules.stream()
+            .filter(rule -> rule.window().heights().last() > by)
+            .map(rule -> shifted(rule, sooner))
+            .toList();
+  }
+
+  private static Rule shifted(Rule rule, LongUnaryOperator sooner) {
+    Span heights = rule.window().heights();
+    RuleDraft draft =
+        new RuleDraft(rule)
+            .heights(
+                new Span(sooner.applyAsLong(heights.first()), sooner.applyAsLong(heights.last())));
+    rule.at()
+        .ifPresent(
+            at ->
+                draft.at(
+                    new Trigger(
+                        at.height().stream().map(sooner).findFirst(),
+                        at.round(),
+                        at.signs(),
+                        at.step(),
+                        at.by())));
+    return draft.build();
+  }
+
+  /** Narrows the heights of one rule, or shortens one of its lists. */
+  static List<Scenario> narrower(Failure failure) {
+    Scenario scenario = failure.scenario();
+    List<Scenario> candidates = new ArrayList<>();
+    for (Rule rule : scenario.rules()) {
+      if (!isPinned(scenario, rule)) {
+        for (Rule narrow : narrower(rule, failure.height())) {
+          candidates.add(
+              scenario.withRules(
+                  scenario.rules().stream().map(r -> r.equals(rule) ? narrow : r).toList()));
+        }
+      }
+    }
+    return candidates;
+  }
+
+  private static List<Rule> narrower(Rule rule, long failedAt) {
+    List<Rule> narrower = new ArrayList<>();
+    long first = Math.max(1, rule.window().heights().first());
+    long last = Math.min(failedAt, rule.window().heights().last());
+    if (rule.window().counted() == ChainName.ALPHA && first <= last) {
+      long middle = (first + last) / 2;
+      Stream.of(
+              new Span(last, last),
+              new Span(Math.min(middle + 1, last), last),
+              new Span(first, middle),
+              new Span(first, last))
+          .distinct()
+          .filter(heights -> heights.first() > 1 || heights.last() < failedAt)
+          .forEach(heights -> narrower.add(new RuleDraft(rule).heights(heights).build()));
+    }
+    for (String name : List.of("kind", "from", "to")) {
+      List<String> words = rule.arguments().list(name);
+      if (words.size() > 1) {
+        words.forEach(
+            word -> narrower.add(new RuleDraft(rule).with(name, except(words, word)).build()));
+      }
+    }
+    return narrower;
+  }
+
+  /** Gives the rules the ids that they have without a {@code name}. That changes their draws. */
+  static List<Scenario> withoutNames(Failure failure) {
+    Scenario scenario = failure.scenario();
+    boolean numbered = scenario.rules().stream().anyMatch(rule -> rule.id().contains("#"));
+    return numbered
+        ? List.of(scenario.withRules(RuleDraft.join(List.of(), scenario.rules())))
+        : List.of();
+  }
+}

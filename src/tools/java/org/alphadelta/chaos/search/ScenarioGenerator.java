@@ -1,0 +1,317 @@
+package org.alphadelta.chaos.search;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.core.Quorum;
+
+/**
+ * Turns a seed into an ordinary scenario that a correct node must survive.
+ *
+ * <p>Fewer than a third of the validators are faulty. Each scenario draws its own subset of the
+ * kinds of fault, and has one or more storms of them. Then the calm period begins, in which each
+ * height must be decided within 2f + 2 rounds although the Byzantine validators go on.
+ */
+public final class ScenarioGenerator {
+  private static final List<Integer> SIZES = List.of(4, 5, 6, 7, 10, 13);
+
+  /** The sizes for short runs. Four is the cheapest, and the others have other quorums. */
+  private static final List<Integer> SMALL_SIZES = List.of(4, 4, 4, 5, 6, 7);
+
+  /** One in this many seeds has only one to three validators, all of them honest. */
+  private static final int TINY_EVERY = 10;
+
+  /** Up to this many heights, a run has a single storm that lasts until the calm period. */
+  private static final int SHORT_RUN = 6;
+
+  /** A node with an old disk learns its signatures from peers, so no storm may be this near. */
+  private static final int QUIET_HEIGHTS = 5;
+
+  private static final int NOTICE_HEIGHTS = 16;
+  private static final int HEIGHTS_AFTER_UPGRADE = 3;
+  private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
+
+  /** The virtual time that a run gets for its calm period, besides the time for each height. */
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  private static final Duration PATIENCE_PER_HEIGHT = Duration.ofSeconds(10);
+
+  /**
+   * What all scenarios of a campaign have in common.
+   *
+   * @param heights the heights to decide. With an upgrade, the seed chooses them.
+   * @param clustered whether each honest validator runs on several machines
+   */
+  public record Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval) {
+    public static Shape plain(int heights) {
+      return new Shape(heights, false, false, Duration.ZERO);
+    }
+  }
+
+  private final List<CatalogEntry> behaviours;
+
+  /** Creates a generator that uses those behaviours that the simulator can run without settings. */
+  public ScenarioGenerator(List<CatalogEntry> behaviours) {
+    this.behaviours =
+        behaviours.stream()
+            .filter(entry -> entry.runsOn().contains(Mode.SIM))
+            .filter(entry -> entry.parameters().stream().noneMatch(Parameter::required))
+            .toList();
+  }
+
+  /** Returns the scenario of one seed of a campaign. */
+  public Scenario scenario(long seed, Shape shape) {
+    Dice dice = new Dice(seed);
+    int size =
+        Math.floorMod(seed, TINY_EVERY) == 0
+            ? 1 + Math.floorMod(seed / TINY_EVERY, 3)
+            : SIZES.get(Math.floorMod(seed, SIZES.size()));
+    Scenario quiet = quiet("seed-" + seed, seed, size, shape);
+    Scenario scenario = attacked(shape.upgrade() ? upgraded(quiet, dice) : quiet, dice);
+    return shape.clustered() ? clustered(scenario) : scenario;
+  }
+
+  /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
+  Scenario brief(Dice dice) {
+    Shape shape = Shape.plain(dice.between(2, 4));
+    return attacked(quiet("explored", dice.seed(), dice.among(SMALL_SIZES), shape), dice);
+  }
+
+  private static Scenario quiet(String name, long seed, int size, Shape shape) {
+    List<String> members = IntStream.rangeClosed(1, size).mapToObj(i -> "v" + i).toList();
+    return new Scenario(
+        name,
+        "Random faults and Byzantine validators that consensus must survive.",
+        seed,
+        new Scenario.Network(
+            members,
+            List.of(),
+            List.of(),
+            BLOCK_INTERVAL,
+            shape.minBlockInterval(),
+            OptionalLong.empty()),
+        0,
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        new Scenario.End(shape.heights(), HEIGHTS_AFTER_UPGRADE, PATIENCE),
+        Scenario.Expectations.NONE);
+  }
+
+  /** Adds an upgrade. Usually at most a third stay behind, and in one seed of eight most do. */
+  private static Scenario upgraded(Scenario quiet, Dice dice) {
+    Scenario.Network n = quiet.network();
+    int size = n.members().size();
+    int staying =
+        size > 3 && dice.oneIn(8)
+            ? size / 2 + dice.between(0, size / 3 - 1)
+            : dice.between(0, size / 3);
+    List<String> yes = dice.some(size - staying, n.members());
+    List<String> stayers = n.members().stream().filter(node -> !yes.contains(node)).toList();
+    List<String> governors = new ArrayList<>(n.members());
+    for (String node : stayers) {
+      if (yes.size() < Quorum.governanceNeeded(governors.size()) || dice.oneIn(3)) {
+        governors.remove(node);
+      }
+    }
+    List<String> others = stayers.stream().filter(node -> !governors.contains(node)).toList();
+    List<String> no = dice.some(dice.between(0, staying), stayers);
+    long activation = NOTICE_HEIGHTS + size + dice.between(0, 6);
+    OptionalLong gate = OptionalLong.of(dice.oneIn(8) ? activation : dice.between(1, 4));
+    return Draft.of(
+        quiet,
+        d -> {
+          d.network =
+              new Scenario.Network(
+                  governors, others, List.of(), n.blockInterval(), n.minBlockInterval(), gate);
+          d.upgrade =
+              Optional.of(
+                  new Scenario.Upgrade(Optional.empty(), activation, yes, no, dice.between(1, 3)));
+          d.end =
+              new Scenario.End(activation + HEIGHTS_AFTER_UPGRADE, HEIGHTS_AFTER_UPGRADE, PATIENCE);
+        });
+  }
+
+  private static Scenario clustered(Scenario scenario) {
+    Scenario.Network n = scenario.network();
+    return Draft.of(
+        scenario,
+        d ->
+            d.network =
+                new Scenario.Network(
+                    n.governors(),
+                    n.validators(),
+                    honest(scenario),
+                    n.blockInterval(),
+                    n.minBlockInterval(),
+                    n.deltaGate()));
+  }
+
+  /** Replaces the rules, the calm period and the expectations of a scenario with random ones. */
+  Scenario attacked(Scenario frame, Dice dice) {
+    Scenario scenario = frame.withRules(List.of());
+    if (dice.oneIn(isShort(frame) ? 12 : 5)) {
+      scenario = withFaulty(scenario, dice, node -> damagedDisk(frame, node, dice));
+    }
+    int most = Tolerance.of(frame.network().members().size());
+    List<CatalogEntry> kinds = dice.some(dice.oneIn(3) ? most : 1, usableIn(frame));
+    for (int i = dice.oneIn(4) ? dice.between(0, most) : most; i > 0 && !kinds.isEmpty(); i--) {
+      scenario = withBehaviour(scenario, dice.among(kinds), dice);
+    }
+    return isShort(frame) ? withOneStorm(scenario, dice) : withStorms(scenario, dice);
+  }
+
+  private static boolean isShort(Scenario scenario) {
+    return scenario.end().height() <= SHORT_RUN;
+  }
+
+  /** Returns the behaviours that can act in this scenario. */
+  List<CatalogEntry> usableIn(Scenario scenario) {
+    return behaviours.stream()
+        .filter(
+            b -> scenario.upgrade().isPresent() || !b.needs().contains(CatalogEntry.Need.UPGRADE))
+        .filter(b -> !scenario.joiners().isEmpty() || !b.needs().contains(CatalogEntry.Need.JOINER))
+        .toList();
+  }
+
+  /** Makes one more validator Byzantine, if the committee tolerates that. */
+  static Scenario withBehaviour(Scenario scenario, CatalogEntry kind, Dice dice) {
+    return withFaulty(scenario, dice, node -> behaviour(kind, node));
+  }
+
+  static Rule behaviour(CatalogEntry kind, String node) {
+    return new RuleDraft(kind.name()).by(node).flag(Rule.THROUGH_CALM).build();
+  }
+
+  private static Scenario withFaulty(Scenario scenario, Dice dice, Function<String, Rule> fault) {
+    for (String node : dice.shuffled(honest(scenario))) {
+      Scenario more =
+          scenario.withRules(RuleDraft.join(scenario.rules(), List.of(fault.apply(node))));
+      if (Tolerance.holds(more) && !scenario.network().clustered().contains(node)) {
+        return more;
+      }
+    }
+    return scenario;
+  }
+
+  private static Rule damagedDisk(Scenario frame, String node, Dice dice) {
+    long height = dice.between(1, (int) Math.max(1, frame.end().height() - 2));
+    return new RuleDraft(dice.oneIn(4) ? HostFault.FLIPPED_BIT : HostFault.RESTORED_DISK)
+        .on(node)
+        .at(Trigger.atHeight(height))
+        .lasting(dice.millis(10, 600))
+        .build();
+  }
+
+  /** Returns the validators that are not faulty. */
+  static List<String> honest(Scenario scenario) {
+    Set<String> faulty = Tolerance.faulty(scenario.rules());
+    return scenario.network().members().stream().filter(node -> !faulty.contains(node)).toList();
+  }
+
+  private static Scenario withOneStorm(Scenario scenario, Dice dice) {
+    Scenario stormy = scenario;
+    for (Storm.Kind kind : dice.some(dice.between(2, 4), List.of(Storm.Kind.values()))) {
+      stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
+    }
+    return calmed(stormy, new Scenario.Calm(scenario.end().height(), dice.millis(300, 8_000)));
+  }
+
+  private static Scenario withStorms(Scenario scenario, Dice dice) {
+    List<Storm.Kind> kinds = dice.some(dice.between(3, 8), List.of(Storm.Kind.values()));
+    Scenario stormy = scenario;
+    Duration total = Duration.ZERO;
+    for (Window window : stormWindows(scenario, dice)) {
+      Duration length = dice.millis(1_000, 6_000);
+      for (Storm.Kind kind : dice.some(dice.between(2, 4), kinds)) {
+        stormy = withFault(stormy, kind, window, Optional.of(length), dice);
+      }
+      total = total.plus(length);
+    }
+    long last = scenario.end().height();
+    Duration paced = scenario.network().minBlockInterval().plus(BLOCK_INTERVAL).multipliedBy(last);
+    // A calm period that begins in the middle of a storm tests the recovery from that storm.
+    Duration atLatest = paced.plusMillis(total.toMillis() / 100 * dice.between(60, 120));
+    return calmed(
+        stormy, new Scenario.Calm(scenario.upgrade().isPresent() ? last : last - 1, atLatest));
+  }
+
+  /** Spreads storms over the heights, and over the first blocks of the chains of an upgrade. */
+  private static List<Window> stormWindows(Scenario scenario, Dice dice) {
+    List<Window> windows = new ArrayList<>();
+    long first = dice.between(1, 3);
+    while (first < scenario.end().height() - 1) {
+      long last = first + dice.between(0, 3);
+      windows.add(new Window(Optional.empty(), new Span(first, last), Span.ALL));
+      first = last + dice.between(2, 6);
+    }
+    if (scenario.upgrade().isPresent()) {
+      long activation = scenario.upgrade().get().activationHeight();
+      windows.add(new Window(Optional.empty(), new Span(activation - 1, activation + 1), Span.ALL));
+      for (ChainName chain :
+          dice.some(dice.between(0, 2), List.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA))) {
+        windows.add(new Window(Optional.of(chain), new Span(1, 2), Span.ALL));
+      }
+    }
+    return windows;
+  }
+
+  /** Adds the rules of one kind of fault, unless a disk is damaged near that window. */
+  static Scenario withFault(
+      Scenario scenario, Storm.Kind kind, Window window, Optional<Duration> length, Dice dice) {
+    List<String> honest = honest(scenario);
+    if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
+      return scenario;
+    }
+    Storm storm = new Storm(scenario.network().members(), honest, window, length, dice);
+    return scenario.withRules(RuleDraft.join(scenario.rules(), storm.rules(kind)));
+  }
+
+  private static boolean needsQuiet(Rule rule, Window window) {
+    long height =
+        rule.at().map(at -> at.height().orElse(0)).orElse(rule.window().heights().first());
+    return Tolerance.forgets(rule)
+        && (window.chain().isPresent()
+            || (window.heights().first() <= height + 2 * QUIET_HEIGHTS
+                && window.heights().last() >= height - QUIET_HEIGHTS));
+  }
+
+  /** Sets the calm period, and expects of it only what consensus promises. */
+  static Scenario calmed(Scenario scenario, Scenario.Calm calm) {
+    int rounds = 2 * Tolerance.of(scenario.network().members().size()) + 2;
+    Scenario.End end = scenario.end();
+    Duration perHeight =
+        PATIENCE_PER_HEIGHT
+            .plus(scenario.network().minBlockInterval())
+            .plus(scenario.network().blockInterval());
+    Duration atMost = calm.atLatest().plus(PATIENCE).plus(perHeight.multipliedBy(end.height()));
+    return Draft.of(
+        scenario,
+        d -> {
+          d.calm = Optional.of(calm);
+          d.end =
+              new Scenario.End(
+                  end.height(), end.heightAfterUpgrade(), Duration.ofMinutes(atMost.toMinutes()));
+          d.expect =
+              new Scenario.Expectations(
+                  List.of(), List.of(), OptionalInt.of(rounds), Optional.empty());
+        });
+  }
+}

@@ -1,0 +1,176 @@
+package org.alphadelta.chaos.search;
+
+import com.google.common.collect.Lists;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.sim.Parallel;
+
+/**
+ * Makes a failing scenario as small as it can while the same property still fails.
+ *
+ * <p>It first tries the {@link Reductions} with the scenario's own seed. Removing a rule also
+ * changes the timing of a run, so a rule can seem necessary by luck. The shrinker therefore tries
+ * each removal with other seeds too. It narrows ranges last, because wide ranges give those seeds
+ * more chances.
+ *
+ * <p>Candidates run on all cores, and the first in their order wins. The result therefore depends
+ * only on the scenario, unless the time runs out.
+ */
+public final class Shrinker {
+  /** The time that commands allow for shrinking, unless the user says otherwise. */
+  public static final Duration TIME_LIMIT = Duration.ofMinutes(1);
+
+  /** A scenario with so few rules is easy to read, and is not worth a long search. */
+  private static final int FEW_RULES = 5;
+
+  private static final int FEW_SEEDS = 8;
+  private static final int MOST_SEEDS = 2_048;
+
+  private static final List<Reduction> REMOVALS =
+      List.of(
+          Reductions::withoutIdleRules,
+          Reductions::fewerExpectations,
+          Reductions::endingAtFailure,
+          Reductions::withoutParts,
+          Reductions::withoutRuleGroups,
+          Reductions::withoutOneRule,
+          Reductions::startingSooner,
+          Reductions::withoutValidator);
+
+  private interface Reduction extends Function<Failure, List<Scenario>> {}
+
+  /**
+   * The end of a search.
+   *
+   * @param runs how many scenarios were run
+   * @param complete false if the time ran out, so that a smaller scenario may have been missed
+   */
+  public record Shrunk(Failure smallest, int runs, boolean complete) {}
+
+  private final Runner runner;
+  private final BooleanSupplier timeUp;
+  private final boolean tolerated;
+  private final Set<Scenario> tried = new HashSet<>();
+  private Failure best;
+
+  private Shrinker(Failure failure, Runner runner, BooleanSupplier timeUp) {
+    this.best = failure;
+    this.runner = runner;
+    this.timeUp = timeUp;
+    this.tolerated = Tolerance.holds(failure.scenario());
+    tried.add(failure.scenario());
+  }
+
+  /**
+   * Runs a scenario and shrinks it. Returns empty if it violates no property.
+   *
+   * @param limit the time for shrinking, which begins after that first run
+   */
+  public static Optional<Shrunk> shrink(Scenario scenario, Runner runner, Duration limit) {
+    return Failure.of(scenario, runner, property -> true, () -> false)
+        .map(failure -> shrink(failure, runner, after(limit)));
+  }
+
+  /** Shrinks a known failure, until {@code timeUp} says to stop. */
+  public static Shrunk shrink(Failure failure, Runner runner, BooleanSupplier timeUp) {
+    return new Shrinker(failure, runner, timeUp).shrink();
+  }
+
+  /** Returns a condition that holds once this much real time has passed. */
+  public static BooleanSupplier after(Duration limit) {
+    long start = System.nanoTime();
+    return () -> Duration.ofNanos(System.nanoTime() - start).compareTo(limit) >= 0;
+  }
+
+  private Shrunk shrink() {
+    do {
+      exhaust(REMOVALS);
+    } while (removeWithOtherSeeds());
+    while (withOtherSeeds(Reductions::endingEarlier, FEW_SEEDS)) {
+      exhaust(REMOVALS);
+    }
+    withOtherSeeds(Reductions::withoutNames, FEW_SEEDS);
+    exhaust(Stream.<Reduction>concat(REMOVALS.stream(), Stream.of(Reductions::narrower)).toList());
+    return new Shrunk(best, tried.size(), !timeUp.getAsBoolean());
+  }
+
+  /** Applies reductions with the current seed until none of them keeps the failure. */
+  private void exhaust(List<Reduction> reductions) {
+    Failure before;
+    do {
+      before = best;
+      reductions.forEach(this::sweep);
+    } while (!best.equals(before));
+  }
+
+  /** Goes through the candidates of a reduction once, and continues after each success. */
+  private void sweep(Reduction reduction) {
+    int next = 0;
+    while (true) {
+      List<Scenario> candidates = reduction.apply(best);
+      if (!adoptFirstFailing(candidates.stream().skip(next))) {
+        return;
+      }
+      next = candidates.indexOf(best.scenario());
+    }
+  }
+
+  private boolean removeWithOtherSeeds() {
+    int most = best.scenario().rules().size() <= FEW_RULES ? FEW_SEEDS : MOST_SEEDS;
+    for (int seeds = FEW_SEEDS; seeds <= most && !timeUp.getAsBoolean(); seeds *= 2) {
+      if (withOtherSeeds(Reductions::startingSooner, seeds / 2)
+          || withOtherSeeds(Reductions::withoutOneRule, seeds)
+          || withOtherSeeds(Reductions::withoutValidator, seeds / 4)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean withOtherSeeds(Reduction reduction, int seeds) {
+    List<Scenario> candidates = reduction.apply(best).stream().filter(this::isSensible).toList();
+    LongStream all =
+        LongStream.concat(LongStream.of(best.scenario().seed()), LongStream.rangeClosed(1, seeds));
+    return adoptFirstFailing(
+        all.boxed().flatMap(seed -> candidates.stream().map(c -> c.withSeed(seed))));
+  }
+
+  private boolean isSensible(Scenario candidate) {
+    return !candidate.equals(best.scenario())
+        && (!tolerated || Tolerance.holds(candidate))
+        && runner.accepts(candidate);
+  }
+
+  private boolean adoptFirstFailing(Stream<Scenario> candidates) {
+    List<Scenario> untried = candidates.distinct().filter(c -> !tried.contains(c)).toList();
+    for (List<Scenario> batch :
+        Lists.partition(untried, Runtime.getRuntime().availableProcessors())) {
+      if (timeUp.getAsBoolean()) {
+        return false;
+      }
+      List<Optional<Failure>> failures = Parallel.map(batch.size(), i -> attempt(batch.get(i)));
+      for (int i = 0; i < batch.size(); i++) {
+        tried.add(batch.get(i));
+        if (failures.get(i).isPresent()) {
+          best = failures.get(i).get();
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private Optional<Failure> attempt(Scenario candidate) {
+    return isSensible(candidate)
+        ? Failure.of(candidate, runner, best.property()::equals, timeUp)
+        : Optional.empty();
+  }
+}

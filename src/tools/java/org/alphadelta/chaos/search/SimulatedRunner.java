@@ -1,0 +1,48 @@
+package org.alphadelta.chaos.search;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.chaos.sim.Simulator;
+import org.alphadelta.chaos.sim.VerificationCache;
+
+/**
+ * Runs scenarios in the simulator and checks them, without writing any file.
+ *
+ * @param properties creates the users' own properties for one run
+ * @param caching whether to cache signature checks. That must not change any history.
+ */
+public record SimulatedRunner(
+    Behaviors behaviors, Supplier<List<Property>> properties, Engines engines, boolean caching)
+    implements Runner {
+  /** Returns a runner for the unchanged node. */
+  public static SimulatedRunner of(Behaviors behaviors, Supplier<List<Property>> properties) {
+    return new SimulatedRunner(behaviors, properties, Engines.REAL, true);
+  }
+
+  @Override
+  public Result run(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled) {
+    VerificationCache cache = new VerificationCache(caching);
+    Checker checker = new Checker(scenario, cache, properties.get());
+    History history = new History();
+    history.subscribe(checker);
+    history.subscribe(reader);
+    BooleanSupplier stop = () -> checker.violated() || cancelled.getAsBoolean();
+    Simulator.run(scenario, behaviors, history, new Simulator.Options(cache, engines, stop));
+    return checker.result();
+  }
+
+  @Override
+  public boolean accepts(Scenario scenario) {
+    return Simulator.refusals(scenario).isEmpty();
+  }
+}
