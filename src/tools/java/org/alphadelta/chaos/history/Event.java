@@ -116,6 +116,21 @@ public sealed interface Event {
   /** The last event of a complete history. */
   record RunEnded(EndCause cause) implements Event {}
 
+  /**
+   * A line of the history file does not match its digest, so somebody has edited it. Only {@link
+   * HistoryFile#read} creates this event, in place of the line's own.
+   *
+   * @param line counts the file's lines from 1
+   * @param claim the event that the line now describes, if it describes one
+   */
+  record LineAltered(long line, Optional<Event> claim) implements Event {}
+
+  /**
+   * A line of the history file cannot be read, which leaves a gap. Only {@link HistoryFile#read}
+   * creates this event.
+   */
+  record LineUnreadable(long line, String reason) implements Event {}
+
   /** Why a node's process has ended. */
   enum StopCause implements Labeled {
     /** The run has stopped the node in good order, or the node has handed over to another build. */

@@ -1,37 +1,122 @@
 package org.alphadelta.chaos.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Writes and reads {@code history.jsonl}. I/O errors are thrown as UncheckedIOException. */
+/**
+ * Writes and reads {@code history.jsonl}, which has one JSON object for each {@link Entry}. I/O
+ * errors are thrown as {@link UncheckedIOException}.
+ *
+ * <p>Every line has the fields {@code index}, {@code millis}, {@code event} and {@code check}. The
+ * last is a digest of all other fields, so the reader notices any edit of a value. The order of the
+ * fields and white space do not matter. The digest has no secret: it does not stop a forger who
+ * computes it again, but such a forger still cannot sign for a validator.
+ */
 public final class HistoryFile {
   private HistoryFile() {}
 
   /** Appends each entry to a file as one line. */
-  public interface Writer extends Consumer<Entry>, AutoCloseable {
+  public static final class Writer implements Consumer<Entry>, AutoCloseable {
+    private final BufferedWriter out;
+    private final EventWriter events = new EventWriter();
+
+    private Writer(BufferedWriter out) {
+      this.out = out;
+    }
+
     @Override
-    void close();
+    public void accept(Entry entry) {
+      Line line = Line.empty().put("index", entry.index()).put("millis", entry.millis());
+      events.write(entry.event(), line);
+      try {
+        out.write(line.sealed());
+        out.write('\n');
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public void close() {
+      try {
+        out.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   /** Creates or replaces the file. */
   public static Writer writer(Path file) {
     try {
-      Files.writeString(file, "");
+      return new Writer(
+          new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), UTF_8)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new Writer() {
-      @Override
-      public void accept(Entry entry) {}
-
-      @Override
-      public void close() {}
-    };
   }
 
-  /** Passes the file's entries to a reader, in order. */
-  public static void read(Path file, Consumer<Entry> reader) {}
+  /**
+   * Passes the file's entries to a reader, in order. A damaged line is passed on as {@link
+   * Event.LineAltered} or {@link Event.LineUnreadable}, and reading continues after it. Deleted
+   * lines show as a jump in {@link Entry#index}.
+   */
+  public static void read(Path file, Consumer<Entry> reader) {
+    // Unlike Files.newBufferedReader, this reader does not fail on bytes that are not UTF-8.
+    try (BufferedReader in =
+        new BufferedReader(new InputStreamReader(Files.newInputStream(file), UTF_8))) {
+      EventReader events = new EventReader();
+      long nextIndex = 0;
+      long millis = 0;
+      long number = 0;
+      for (String text = in.readLine(); text != null; text = in.readLine()) {
+        number++;
+        if (!text.isBlank()) {
+          Entry entry = entry(events, text, number, nextIndex, millis);
+          nextIndex = entry.index() + 1;
+          millis = entry.millis();
+          reader.accept(entry);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Reads one line. If it is damaged, the entry has the given index and time. */
+  private static Entry entry(
+      EventReader events, String text, long number, long index, long millis) {
+    Optional<Line> parsed = Line.parse(text);
+    if (parsed.isEmpty()) {
+      return new Entry(index, millis, new Event.LineUnreadable(number, "it is not a JSON object"));
+    }
+    Line line = parsed.get();
+    boolean intact = line.isSealed();
+    if (!intact && !line.looksLikeAnEntry()) {
+      return new Entry(index, millis, new Event.LineUnreadable(number, "it is not an entry"));
+    }
+    try {
+      Event event = events.read(line);
+      return intact
+          ? new Entry(line.number("index"), line.number("millis"), event)
+          : new Entry(index, millis, new Event.LineAltered(number, Optional.of(event)));
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      return new Entry(
+          index,
+          millis,
+          intact
+              ? new Event.LineUnreadable(number, String.valueOf(e.getMessage()))
+              : new Event.LineAltered(number, Optional.empty()));
+    }
+  }
 }
