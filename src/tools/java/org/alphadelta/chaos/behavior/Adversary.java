@@ -88,7 +88,7 @@ public final class Adversary implements Interceptor {
         rule.call("tick()", () -> rule.behavior().tick(rule));
       }
     }
-    if (!schedule.isCalm()) {
+    if (!isRetired()) {
       host.scheduler().after(TICK_MILLIS, this::tick);
     }
   }
@@ -116,7 +116,7 @@ public final class Adversary implements Interceptor {
       }
     }
     Optional<Transmission> discreet =
-        memory.isEmpty() || (schedule.isCalm() && !secondCopy)
+        memory.isEmpty() || (isRetired() && !secondCopy)
             ? Optional.of(outgoing)
             : filtered(
                 outgoing,
@@ -305,8 +305,13 @@ public final class Adversary implements Interceptor {
     return memory;
   }
 
-  boolean mayAttack() {
-    return !stopped && !schedule.isCalm();
+  boolean mayAttack(Rule rule) {
+    return !stopped && (!schedule.isCalm() || rule.outlastsCalm());
+  }
+
+  /** Returns whether the calm period has ended all behaviours of this node. */
+  private boolean isRetired() {
+    return schedule.isCalm() && rules.stream().noneMatch(rule -> rule.rule().outlastsCalm());
   }
 
   Host host() {

@@ -106,7 +106,7 @@ public final class Context {
         .after(
             Math.max(0, time.toMillis()),
             () -> {
-              if (adversary.mayAttack()) {
+              if (adversary.mayAttack(rule())) {
                 call("a timer", action);
               }
             });

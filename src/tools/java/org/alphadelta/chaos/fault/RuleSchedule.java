@@ -153,7 +153,8 @@ public final class RuleSchedule {
     rules.stream().filter(rule -> !rule.outlastsCalm()).forEach(rule -> end(rule, State.OVER));
   }
 
-  private static long firstHeight(Rule rule) {
+  /** Returns the lowest height at which a rule can start. */
+  public static long firstHeight(Rule rule) {
     return Math.max(
         rule.window().heights().first(), rule.at().map(at -> at.height().orElse(0)).orElse(0L));
   }

@@ -7,10 +7,12 @@ public final class Limits {
   /** The length of the file. */
   public static final int CHARACTERS = 256 * 1024;
 
+  /** The number of behaviours and faults. */
+  public static final int RULES = 500;
+
   static final int VALIDATORS = 100;
   static final int JOINERS = 10;
   static final int OUTSIDERS = 10;
-  static final int RULES = 500;
   static final int TRANSFERS_PER_SECOND = 1_000;
   static final long HEIGHT = 1_000_000;
   static final long NUMBER = Integer.MAX_VALUE;

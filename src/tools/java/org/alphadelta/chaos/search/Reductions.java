@@ -14,9 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
@@ -204,16 +206,21 @@ final class Reductions {
     return heights
         .filter(height -> height >= 1 && height < scenario.end().height())
         .filter(height -> scenario.expect().evidenceAgainst().isEmpty())
-        .mapToObj(height -> Draft.of(scenario, d -> move(d, old -> Math.min(old, height))))
+        .mapToObj(
+            height ->
+                Draft.of(
+                    without(scenario, rule -> startsAfter(rule, height)),
+                    d -> d.end = endAt(d.end, height)))
         .toList();
   }
 
-  private static void move(Draft d, LongUnaryOperator height) {
-    d.end =
-        new Scenario.End(
-            height.applyAsLong(d.end.height()), d.end.heightAfterUpgrade(), d.end.atMost());
-    d.calm =
-        d.calm.map(calm -> new Scenario.Calm(height.applyAsLong(calm.height()), calm.atLatest()));
+  private static boolean startsAfter(Rule rule, long height) {
+    return rule.window().counted().pair() == PairName.SOURCE
+        && RuleSchedule.firstHeight(rule) > height;
+  }
+
+  private static Scenario.End endAt(Scenario.End end, long height) {
+    return new Scenario.End(height, end.heightAfterUpgrade(), end.atMost());
   }
 
   /** Removes the heights before the failure, by moving every rule towards height 1. */
@@ -236,7 +243,9 @@ final class Reductions {
 
   private static void shift(Draft d, long by) {
     LongUnaryOperator sooner = h -> h == 0 || h == Long.MAX_VALUE ? h : Math.max(1, h - by);
-    move(d, sooner);
+    d.end = endAt(d.end, sooner.applyAsLong(d.end.height()));
+    d.calm =
+        d.calm.map(calm -> new Scenario.Calm(sooner.applyAsLong(calm.height()), calm.atLatest()));
     d.rules =
         d.rules.stream()
             .filter(rule -> rule.window().heights().last() > by)

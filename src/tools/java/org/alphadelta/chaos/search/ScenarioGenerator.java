@@ -8,10 +8,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Limits;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Rule;
@@ -40,10 +42,12 @@ public final class ScenarioGenerator {
   /** Up to this many heights, a run has a single storm that lasts until the calm period. */
   private static final int SHORT_RUN = 6;
 
+  /** Above this many heights, storms lie further apart, so that the rules still fit in a file. */
+  private static final int LONG_RUN = 100;
+
   /** A node with an old disk learns its signatures from peers, so no storm may be this near. */
   private static final int QUIET_HEIGHTS = 5;
 
-  private static final int NOTICE_HEIGHTS = 16;
   private static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
 
@@ -89,12 +93,12 @@ public final class ScenarioGenerator {
 
   /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
   Scenario brief(Dice dice) {
-    Shape shape = Shape.plain(dice.between(2, 4));
+    Shape shape = Shape.plain(dice.between(1, 3));
     return attacked(quiet("explored", dice.seed(), dice.among(SMALL_SIZES), shape), dice);
   }
 
   private static Scenario quiet(String name, long seed, int size, Shape shape) {
-    List<String> members = IntStream.rangeClosed(1, size).mapToObj(i -> "v" + i).toList();
+    List<String> members = Defaults.names(0, size);
     return new Scenario(
         name,
         "Random faults and Byzantine validators that consensus must survive.",
@@ -133,14 +137,15 @@ public final class ScenarioGenerator {
     }
     List<String> others = stayers.stream().filter(node -> !governors.contains(node)).toList();
     List<String> no = dice.some(dice.between(0, staying), stayers);
-    long activation = NOTICE_HEIGHTS + size + dice.between(0, 6);
-    OptionalLong gate = OptionalLong.of(dice.oneIn(8) ? activation : dice.between(1, 4));
+    OptionalLong gate = OptionalLong.of(dice.between(1, 4));
+    Scenario.Network network =
+        new Scenario.Network(
+            governors, others, List.of(), n.blockInterval(), n.minBlockInterval(), gate);
+    long activation = Defaults.earliestActivation(network) + dice.between(0, 4);
     return Draft.of(
         quiet,
         d -> {
-          d.network =
-              new Scenario.Network(
-                  governors, others, List.of(), n.blockInterval(), n.minBlockInterval(), gate);
+          d.network = network;
           d.upgrade =
               Optional.of(
                   new Scenario.Upgrade(Optional.empty(), activation, yes, no, dice.between(1, 3)));
@@ -231,7 +236,7 @@ public final class ScenarioGenerator {
     for (Storm.Kind kind : dice.some(dice.between(2, 4), List.of(Storm.Kind.values()))) {
       stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
     }
-    return calmed(stormy, new Scenario.Calm(scenario.end().height(), dice.millis(300, 8_000)));
+    return calmed(stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(300, 8_000)));
   }
 
   private static Scenario withStorms(Scenario scenario, Dice dice) {
@@ -260,7 +265,7 @@ public final class ScenarioGenerator {
     while (first < scenario.end().height() - 1) {
       long last = first + dice.between(0, 3);
       windows.add(new Window(Optional.empty(), new Span(first, last), Span.ALL));
-      first = last + dice.between(2, 6);
+      first = last + dice.between(2, 6) * Math.ceilDiv(scenario.end().height(), LONG_RUN);
     }
     if (scenario.upgrade().isPresent()) {
       long activation = scenario.upgrade().get().activationHeight();
@@ -281,12 +286,12 @@ public final class ScenarioGenerator {
       return scenario;
     }
     Storm storm = new Storm(scenario.network().members(), honest, window, length, dice);
-    return scenario.withRules(RuleDraft.join(scenario.rules(), storm.rules(kind)));
+    List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
+    return rules.size() > Limits.RULES ? scenario : scenario.withRules(rules);
   }
 
   private static boolean needsQuiet(Rule rule, Window window) {
-    long height =
-        rule.at().map(at -> at.height().orElse(0)).orElse(rule.window().heights().first());
+    long height = RuleSchedule.firstHeight(rule);
     return Tolerance.forgets(rule)
         && (window.chain().isPresent()
             || (window.heights().first() <= height + 2 * QUIET_HEIGHTS

@@ -4,16 +4,23 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.chaos.sim.Simulator;
 import org.alphadelta.chaos.sim.VerificationCache;
+import org.alphadelta.core.OperatorError;
 
 /**
  * Runs scenarios in the simulator and checks them, without writing any file.
@@ -43,6 +50,22 @@ public record SimulatedRunner(
 
   @Override
   public boolean accepts(Scenario scenario) {
+    try {
+      ScenarioReader.read(scenario.name(), ScenarioWriter.write(scenario), catalog());
+    } catch (OperatorError refused) {
+      return false;
+    }
     return Simulator.refusals(scenario).isEmpty();
+  }
+
+  private Catalog catalog() {
+    return new Catalog(
+        Stream.of(
+                behaviors.entries().stream(),
+                Stream.of(NetworkFault.values()).map(NetworkFault::entry),
+                Stream.of(HostFault.values()).map(HostFault::entry),
+                Checker.catalog().stream())
+            .flatMap(entries -> entries)
+            .toList());
   }
 }
