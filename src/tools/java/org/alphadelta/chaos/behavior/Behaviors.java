@@ -27,7 +27,28 @@ public final class Behaviors {
 
   /** Returns the attacks on consensus and block sync. All of them run in both modes. */
   public static Behaviors consensus() {
-    return NONE;
+    return NONE.and(Equivocation.EquivocateVotes::new)
+        .and(Equivocation.EquivocateProposals::new)
+        .and(Withholding.Mute::new)
+        .and(Withholding.MuteProposals::new)
+        .and(Withholding.MuteVotes::new)
+        .and(LockAttacks.Amnesia::new)
+        .and(LockAttacks.NilPrecommit::new)
+        .and(Withholding.Twin::new)
+        .and(Injection.Impersonator::new)
+        .and(Injection.Outdated::new)
+        .and(Injection.CrossNetworkReplay::new)
+        .and(LockAttacks.HiddenLock::new)
+        .and(Withholding.SelectiveDelivery::new)
+        .and(LockAttacks.LonePolka::new)
+        .and(LockAttacks.StalePolka::new)
+        .and(FakePolka::new)
+        .and(Injection.SkipStorm::new)
+        .and(Injection.FutureFlood::new)
+        .and(Mutate::new)
+        .and(BadBlocks.InvalidBlock::new)
+        .and(BadBlocks.TimeLiar::new)
+        .and(BadSync::new);
   }
 
   /**

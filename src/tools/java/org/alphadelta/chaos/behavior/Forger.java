@@ -129,6 +129,25 @@ public final class Forger {
     return with(block, block.header().timeMillis(), WRONG_HASH);
   }
 
+  /** Returns an empty block that could follow this one, if nothing else had changed. */
+  public static Block successor(Block parent) {
+    Header h = parent.header();
+    return new Block(
+        new Header(
+            h.chain(),
+            h.height() + 1,
+            h.timeMillis() + 1,
+            parent.hash(),
+            Block.transactionRoot(List.of()),
+            h.stateRoot(),
+            h.nextCommittee(),
+            h.nextCommittee(),
+            h.proposer(),
+            Optional.empty(),
+            h.anchor()),
+        List.of());
+  }
+
   private static Block with(Block block, long timeMillis, Hash stateRoot) {
     Header h = block.header();
     return new Block(

@@ -93,7 +93,18 @@ public final class Message {
 
   /** Returns the block of a proposal, if this node has seen it. */
   public Optional<Block> block() {
-    return proposal().flatMap(p -> chain().seen().block(p.height(), p.value()));
+    if (!(consensus().orElse(null) instanceof ProposalMessage message)) {
+      return Optional.empty();
+    }
+    return chain()
+        .seen()
+        .block(message.height(), message.proposal().proposal().value())
+        .or(
+            () ->
+                message
+                    .body()
+                    .flatMap(body -> Block.CODEC.decode(body).toOptional())
+                    .filter(block -> block.height() == message.height()));
   }
 
   /** Discards the message. The node's own vote or proposal then stays out of its answers too. */

@@ -1,0 +1,74 @@
+package org.alphadelta.chaos.behavior;
+
+import java.time.Duration;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.ledger.Block;
+
+/** Proposes a block that honest validators must not prevote, and votes for it. */
+abstract class BadBlocks extends BuiltIn {
+  private final Once spoiled = new Once();
+
+  private BadBlocks(String description, Parameter... parameters) {
+    super(
+        description,
+        "Honest validators prevote nil, and the next round decides another block.",
+        parameters);
+  }
+
+  abstract Block spoil(Block block, Context context);
+
+  @Override
+  public final void sending(Message message, Context context) {
+    message
+        .block()
+        .map(block -> spoil(block, context))
+        .ifPresent(
+            bad -> {
+              int round = message.proposal().orElseThrow().round();
+              spoiled.first(message.chain(), bad.height(), round);
+              message.replace(message.chain().forger().proposal(round, bad));
+              support(message.chain(), message.peer(), bad.height(), round, bad.hash());
+            });
+    message
+        .vote()
+        .filter(vote -> spoiled.has(message.chain(), vote.height(), vote.round()))
+        .ifPresent(vote -> message.drop());
+  }
+
+  static final class InvalidBlock extends BadBlocks {
+    InvalidBlock() {
+      super("Proposes a block with a wrong state root, and votes for it.");
+    }
+
+    @Override
+    Block spoil(Block block, Context context) {
+      return Forger.withWrongState(block);
+    }
+  }
+
+  static final class TimeLiar extends BadBlocks {
+    private static final Duration AHEAD = Duration.ofHours(1);
+
+    TimeLiar() {
+      super(
+          "Proposes a block with a wrong time, and votes for it.",
+          Parameter.optional(
+              "by",
+              Parameter.Type.OFFSET,
+              "How far the time is off. By default, a block is either an hour ahead or older than its parent."));
+    }
+
+    @Override
+    Block spoil(Block block, Context context) {
+      long time = block.header().timeMillis();
+      long offset =
+          context
+              .arguments()
+              .duration("by")
+              .map(Duration::toMillis)
+              .orElseGet(
+                  () -> context.draws().of(block.height()).chance(0.5) ? AHEAD.toMillis() : -time);
+      return Forger.withTime(block, Math.max(0, time + offset));
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package org.alphadelta.chaos.behavior;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.wire.PeerMessage;
+
+/** Lies about its height, so that peers ask it for blocks, and then serves wrong ones. */
+final class BadSync extends BuiltIn {
+  private long count;
+
+  BadSync() {
+    super(
+        "Claims a height that it does not have, and answers requests for blocks with forged blocks, short certificates, gaps or silence.",
+        "A node stores only certified blocks, and turns to other peers.");
+  }
+
+  @Override
+  public Set<CatalogEntry.Need> needs() {
+    return Set.of();
+  }
+
+  @Override
+  public void start(Context context) {
+    tick(context);
+  }
+
+  @Override
+  public void tick(Context context) {
+    for (Chain chain : context.chains()) {
+      Draws draws = context.draws().of(count++);
+      long claim =
+          draws.chance(0.5)
+              ? chain.height() + 2 + draws.of("near").below(1_000)
+              : Long.MAX_VALUE - draws.of("far").below(9);
+      Targets.forRefused(context, chain)
+          .ifPresent(
+              peer ->
+                  context.send(
+                      peer,
+                      chain.name().pair(),
+                      new PeerMessage.ChainStatus(
+                          chain.name().kind(), claim, Forger.wrongHash(), 0)));
+    }
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    if (!(message.content() instanceof PeerMessage.BlocksResponse response)) {
+      return;
+    }
+    Draws draws = context.draws().of(count++);
+    List<CertifiedBlock> truth = response.decode().toOptional().orElse(List.of());
+    if (draws.of("silent").below(6) == 0) {
+      message.drop();
+    } else {
+      List<CertifiedBlock> lie =
+          truth.isEmpty() ? invented(message.chain(), draws) : spoiled(truth, draws);
+      message.replace(
+          new PeerMessage.BlocksResponse(
+              response.chain(), lie.stream().map(CertifiedBlock::canonical).toList()));
+    }
+  }
+
+  /** Returns nothing, or the blocks with a gap or with one that its certificate does not prove. */
+  private static List<CertifiedBlock> spoiled(List<CertifiedBlock> truth, Draws draws) {
+    List<CertifiedBlock> blocks = new ArrayList<>(truth);
+    int at = draws.of("at").below(truth.size());
+    Block block = truth.get(at).block();
+    Block rival = Forger.another(block);
+    CommitCertificate c = truth.get(at).certificate();
+    switch (draws.below(5)) {
+      case 0 -> blocks.clear();
+      case 1 -> blocks.remove(at);
+      case 2 ->
+          blocks.set(
+              at,
+              certified(block, c.round(), c.signatures().subList(0, c.signatures().size() / 2)));
+      case 3 -> blocks.set(at, certified(rival, c.round(), c.signatures()));
+      default ->
+          blocks.set(
+              at, new CertifiedBlock(at == 0 ? rival : block, truth.getFirst().certificate()));
+    }
+    return blocks;
+  }
+
+  /** Returns a block for the undecided height, which only this node has precommitted. */
+  private static List<CertifiedBlock> invented(Chain chain, Draws draws) {
+    Optional<Block> block =
+        proposed(chain, chain.height())
+            .map(Forger::another)
+            .or(() -> proposed(chain, chain.height() - 1).map(Forger::successor));
+    if (block.isEmpty()) {
+      return List.of();
+    }
+    Signature own =
+        chain
+            .forger()
+            .vote(VoteType.PRECOMMIT, block.get().height(), 0, Optional.of(block.get().hash()))
+            .vote()
+            .signature();
+    List<PublicKey> names =
+        draws.chance(0.5) ? List.of(chain.forger().key()) : chain.committee().keys();
+    return List.of(
+        certified(
+            block.get(), 0, names.stream().map(name -> new VoteSignature(name, own)).toList()));
+  }
+
+  private static Optional<Block> proposed(Chain chain, long height) {
+    return chain.seen().proposals(height).reversed().stream()
+        .flatMap(proposal -> chain.seen().block(height, proposal.value()).stream())
+        .findFirst();
+  }
+
+  private static CertifiedBlock certified(Block block, int round, List<VoteSignature> signatures) {
+    return new CertifiedBlock(
+        block, CommitCertificate.of(block.height(), round, block.hash(), signatures));
+  }
+}

@@ -1,0 +1,282 @@
+package org.alphadelta.chaos.behavior;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage.HeightQuery;
+import org.alphadelta.consensus.message.ConsensusMessage.PolkaMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.ledger.Block;
+
+/**
+ * The attacks on Tendermint's locks. On a healthy network, round 0 decides before a lock can
+ * matter. These behaviours therefore make their own opportunity: they show their proposal to so few
+ * validators that their own prevote decides who sees a polka.
+ */
+final class LockAttacks {
+  private LockAttacks() {}
+
+  private static boolean isPrevoteForBlock(Vote vote) {
+    return vote.type() == VoteType.PREVOTE && vote.value().isPresent();
+  }
+
+  private static boolean isOwnRound(Chain chain, Vote vote) {
+    return Proposers.ROTATING
+        .proposer(vote.height(), vote.round(), chain.committee())
+        .equals(chain.forger().key());
+  }
+
+  /**
+   * Returns whether a vote is for a block that was proposed again, which honest locks depend on.
+   */
+  static boolean helpsReproposal(Chain chain, Vote vote) {
+    return vote.value().isPresent()
+        && chain.seen().proposals(vote.height(), vote.round()).stream()
+            .anyMatch(p -> p.validRound().isPresent());
+  }
+
+  static final class NilPrecommit extends BuiltIn {
+    NilPrecommit() {
+      super(
+          "Prevotes a block, and then precommits nil.",
+          "The block is decided without this validator, or it is proposed again.");
+    }
+
+    @Override
+    public void sending(Message message, Context context) {
+      message
+          .vote()
+          .filter(vote -> vote.type() == VoteType.PRECOMMIT)
+          .ifPresent(vote -> message.replace(message.chain().forger().nil(vote)));
+    }
+  }
+
+  static final class Amnesia extends BuiltIn {
+    private final Once supported = new Once();
+
+    Amnesia() {
+      super(
+          "Locks a block together with one honest validator, and then votes for any new block of a later round.",
+          "Honest validators keep their locks.");
+    }
+
+    @Override
+    public void receiving(Message message, Context context) {
+      Optional<BlockProposal> fresh =
+          message.proposal().filter(p -> p.round() > 0 && p.validRound().isEmpty());
+      if (fresh.isPresent()
+          && supported.first(message.chain(), fresh.get().height(), fresh.get().round())) {
+        for (String peer : message.chain().peers()) {
+          support(
+              message.chain(),
+              peer,
+              fresh.get().height(),
+              fresh.get().round(),
+              fresh.get().value());
+        }
+      }
+    }
+
+    @Override
+    public void sending(Message message, Context context) {
+      forgetAnswer(message);
+      message.proposal().ifPresent(proposal -> propose(message, context, proposal));
+      message
+          .vote()
+          .ifPresent(
+              vote -> {
+                Chain chain = message.chain();
+                boolean hidden =
+                    vote.round() == 0
+                        && isOwnRound(chain, vote)
+                        && isPrevoteForBlock(vote)
+                        && !Targets.isVictim(context, chain, vote, message.peer());
+                if (hidden
+                    || supported.has(chain, vote.height(), vote.round())
+                    || helpsReproposal(chain, vote)) {
+                  message.drop();
+                }
+              });
+    }
+
+    private void propose(Message message, Context context, BlockProposal proposal) {
+      if (proposal.round() == 0) {
+        Targets.narrow(context, message, proposal);
+      } else if (proposal.validRound().isPresent()) {
+        message
+            .block()
+            .map(Forger::another)
+            .ifPresent(
+                fresh -> {
+                  supported.first(message.chain(), proposal.height(), proposal.round());
+                  message.replace(message.chain().forger().proposal(proposal.round(), fresh));
+                  support(
+                      message.chain(),
+                      message.peer(),
+                      proposal.height(),
+                      proposal.round(),
+                      fresh.hash());
+                });
+      }
+    }
+  }
+
+  static final class HiddenLock extends BuiltIn {
+    HiddenLock() {
+      super(
+          "Shows its prevote to one validator at the last moment, and votes nil towards the others, so that only that validator locks.",
+          "The chain decides although the other validators do not know of the lock.");
+    }
+
+    @Override
+    public void sending(Message message, Context context) {
+      message
+          .proposal()
+          .filter(p -> p.round() == 0)
+          .ifPresent(p -> Targets.narrow(context, message, p));
+      message
+          .vote()
+          .ifPresent(
+              vote -> {
+                Chain chain = message.chain();
+                if (isPrevoteForBlock(vote)
+                    && Targets.isVictim(context, chain, vote, message.peer())) {
+                  message.delay(Targets.lastMoment(chain));
+                } else if (vote.type() == VoteType.PRECOMMIT
+                    || !chain.accomplices().contains(message.peer())) {
+                  message.replace(chain.forger().nil(vote));
+                }
+              });
+    }
+  }
+
+  static final class LonePolka extends BuiltIn {
+    /** The only round of a height in which this node helps: that of its first proposal. */
+    private final Map<ChainName, Position> helped = new EnumMap<>(ChainName.class);
+
+    LonePolka() {
+      super(
+          "Lets exactly one validator see a polka for its block, and is otherwise silent.",
+          "That validator keeps its lock, also across a crash, and brings the polka to the others.");
+    }
+
+    @Override
+    public void sending(Message message, Context context) {
+      Optional<BlockProposal> proposal = message.proposal();
+      Optional<Vote> prevote = message.vote().filter(LockAttacks::isPrevoteForBlock);
+      if (proposal.isPresent() && helps(message)) {
+        Targets.narrow(context, message, proposal.get());
+      } else if (prevote.isPresent()
+          && helps(message)
+          && Targets.isVictim(context, message.chain(), prevote.get(), message.peer())) {
+        message.delay(Targets.lastMoment(message.chain()));
+      } else if (Withholding.speaks(message)
+          && !(message.consensus().orElse(null) instanceof HeightQuery)) {
+        message.drop();
+      }
+    }
+
+    private boolean helps(Message message) {
+      Position at = message.transmission().position().orElseThrow();
+      return helped
+              .merge(
+                  message.chain().name(),
+                  at,
+                  (first, next) -> next.height() > first.height() ? next : first)
+              .round()
+          == at.round();
+    }
+  }
+
+  static final class StalePolka extends BuiltIn {
+    private record Stale(Block block, PolkaCertificate polka) {}
+
+    StalePolka() {
+      super(
+          "Completes a polka in secret with its own prevote, and shows or proposes it in a later round.",
+          "A polka that is older than a validator's lock does not unlock it.");
+    }
+
+    @Override
+    public void sending(Message message, Context context) {
+      forgetAnswer(message);
+      message.vote().ifPresent(vote -> vote(message, context, vote));
+      message
+          .proposal()
+          .ifPresent(
+              proposal ->
+                  oldest(message.chain(), proposal.height(), proposal.round())
+                      .ifPresentOrElse(
+                          stale ->
+                              message.replace(
+                                  message
+                                      .chain()
+                                      .forger()
+                                      .reproposal(
+                                          proposal.round(),
+                                          stale.block(),
+                                          stale.polka().round(),
+                                          Optional.of(stale.polka()))),
+                          () -> Targets.narrow(context, message, proposal)));
+    }
+
+    private static void vote(Message message, Context context, Vote vote) {
+      Chain chain = message.chain();
+      if (isPrevoteForBlock(vote)) {
+        oldest(chain, vote.height(), vote.round())
+            .filter(stale -> !vote.value().equals(Optional.of(stale.polka().value())))
+            .ifPresent(stale -> chain.send(message.peer(), new PolkaMessage(stale.polka())));
+      }
+      boolean helps =
+          vote.type() == VoteType.PREVOTE
+              && !(vote.round() == 0 && isOwnRound(chain, vote))
+              && context.draws().of(vote.height()).of(vote.round()).chance(0.5);
+      if (!helps) {
+        message.replace(chain.forger().nil(vote));
+      }
+    }
+
+    /** Returns the oldest polka before a round that this node's prevote can complete. */
+    private static Optional<Stale> oldest(Chain chain, long height, int before) {
+      return chain.seen().proposals(height).stream()
+          .filter(proposal -> proposal.round() < before)
+          .sorted(Comparator.comparingInt(BlockProposal::round))
+          .flatMap(proposal -> completed(chain, proposal).stream())
+          .findFirst();
+    }
+
+    private static Optional<Stale> completed(Chain chain, BlockProposal p) {
+      SignedVote own =
+          chain
+              .forger()
+              .vote(VoteType.PREVOTE, p.height(), p.round(), Optional.of(p.value()))
+              .vote();
+      List<VoteSignature> signatures =
+          Stream.concat(
+                  chain.seen().prevotes(p.height(), p.round(), p.value()).stream()
+                      .filter(s -> !s.validator().equals(chain.forger().key()))
+                      .filter(s -> chain.committee().contains(s.validator())),
+                  Stream.of(new VoteSignature(chain.forger().key(), own.signature())))
+              .toList();
+      return chain
+          .seen()
+          .block(p.height(), p.value())
+          .filter(block -> signatures.size() >= chain.quorum())
+          .map(
+              block ->
+                  new Stale(
+                      block, PolkaCertificate.of(p.height(), p.round(), p.value(), signatures)));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package org.alphadelta.chaos.behavior;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
+
+/** The small changes of ByzzFuzz (Winter and others, OOPSLA 2023). */
+final class Mutate extends BuiltIn {
+  /** The part of a message that is changed. */
+  enum Field implements Labeled {
+    HEIGHT,
+    ROUND,
+    /** A vote's type, or a proposal's valid round. */
+    STEP,
+    VALUE
+  }
+
+  private static final List<String> FIELDS =
+      Arrays.stream(Field.values()).map(Field::label).toList();
+
+  Mutate() {
+    super(
+        "Changes one field of its proposals and votes a little, signs them again, and sends them to some of its peers.",
+        "The honest validators agree, and none of them crashes.",
+        Parameter.optional(
+                "field",
+                Parameter.Type.WORDS,
+                "The fields to change; step is a vote's type or a proposal's valid round. The default is all.")
+            .oneOf(FIELDS));
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    message
+        .transmission()
+        .position()
+        .ifPresent(
+            at -> {
+              Chain chain = message.chain();
+              Draws draws = context.draws().of(at.toString());
+              boolean first =
+                  Targets.oneShort(context, chain, at.height(), at.round()).indexOf(message.peer())
+                      == 0;
+              if (first || draws.of(message.peer()).chance(0.5)) {
+                List<String> given = context.arguments().list("field");
+                Field field =
+                    Labeled.of(
+                            Field.class, draws.of("field").among(given.isEmpty() ? FIELDS : given))
+                        .orElseThrow();
+                message
+                    .vote()
+                    .ifPresent(
+                        vote ->
+                            message.replace(
+                                chain.forger().sign(mutated(chain, vote, field, draws))));
+                message
+                    .proposal()
+                    .ifPresent(
+                        p -> {
+                          BlockProposal changed = mutated(chain, p, field, draws);
+                          message.replace(
+                              chain.forger().sign(changed, message.block(), Optional.empty()));
+                        });
+              }
+            });
+  }
+
+  private static Vote mutated(Chain chain, Vote v, Field field, Draws draws) {
+    VoteType otherType = v.type() == VoteType.PREVOTE ? VoteType.PRECOMMIT : VoteType.PREVOTE;
+    return new Vote(
+        field == Field.STEP ? otherType : v.type(),
+        field == Field.HEIGHT ? nextTo(v.height(), 1, draws) : v.height(),
+        field == Field.ROUND ? (int) nextTo(v.round(), 0, draws) : v.round(),
+        field != Field.VALUE
+            ? v.value()
+            : draws.chance(0.5)
+                ? opposite(chain, v)
+                : Optional.of(earlierValue(chain, v.height(), v.value())),
+        v.validator());
+  }
+
+  private static BlockProposal mutated(Chain chain, BlockProposal p, Field field, Draws draws) {
+    Optional<Integer> otherValidRound =
+        p.validRound().isPresent() ? Optional.empty() : Optional.of(Math.max(0, p.round() - 1));
+    return new BlockProposal(
+        field == Field.HEIGHT ? nextTo(p.height(), 1, draws) : p.height(),
+        field == Field.ROUND ? (int) nextTo(p.round(), 0, draws) : p.round(),
+        field == Field.VALUE ? earlierValue(chain, p.height(), Optional.of(p.value())) : p.value(),
+        field == Field.STEP ? otherValidRound : p.validRound(),
+        p.proposer());
+  }
+
+  private static long nextTo(long number, long least, Draws draws) {
+    return number > least && draws.chance(0.5) ? number - 1 : number + 1;
+  }
+
+  /** Returns another block that was proposed at this height or the one before. */
+  private static Hash earlierValue(Chain chain, long height, Optional<Hash> now) {
+    return Stream.concat(
+            chain.seen().proposals(height).stream(), chain.seen().proposals(height - 1).stream())
+        .map(BlockProposal::value)
+        .filter(value -> !now.equals(Optional.of(value)))
+        .findFirst()
+        .orElse(Forger.wrongHash());
+  }
+}
