@@ -98,6 +98,14 @@ public sealed interface Event {
   record RuleFired(String rule, String node, String action, Optional<Transmission> subject)
       implements Event {}
 
+  /**
+   * An attacker has seen whether a node defends itself, where no block or message would show it.
+   *
+   * @param node the attacked node
+   * @param detail what the node did, such as "closed a connection that never began its handshake"
+   */
+  record DefenceTested(String rule, String node, boolean held, String detail) implements Event {}
+
   /** All behaviours and faults have ended for good, except those marked {@code through-calm}. */
   record CalmStarted() implements Event {}
 

@@ -91,6 +91,8 @@ final class EventReader {
               node,
               line.text("action"),
               object(line, "subject").map(messages::transmission));
+      case "defence-tested" ->
+          new Event.DefenceTested(line.text("rule"), node, line.flag("held"), line.text("detail"));
       case "client-requested" ->
           new Event.ClientRequested(
               line.number("id"), node, chain(line), decode(line, "bytes", SignedTransaction.CODEC));

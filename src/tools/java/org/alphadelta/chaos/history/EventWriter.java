@@ -72,6 +72,11 @@ final class EventWriter {
         named(line, "rule-fired", e.node()).put("rule", e.rule()).put("action", e.action());
         e.subject().ifPresent(subject -> messages.write(subject, line.putObject("subject")));
       }
+      case Event.DefenceTested e ->
+          named(line, "defence-tested", e.node())
+              .put("rule", e.rule())
+              .put("held", e.held())
+              .put("detail", e.detail());
       case Event.CalmStarted e -> named(line, "calm-started");
       case Event.ClientRequested e -> {
         named(line, "client-requested", e.node())

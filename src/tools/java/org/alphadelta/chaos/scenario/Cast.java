@@ -8,14 +8,17 @@ import java.util.Set;
  * The nodes and chains that the rules of a scenario may name.
  *
  * @param nodes the validators, joiners, outsiders and twins
- * @param upgrades whether the scenario has an upgrade
  * @param joins whether the scenario has a joiner
  */
-record Cast(Scenario.Network network, List<String> nodes, boolean upgrades, boolean joins) {
+record Cast(
+    Scenario.Network network,
+    List<String> nodes,
+    Optional<Scenario.Upgrade> upgrade,
+    boolean joins) {
   /** Reads the name of a chain that exists in this scenario. */
   Optional<ChainName> chain(Field field) {
     Optional<ChainName> chain = field.label("chain", List.of(ChainName.values()));
-    if (chain.filter(name -> name.pair() == PairName.TARGET && !upgrades).isPresent()) {
+    if (chain.filter(name -> name.pair() == PairName.TARGET && upgrade.isEmpty()).isPresent()) {
       field.refuse("Only an upgrade creates this chain. Add an 'upgrade {}' block.");
     }
     if (chain.equals(Optional.of(ChainName.DELTA)) && network.deltaGate().isEmpty()) {
@@ -45,7 +48,9 @@ record Cast(Scenario.Network network, List<String> nodes, boolean upgrades, bool
       case MEMBER -> outside(node, "validator", network.members());
       case GOVERNOR -> outside(node, "governor", network.governors());
       case UPGRADE ->
-          Optional.of("needs an upgrade. Add an 'upgrade {}' block.").filter(text -> !upgrades);
+          Optional.of("needs an upgrade. Add an 'upgrade {}' block.")
+              .filter(text -> upgrade.isEmpty());
+      case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
       case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
     };
   }

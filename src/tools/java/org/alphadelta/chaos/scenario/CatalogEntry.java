@@ -44,6 +44,8 @@ public record CatalogEntry(
     /** The acting node is a governor. */
     GOVERNOR,
     UPGRADE,
+    /** The acting node votes Yes on the upgrade, and so leaves the source chains. */
+    YES_VOTE,
     JOINER
   }
 

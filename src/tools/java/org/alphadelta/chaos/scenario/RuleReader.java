@@ -128,7 +128,7 @@ final class RuleReader {
     if (at.keys().stream().allMatch("by"::equals)) {
       at.refuse("'at' needs a height, a round, 'signs' or 'step'.");
     }
-    if (step.isPresent() && !cast.upgrades()) {
+    if (step.isPresent() && cast.upgrade().isEmpty()) {
       at.get("step").refuse("'at.step' names a step of an upgrade. Add an 'upgrade {}' block.");
     }
     if (step.isPresent() && (height.isPresent() || round.isPresent() || signs.isPresent())) {

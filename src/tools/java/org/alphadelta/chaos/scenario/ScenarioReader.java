@@ -67,9 +67,9 @@ public final class ScenarioReader {
     Scenario.Network network = nodes.network(root.get("network"));
     Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network);
     Map<Scenario.Joiner, Field> joiners =
-        joiners(nodes, new Cast(network, List.of(), upgrade.isPresent(), true));
+        joiners(nodes, new Cast(network, List.of(), upgrade, true));
     nodes.attackers(root.get("byzantine"), network);
-    Cast cast = new Cast(network, nodes.nodes(), upgrade.isPresent(), !joiners.isEmpty());
+    Cast cast = new Cast(network, nodes.nodes(), upgrade, !joiners.isEmpty());
     Map<Rule, Field> rules = rules(cast);
     Defaults defaults =
         new Defaults(network, List.copyOf(rules.keySet()), upgrade, List.copyOf(joiners.keySet()));
