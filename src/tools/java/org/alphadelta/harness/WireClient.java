@@ -78,9 +78,25 @@ public final class WireClient implements AutoCloseable {
   public static WireClient dial(
       Socket plain, int port, GenesisPairId pair, KeyPair nodeKey, Optional<Signer> validator)
       throws IOException {
+    return dial(
+        plain,
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+        pair,
+        nodeKey,
+        validator);
+  }
+
+  /** Connects the given socket to a peer port on any machine and performs the handshake. */
+  public static WireClient dial(
+      Socket plain,
+      InetSocketAddress to,
+      GenesisPairId pair,
+      KeyPair nodeKey,
+      Optional<Signer> validator)
+      throws IOException {
     try {
       plain.setTcpNoDelay(true);
-      plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
+      plain.connect(to, CONNECT_MILLIS);
       plain.setSoTimeout(HANDSHAKE_MILLIS);
       SSLSocket socket = NodeTls.of(nodeKey).clientSocket(plain);
       socket.startHandshake();

@@ -9,12 +9,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.Envelope;
 import org.alphadelta.wire.FrameKind;
@@ -37,30 +35,30 @@ final class AttackSession {
 
   private static final int CONNECT_MILLIS = 5_000;
 
-  private final LiveMember victim;
+  private final Victim victim;
   private final GenesisPairId pair;
   private final Attacker attacker;
   private final CountDownLatch over;
-  private final AtomicLong handled;
+  private final FloodBurst.Score score;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
   /** An attacker's source address and the keys that it presents in the handshake. */
   record Attacker(InetAddress from, KeyPair nodeKey, Optional<Signer> validator) {}
 
   AttackSession(
-      LiveMember victim,
+      Victim victim,
       GenesisPairId pair,
       Attacker attacker,
       CountDownLatch over,
-      AtomicLong handled) {
+      FloodBurst.Score score) {
     this.victim = victim;
     this.pair = pair;
     this.attacker = attacker;
     this.over = over;
-    this.handled = handled;
+    this.score = score;
   }
 
-  LiveMember victim() {
+  Victim victim() {
     return victim;
   }
 
@@ -89,7 +87,14 @@ final class AttackSession {
 
   /** Records that the attacked node has handled {@code count} more messages or connections. */
   void handled(long count) {
-    handled.addAndGet(count);
+    score.handled().addAndGet(count);
+  }
+
+  /** Records whether the attacked node has defended itself, unless the flood has ended. */
+  void defence(boolean held, String detail) {
+    if (isActive()) {
+      score.defences().add(new FloodBurst.Defence(victim.name(), held, detail));
+    }
   }
 
   /** Creates a socket that is bound to the attacker's address. {@link #disconnect} closes it. */
@@ -100,22 +105,23 @@ final class AttackSession {
       disconnect();
       throw new IOException("the burst has ended");
     }
-    socket.bind(new InetSocketAddress(attacker.from(), 0));
+    if (victim.isLocal()) {
+      socket.bind(new InetSocketAddress(attacker.from(), 0));
+    }
     return socket;
   }
 
   /** Opens a plain TCP connection to a port of the attacked node. */
-  Socket connect(int port) throws IOException {
+  Socket connect(InetSocketAddress port) throws IOException {
     Socket socket = socket();
     socket.setTcpNoDelay(true);
-    socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
+    socket.connect(port, CONNECT_MILLIS);
     return socket;
   }
 
   /** Connects to the attacked node's peer port and completes the handshake. */
   WireClient handshake() throws IOException {
-    return WireClient.dial(
-        socket(), victim.p2pPort(), pair, attacker.nodeKey(), attacker.validator());
+    return WireClient.dial(socket(), victim.p2p(), pair, attacker.nodeKey(), attacker.validator());
   }
 
   /**

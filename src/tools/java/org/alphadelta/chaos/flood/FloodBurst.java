@@ -1,59 +1,85 @@
 package org.alphadelta.chaos.flood;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.harness.LiveMember;
 
 /**
  * One period of a flood attack. All attackers start when this object is constructed and stop at
  * {@link #close}.
  *
  * <p>Attackers outside the committee connect from 127.0.1.0/24, and the Byzantine validator
- * connects from 127.0.2.4. Honest nodes use other addresses.
+ * connects from 127.0.2.4. Honest nodes use other addresses. A victim on another machine sees this
+ * machine's address.
  */
-final class FloodBurst implements AutoCloseable {
+public final class FloodBurst implements AutoCloseable {
   private static final long RECONNECT_MILLIS = 20;
   private static final int UNTRUSTED_ADDRESSES = 254;
   private static final long STACK_BYTES = 256 * 1024;
   private static final SecureRandom RANDOM = new SecureRandom();
 
+  /**
+   * How a victim has responded to an attack that it must end by itself.
+   *
+   * @param detail what it did, such as "closed a connection that never finished its handshake"
+   */
+  public record Defence(String node, boolean held, String detail) {}
+
+  /** The results that all attackers of a burst share. */
+  record Score(AtomicLong handled, Set<Defence> defences) {}
+
   private final CountDownLatch over = new CountDownLatch(1);
-  private final AtomicLong handled = new AtomicLong();
+  private final Score score = new Score(new AtomicLong(), ConcurrentHashMap.newKeySet());
   private final List<AttackSession> sessions = new ArrayList<>();
 
-  FloodBurst(FloodResources resources, FloodKind kind, FloodAttack attack) throws IOException {
-    for (LiveMember victim : resources.victims()) {
+  FloodBurst(FloodTarget target, List<Victim> victims, FloodKind kind, FloodAttack attack) {
+    GenesisPairId pair = target.pair();
+    for (Victim victim : victims.stream().filter(kind::reaches).toList()) {
       for (int i = 0; i < kind.untrustedPeers(); i++) {
-        byte last = (byte) (1 + sessions.size() % UNTRUSTED_ADDRESSES);
-        sessions.add(session(resources, victim, new byte[] {127, 0, 1, last}, Optional.empty()));
+        String from = "127.0.1." + (1 + sessions.size() % UNTRUSTED_ADDRESSES);
+        sessions.add(session(pair, victim, from, Optional.empty()));
       }
       for (int i = 0; i < kind.members(); i++) {
-        Optional<Signer> member = Optional.of(resources.fourth().validatorKeys());
-        sessions.add(session(resources, victim, new byte[] {127, 0, 2, 4}, member));
+        sessions.add(session(pair, victim, "127.0.2.4", Optional.of(target.key())));
       }
     }
     Thread.Builder threads = Thread.ofPlatform().daemon().name("flood").stackSize(STACK_BYTES);
     sessions.forEach(session -> threads.start(() -> attack(attack, session)));
   }
 
+  /**
+   * Starts a flood against a network that was not built for floods. Blocks while it signs the
+   * messages, which can take seconds. A victim whose attacked port is unknown is left out.
+   *
+   * @param working gives the height that consensus is deciding on each chain, on any thread
+   */
+  public static FloodBurst start(
+      FloodKind kind, FloodTarget target, List<Victim> victims, ToLongFunction<ChainKind> working) {
+    return new FloodBurst(
+        target, victims, kind, new FloodAttacks(target, Optional.empty()).of(kind, working));
+  }
+
   private AttackSession session(
-      FloodResources resources, LiveMember victim, byte[] from, Optional<Signer> validator)
-      throws IOException {
+      GenesisPairId pair, Victim victim, String from, Optional<Signer> validator) {
     return new AttackSession(
         victim,
-        resources.pair(),
+        pair,
         new AttackSession.Attacker(
-            InetAddress.getByAddress(from), KeyPair.generate(RANDOM), validator),
+            InetAddresses.forString(from), KeyPair.generate(RANDOM), validator),
         over,
-        handled);
+        score);
   }
 
   private static void attack(FloodAttack attack, AttackSession session) {
@@ -73,8 +99,13 @@ final class FloodBurst implements AutoCloseable {
   }
 
   /** Returns the number of messages or connections that the attacked nodes have handled so far. */
-  long handled() {
-    return handled.get();
+  public long handled() {
+    return score.handled().get();
+  }
+
+  /** Returns the distinct responses of the victims so far. */
+  public Set<Defence> defences() {
+    return Set.copyOf(score.defences());
   }
 
   /** Closes all connections. Bytes that the attacked nodes have not read yet are discarded. */

@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.flood;
 
 import com.google.common.base.Suppliers;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +9,12 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.StateApi;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
-import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -30,8 +27,6 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.ChainTiming;
-import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
@@ -48,9 +43,9 @@ final class FloodGovernance {
   private static final long FRESH_MILLIS = 100;
   private static final Cid PARAMETERS = Cid.ofContent(Bytes.utf8("parameters that nobody has"));
 
-  private final LiveNetwork network;
+  private final FloodTarget attacked;
   private final ChainId chain;
-  private final KeyPair member;
+  private final Signer member;
   private final ProposalTerms valid;
 
   /** Terms that only the last key of their target committee makes invalid. */
@@ -59,20 +54,20 @@ final class FloodGovernance {
   /**
    * Prepares the terms.
    *
-   * @param member the key of the Byzantine validator
    * @param outsiders the keys from which the target committee's new members are taken
+   * @param height an Alpha height that the chain has reached
    */
-  FloodGovernance(LiveNetwork network, KeyPair member, List<KeyPair> outsiders) throws IOException {
-    GenesisPair genesis = network.genesis();
-    this.network = network;
-    this.chain = network.pair().chain(ChainKind.ALPHA);
-    this.member = member;
+  FloodGovernance(FloodTarget attacked, List<KeyPair> outsiders, long height) {
+    GenesisPair genesis = attacked.genesis();
+    this.attacked = attacked;
+    this.chain = attacked.pair().chain(ChainKind.ALPHA);
+    this.member = attacked.key();
     List<Member> target = new ArrayList<>(genesis.committee().members());
     while (target.size() < Committee.MAX_MEMBERS
         && Quorum.agreementNeeded(target.size() + 1) <= genesis.committee().size()) {
       target.add(new Member(outsiders.get(target.size()).publicKey(), Role.PUBLIC));
     }
-    long activation = genesis.alpha().parameters().chain().horizon();
+    long activation = height + genesis.alpha().parameters().chain().horizon();
     this.valid = terms(chain, Committee.of(target), activation);
     target.set(
         target.size() - 1, new Member(PublicKey.ofHex("ff".repeat(PublicKey.LENGTH)), Role.PUBLIC));
@@ -113,11 +108,10 @@ final class FloodGovernance {
         anchor);
   }
 
-  /** Returns a proposal in the first validator's name that is valid except for its signature. */
+  /** Returns a proposal in an honest validator's name that is valid except for its signature. */
   SignedTransaction unsigned() {
     Transaction proposal =
-        new Transaction(
-            chain, network.members().getFirst().key(), 0, new Payload.SubmitProposal(valid));
+        new Transaction(chain, attacked.impersonated(), 0, new Payload.SubmitProposal(valid));
     return SignedTransaction.sign(proposal, member);
   }
 
@@ -137,13 +131,15 @@ final class FloodGovernance {
   }
 
   /**
-   * Returns a proposal of the second validator, and the member's next votes, No and Abstain in
-   * turn.
+   * Returns a proposal, and the member's next votes on it, No and Abstain in turn.
+   *
+   * @param other the proposer, which has sent nothing yet, or empty if the member proposes
    */
-  Supplier<FloodBatch> voteChanges() {
-    KeyPair proposer = network.members().get(1).validatorKeys();
-    SignedTransaction proposal = sign(proposer, 0, new Payload.SubmitProposal(valid));
-    Hash id = valid.id(chain, proposer.publicKey(), 0);
+  Supplier<FloodBatch> voteChanges(Optional<Signer> other) {
+    Signer proposer = other.orElse(member);
+    long sequence = other.isPresent() ? 0 : attacked.nextSequence().getAsLong();
+    SignedTransaction proposal = sign(proposer, sequence, new Payload.SubmitProposal(valid));
+    Hash id = valid.id(chain, proposer.publicKey(), sequence);
     return following(
         next ->
             Stream.concat(
@@ -163,25 +159,14 @@ final class FloodGovernance {
   private Supplier<FloodBatch> following(LongFunction<List<SignedTransaction>> transactions) {
     return Suppliers.memoizeWithExpiration(
         () -> {
-          List<SignedTransaction> signed = transactions.apply(nextSequence());
+          List<SignedTransaction> signed = transactions.apply(attacked.nextSequence().getAsLong());
           return FloodBatch.forging(
               new PeerMessage.TransactionGossip(signed), signed.size(), List.of());
         },
         Duration.ofMillis(FRESH_MILLIS));
   }
 
-  private long nextSequence() {
-    Address address = new Address(chain.network(), member.publicKey());
-    return network
-        .members()
-        .getFirst()
-        .ask("/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT + "/" + address)
-        .flatMap(json -> Json.readEntry(json.toString(), StateApi.AccountJson.class).value())
-        .map(StateApi.AccountJson::nextSequence)
-        .orElse(0L);
-  }
-
-  private SignedTransaction sign(KeyPair key, long sequence, Payload payload) {
+  private SignedTransaction sign(Signer key, long sequence, Payload payload) {
     return SignedTransaction.sign(new Transaction(chain, key.publicKey(), sequence, payload), key);
   }
 }

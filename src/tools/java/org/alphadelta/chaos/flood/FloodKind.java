@@ -17,6 +17,19 @@ public enum FloodKind {
    * frames that the nodes buffered or refused.
    */
   UNFINISHED_FRAMES(Network.WHOLE, 16, 1, 1),
+  /**
+   * A flood of frames that claim a length of 1 GiB. The test counts the frames that were refused.
+   */
+  SIZE_LIAR(Network.WHOLE, 2, 0, 1),
+  /**
+   * A Slowloris attack on the peer port: the attackers send one frame that never ends, a byte at a
+   * time. The test counts the connections that the nodes accepted.
+   */
+  SLOW_LORIS(Network.WHOLE, 16, 0, 1),
+  /**
+   * A flood of connections that stop in the middle of the TLS ClientHello. The test counts them.
+   */
+  HALF_OPEN(Network.WHOLE, 32, 0, 1),
   /** A flood of requests for blocks. The test counts the nodes' responses. */
   BLOCKS_REQUESTS(Network.WHOLE, 2, 1, 20),
   /**
@@ -191,6 +204,15 @@ public enum FloodKind {
 
   Network network() {
     return network;
+  }
+
+  /** Returns whether the attacker knows the port that this flood attacks. */
+  boolean reaches(Victim victim) {
+    return switch (this) {
+      case SLOW_REST, REST_REQUESTS, UNSIGNED_PROPOSALS_REST -> victim.rest().isPresent();
+      case SLOW_ADMIN -> victim.admin().isPresent();
+      default -> true;
+    };
   }
 
   int untrustedPeers() {

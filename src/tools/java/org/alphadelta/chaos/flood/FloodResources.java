@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -20,37 +18,19 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.ledger.Mappings;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.genesis.ParameterStore;
-import org.alphadelta.wire.FrameKind;
-import org.alphadelta.wire.GenesisMessage;
-import org.alphadelta.wire.PeerMessage;
 
-/**
- * One test network, with the keys and funded accounts that its attackers use. Creates the attack
- * for each flood kind.
- */
+/** One test network, with the keys and funded accounts that its attackers use. */
 final class FloodResources {
   private static final int PARAMETERS_BYTES = 1 << 20;
-  private static final int REQUESTS = 64;
-  private static final int MOST_BLOCKS = 50;
-  private static final long SLOWLY_MILLIS = 100;
 
   private final LiveNetwork network;
-  private final List<KeyPair> accounts;
-  private final Cid parameters;
-  private final long seed;
-  private final FloodTransactions transactions;
-  private final FloodStatements statements;
-  private final FloodGovernance governance;
   private final SimulatedValidators simulated;
-
-  /**
-   * The attacker's copy of the Alpha chain, on which it builds blocks of maximum size. The copy is
-   * kept between attacks, so that the chain is downloaded only once.
-   */
-  private final FullBlocks fullBlocks;
+  private final FloodTarget target;
+  private final FloodAttacks attacks;
 
   private FloodResources(
       LiveNetwork network,
@@ -60,15 +40,19 @@ final class FloodResources {
       SimulatedValidators simulated)
       throws IOException {
     this.network = network;
-    this.accounts = accounts;
-    this.parameters = parameters;
-    this.seed = seed;
-    this.transactions = new FloodTransactions(network.pair(), accounts);
-    this.statements = new FloodStatements(network.pair(), accounts, seed);
     this.simulated = simulated;
-    KeyPair member = fourth().validatorKeys();
-    this.governance = new FloodGovernance(network, member, accounts);
-    this.fullBlocks = new FullBlocks(network.genesis().alpha(), member, simulated);
+    this.target =
+        new FloodTarget(
+            network.genesis(),
+            fourth().validatorKeys(),
+            victims().getFirst().key(),
+            this::nextSequence,
+            seed);
+    KeyPair proposer = network.members().get(1).validatorKeys();
+    this.attacks =
+        new FloodAttacks(
+            target,
+            Optional.of(new FloodAttacks.Prepared(accounts, parameters, proposer, simulated)));
   }
 
   /**
@@ -139,88 +123,23 @@ final class FloodResources {
     return network.pair();
   }
 
-  /**
-   * Creates the attack for a kind of flood. Its messages are signed in advance where possible.
-   *
-   * @param working gives the height that consensus is currently deciding on each chain
-   */
+  /** Starts one period of a flood against the three victims. */
+  FloodBurst burst(FloodKind kind, FloodAttack attack) {
+    return new FloodBurst(target, victims().stream().map(Victim::of).toList(), kind, attack);
+  }
+
+  /** See {@link FloodAttacks#of}. */
   FloodAttack attack(FloodKind kind, ToLongFunction<ChainKind> working) {
-    return switch (kind) {
-      case UNFINISHED_FRAMES ->
-          FloodConnections.unfinishedFrames(
-              FrameKind.CERTIFICATES, FrameKind.ENDPOINTS, FrameKind.PROPOSAL);
-      case BLOCKS_REQUESTS -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, 0);
-      case SLOW_READER -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
-      case GENESIS_REQUESTS -> FloodFrames.requests(chunks(), FrameKind.GENESIS_CHUNK, 0);
-      case PARAMETERS_REQUESTS ->
-          FloodFrames.requests(
-              requests(i -> new GenesisMessage.ParametersRequest(parameters)),
-              FrameKind.PARAMETERS_RESPONSE,
-              0);
-      case BAD_TRANSACTIONS -> FloodFrames.unsolicited(transactions.badSignatures());
-      case ONE_ACCOUNT_QUEUE -> FloodFrames.unsolicited(transactions.oneQueue());
-      case MANY_ACCOUNTS -> FloodFrames.unsolicited(transactions.manyAccounts());
-      case FUTURE_SEQUENCES -> FloodFrames.unsolicited(transactions.future());
-      case UNSIGNED_PROPOSALS ->
-          FloodFrames.requests(
-              List.of(new PeerMessage.TransactionGossip(List.of(governance.unsigned()))),
-              FrameKind.GOODBYE,
-              0);
-      case UNSIGNED_PROPOSALS_REST -> FloodConnections.forgedBroadcasts(governance.unsigned());
-      case MEMBER_PROPOSALS -> new FloodFrames(governance.proposals(), FrameKind.GOODBYE, 0);
-      case VOTE_CHANGES -> new FloodFrames(governance.voteChanges(), FrameKind.PONG, 0);
-      case ENDPOINTS -> FloodFrames.unsolicited(statements.endpoints());
-      case UNTRUSTED_ATTESTATIONS ->
-          FloodFrames.unsolicited(statements.attestations(victims().getFirst().key()));
-      case PROPOSALS ->
-          FloodFrames.unsolicited(statements.proposals(fourth().validatorKeys(), working));
-      case FULL_BLOCKS -> new FloodBlocks(fullBlocks);
-      case IDLE_PLACES -> FloodConnections.idleConnections();
-      case HANDSHAKE_STORM -> FloodConnections.handshakes(accounts.getFirst());
-      case BYTE_AT_A_TIME -> FloodConnections.byteAtATime();
-      case TINY_RECORDS -> FloodConnections.tinyRecords();
-      case REST_REQUESTS -> FloodConnections.requests();
-      case RECONNECT_STORM -> FloodConnections.reconnecting();
-      case SLOW_REST -> FloodConnections.slowRequests(LiveMember::restPort);
-      case SLOW_ADMIN -> FloodConnections.slowRequests(LiveMember::adminPort);
-      case MUTATED_FRAMES -> FloodFrames.unsolicited(FloodMutations.of(samples(), seed));
-      case FUTURE_HEIGHT, FUTURE_ROUND, GARBAGE, EVIDENCE, ALL ->
-          new FloodVotes(kind, pair(), fourth().validatorKeys(), working, seed);
-    };
+    return attacks.of(kind, working);
   }
 
-  private static List<PeerMessage> requests(IntFunction<PeerMessage> request) {
-    return IntStream.range(0, REQUESTS).mapToObj(request).toList();
-  }
-
-  private static List<PeerMessage> blocks() {
-    return requests(i -> new PeerMessage.BlocksRequest(chain(i), 1 + i / 2, MOST_BLOCKS));
-  }
-
-  private List<PeerMessage> chunks() {
-    return requests(i -> new GenesisMessage.GenesisChunkRequest(pair(), chain(i), 0));
-  }
-
-  private static ChainKind chain(int request) {
-    return ChainKind.values()[request % 2];
-  }
-
-  /** Returns one sample frame for most message kinds that an untrusted peer may send. */
-  private List<byte[]> samples() {
-    Hash hash = Sha256.tagged("adn/flood", Bytes.EMPTY);
-    List<PeerMessage> small =
-        List.of(
-            new PeerMessage.Ping(7),
-            new PeerMessage.ChainStatus(ChainKind.ALPHA, 7, hash, 0),
-            new PeerMessage.BlocksRequest(ChainKind.DELTA, 7, 7),
-            new GenesisMessage.AttestationsRequest(NetworkId.DEVNET, 0),
-            new GenesisMessage.GenesisChunkRequest(pair(), ChainKind.ALPHA, 0),
-            new GenesisMessage.ParametersRequest(parameters),
-            new GenesisMessage.CertificatesRequest(NetworkId.DEVNET, 0));
-    FloodSource votes = new FloodSource(pair(), accounts.getFirst(), chain -> 7, seed);
-    return Stream.concat(
-            small.stream().map(message -> FloodBatch.of(List.of(message)).bytes()),
-            Stream.of(votes.vote()))
-        .toList();
+  private long nextSequence() {
+    return victims()
+        .getFirst()
+        .ask(
+            "/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT + "/" + fourth().address())
+        .flatMap(json -> Json.readEntry(json.toString(), StateApi.AccountJson.class).value())
+        .map(StateApi.AccountJson::nextSequence)
+        .orElse(0L);
   }
 }

@@ -1,13 +1,17 @@
 package org.alphadelta.chaos.flood;
 
+import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -28,12 +32,17 @@ final class FloodTransactions {
   private static final int SENDERS = 40;
   private static final int FAR = 1_000;
 
-  private final GenesisPairId pair;
+  private final FloodTarget target;
+  private final boolean funded;
   private final List<KeyPair> accounts;
   private int used;
 
-  FloodTransactions(GenesisPairId pair, List<KeyPair> accounts) {
-    this.pair = pair;
+  /**
+   * Unless the accounts are {@code funded}, each flood begins with the attacker paying for them.
+   */
+  FloodTransactions(FloodTarget target, List<KeyPair> accounts, boolean funded) {
+    this.target = target;
+    this.funded = funded;
     this.accounts = List.copyOf(accounts);
   }
 
@@ -54,21 +63,12 @@ final class FloodTransactions {
 
   /** Returns transfers that are valid except for their signatures. */
   List<FloodBatch> badSignatures() {
-    return PeerMessage.TransactionGossip.batches(
-            transfers(next(), 0, Limits.MAX_GOSSIPED_TRANSACTIONS))
-        .stream()
-        .map(
-            gossip ->
-                FloodBatch.forging(
-                    gossip,
-                    gossip.transactions().size(),
-                    gossip.transactions().stream().map(SignedTransaction::signature).toList()))
-        .toList();
+    return batches(transfers(next(), 0, Limits.MAX_GOSSIPED_TRANSACTIONS), true);
   }
 
   /** Returns valid transfers from one account, in sequence order. */
   List<FloodBatch> oneQueue() {
-    return batches(transfers(next(), 0, QUEUE));
+    return batches(transfers(next(), 0, QUEUE), false);
   }
 
   /** Returns valid transfers that are spread over many accounts. */
@@ -77,32 +77,51 @@ final class FloodTransactions {
     for (int i = 0; i < SENDERS; i++) {
       all.addAll(transfers(next(), 0, QUEUE / SENDERS));
     }
-    return batches(all);
+    return batches(all, false);
   }
 
   /** Returns correctly signed transfers whose sequence numbers are too high ever to apply. */
   List<FloodBatch> future() {
-    return batches(transfers(next(), FAR, QUEUE));
+    return batches(transfers(next(), FAR, QUEUE), false);
   }
 
   private List<SignedTransaction> transfers(KeyPair from, long first, int count) {
     PublicKey to = accounts.getFirst().publicKey();
+    ChainId chain = target.pair().chain(ChainKind.ALPHA);
     return IntStream.range(0, count)
         .mapToObj(
             i ->
                 SignedTransaction.sign(
                     new Transaction(
-                        pair.chain(ChainKind.ALPHA),
-                        from.publicKey(),
-                        first + i,
-                        new Payload.TransferPublic(to, 1)),
+                        chain, from.publicKey(), first + i, new Payload.TransferPublic(to, 1)),
                     from))
         .toList();
   }
 
-  private static List<FloodBatch> batches(List<SignedTransaction> transactions) {
-    return PeerMessage.TransactionGossip.batches(transactions).stream()
-        .map(gossip -> FloodBatch.forging(gossip, gossip.transactions().size(), List.of()))
-        .toList();
+  private List<FloodBatch> batches(List<SignedTransaction> transfers, boolean forged) {
+    List<FloodBatch> batches = new ArrayList<>();
+    if (!funded) {
+      batches.add(FloodBatch.of(PeerMessage.TransactionGossip.batches(funding(transfers))));
+    }
+    for (PeerMessage.TransactionGossip gossip : PeerMessage.TransactionGossip.batches(transfers)) {
+      List<Signature> signatures =
+          gossip.transactions().stream().map(SignedTransaction::signature).toList();
+      batches.add(FloodBatch.forging(gossip, signatures.size(), forged ? signatures : List.of()));
+    }
+    return batches;
+  }
+
+  /** Returns the attacker's transfers that give each sender just enough for these transfers. */
+  private List<SignedTransaction> funding(List<SignedTransaction> transfers) {
+    long each =
+        LongMath.saturatedAdd(1, target.genesis().alpha().parameters().chain().fee(0, true));
+    Map<PublicKey, Long> costs = new TreeMap<>();
+    transfers.forEach(one -> costs.merge(one.transaction().sender(), each, LongMath::saturatedAdd));
+    long first = target.nextSequence().getAsLong();
+    List<SignedTransaction> funding = new ArrayList<>();
+    costs.forEach(
+        (to, cost) ->
+            funding.add(target.sign(first + funding.size(), new Payload.TransferPublic(to, cost))));
+    return funding;
   }
 }

@@ -107,11 +107,14 @@ final class FloodTrial implements AutoCloseable {
     long handled;
     double joiner;
     long status;
-    try (FloodBurst flood = new FloodBurst(resources, kind, resources.attack(kind, meter));
+    try (FloodBurst flood = resources.burst(kind, resources.attack(kind, meter));
         FloodEffort.Measured measured = effort.burst()) {
       joiner = meter.joiner("joiner-" + kind);
       status = meter.status(problems);
       handled = flood.handled();
+      flood.defences().stream()
+          .filter(defence -> !defence.held())
+          .forEach(defence -> problems.add(defence.node() + " " + defence.detail()));
     }
     Paces paces = new Paces(0, 0, 0);
     double flooded = (System.nanoTime() - begin) / 1e9;
@@ -137,7 +140,7 @@ final class FloodTrial implements AutoCloseable {
 
   private record Paces(double before, double during, long handled) {}
 
-  private Paces paces(FloodKind kind, int seconds, FloodEffort effort) throws IOException {
+  private Paces paces(FloodKind kind, int seconds, FloodEffort effort) {
     int bursts = Math.max(1, seconds / LEAST_BURST_SECONDS);
     Duration burst = Duration.ofSeconds(seconds).dividedBy(bursts);
     double before = 0;
@@ -148,7 +151,7 @@ final class FloodTrial implements AutoCloseable {
       try (FloodEffort.Measured idle = effort.idle()) {
         before += meter.pace(burst) / bursts;
       }
-      try (FloodBurst flood = new FloodBurst(resources, kind, attack);
+      try (FloodBurst flood = resources.burst(kind, attack);
           FloodEffort.Measured measured = effort.burst()) {
         during += meter.pace(burst) / bursts;
         handled += flood.handled();

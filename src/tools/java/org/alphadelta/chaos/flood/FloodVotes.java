@@ -19,7 +19,8 @@ record FloodVotes(
     implements FloodAttack {
   @Override
   public void at(AttackSession session) throws IOException, InterruptedException {
-    FloodSource source = new FloodSource(pair, key, working, seed + session.victim().p2pPort());
+    FloodSource source =
+        new FloodSource(pair, key, working, seed + session.victim().p2p().getPort());
     try (WireClient connection = session.handshake()) {
       session.listen(connection, FrameKind.PONG, 0);
       long made = 0;

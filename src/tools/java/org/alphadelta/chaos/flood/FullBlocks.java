@@ -48,14 +48,14 @@ final class FullBlocks {
   static final int TRANSFERS = BlockLimits.MAX_TRANSACTIONS;
 
   private final Signer author;
-  private final SimulatedValidators simulated;
+  private final Optional<SimulatedValidators> simulated;
   private final SimStore store = new SimStore();
   private final AlphaView alpha;
   private ChainHead head;
   private List<SignedTransaction> transfers = List.of();
   private Optional<PeerMessage> proposal = Optional.empty();
 
-  FullBlocks(Genesis genesis, Signer author, SimulatedValidators simulated) {
+  FullBlocks(Genesis genesis, Signer author, Optional<SimulatedValidators> simulated) {
     ChainOrigin origin = GenesisGenerator.origin(genesis);
     this.author = author;
     this.simulated = simulated;
@@ -110,11 +110,14 @@ final class FullBlocks {
     if (Proposers.ROTATING.proposer(height, 0, head.committee()).equals(author.publicKey())) {
       return Optional.of(author);
     }
-    return height % FloodPlan.PROCESSES == 0 ? simulated.lend(height) : Optional.empty();
+    return height % FloodPlan.PROCESSES == 0
+        ? simulated.flatMap(others -> others.lend(height))
+        : Optional.empty();
   }
 
   private PeerMessage message(Block block, Signer proposer) {
-    simulated.proposed(ChainKind.ALPHA, block.hash(), block.canonical());
+    simulated.ifPresent(
+        others -> others.proposed(ChainKind.ALPHA, block.hash(), block.canonical()));
     BlockProposal value =
         new BlockProposal(block.height(), 0, block.hash(), Optional.empty(), proposer.publicKey());
     SignedProposal signed =

@@ -1,0 +1,170 @@
+package org.alphadelta.chaos.flood;
+
+import com.google.common.base.Suppliers;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.wire.FrameKind;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerMessage;
+
+/** Creates the attack for each kind of flood. Not thread-safe. */
+final class FloodAttacks {
+  private static final int REQUESTS = 64;
+  private static final int MOST_BLOCKS = 50;
+  private static final long SLOWLY_MILLIS = 100;
+
+  /**
+   * What only a network that was built for floods offers. In any other network, the attacker pays
+   * for its accounts, requests the genesis parameters, and makes its own proposal.
+   *
+   * @param accounts funded accounts outside the committee
+   * @param parameters a large file that every victim has
+   * @param proposer an honest validator that submits the proposal on which the attacker votes
+   */
+  record Prepared(
+      List<KeyPair> accounts, Cid parameters, Signer proposer, SimulatedValidators simulated) {}
+
+  private final FloodTarget target;
+  private final Optional<Prepared> prepared;
+  private final List<KeyPair> accounts;
+  private final Cid parameters;
+  private final FloodTransactions transactions;
+  private final FloodStatements statements;
+
+  /** The attacker's copy of the Alpha chain, which is downloaded only once. */
+  private final Supplier<FullBlocks> fullBlocks;
+
+  private Optional<FloodGovernance> governance = Optional.empty();
+
+  FloodAttacks(FloodTarget target, Optional<Prepared> prepared) {
+    this.target = target;
+    this.prepared = prepared;
+    this.accounts =
+        prepared
+            .map(Prepared::accounts)
+            .orElseGet(() -> FloodTransactions.keys(target.seed(), Committee.MAX_MEMBERS));
+    Genesis alpha = target.genesis().alpha();
+    this.parameters =
+        prepared.map(Prepared::parameters).orElseGet(() -> new Cid(alpha.header().parameters()));
+    this.transactions = new FloodTransactions(target, accounts, prepared.isPresent());
+    this.statements = new FloodStatements(target.pair(), accounts, target.seed());
+    this.fullBlocks =
+        Suppliers.memoize(
+            () -> new FullBlocks(alpha, target.key(), prepared.map(Prepared::simulated)));
+  }
+
+  /**
+   * Creates the attack for a kind of flood. Its messages are signed in advance where possible.
+   *
+   * @param working gives the height that consensus is currently deciding on each chain
+   */
+  FloodAttack of(FloodKind kind, ToLongFunction<ChainKind> working) {
+    return switch (kind) {
+      case UNFINISHED_FRAMES ->
+          FloodConnections.unfinishedFrames(
+              FrameKind.CERTIFICATES, FrameKind.ENDPOINTS, FrameKind.PROPOSAL);
+      case BLOCKS_REQUESTS -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, 0);
+      case SLOW_READER -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
+      case GENESIS_REQUESTS -> FloodFrames.requests(chunks(), FrameKind.GENESIS_CHUNK, 0);
+      case PARAMETERS_REQUESTS ->
+          FloodFrames.requests(
+              requests(i -> new GenesisMessage.ParametersRequest(parameters)),
+              FrameKind.PARAMETERS_RESPONSE,
+              0);
+      case BAD_TRANSACTIONS -> FloodFrames.unsolicited(transactions.badSignatures());
+      case ONE_ACCOUNT_QUEUE -> FloodFrames.unsolicited(transactions.oneQueue());
+      case MANY_ACCOUNTS -> FloodFrames.unsolicited(transactions.manyAccounts());
+      case FUTURE_SEQUENCES -> FloodFrames.unsolicited(transactions.future());
+      case UNSIGNED_PROPOSALS ->
+          FloodFrames.requests(
+              List.of(new PeerMessage.TransactionGossip(List.of(governance(working).unsigned()))),
+              FrameKind.GOODBYE,
+              0);
+      case UNSIGNED_PROPOSALS_REST ->
+          FloodConnections.forgedBroadcasts(governance(working).unsigned());
+      case MEMBER_PROPOSALS ->
+          new FloodFrames(governance(working).proposals(), FrameKind.GOODBYE, 0);
+      case VOTE_CHANGES ->
+          new FloodFrames(
+              governance(working).voteChanges(prepared.map(Prepared::proposer)), FrameKind.PONG, 0);
+      case ENDPOINTS -> FloodFrames.unsolicited(statements.endpoints());
+      case UNTRUSTED_ATTESTATIONS ->
+          FloodFrames.unsolicited(statements.attestations(target.impersonated()));
+      case PROPOSALS -> FloodFrames.unsolicited(statements.proposals(target.key(), working));
+      case FULL_BLOCKS -> new FloodBlocks(fullBlocks.get());
+      case SIZE_LIAR -> FloodDeadlines.oversizedFrames();
+      case SLOW_LORIS -> FloodDeadlines.endlessFrames();
+      case HALF_OPEN -> FloodDeadlines.unfinishedHandshakes(accounts.getFirst());
+      case IDLE_PLACES -> FloodConnections.idleConnections();
+      case HANDSHAKE_STORM -> FloodConnections.handshakes(accounts.getFirst());
+      case BYTE_AT_A_TIME -> FloodConnections.byteAtATime();
+      case TINY_RECORDS -> FloodConnections.tinyRecords();
+      case REST_REQUESTS -> FloodConnections.requests();
+      case RECONNECT_STORM -> FloodConnections.reconnecting();
+      case SLOW_REST -> FloodConnections.slowRequests(Victim::rest);
+      case SLOW_ADMIN -> FloodConnections.slowRequests(Victim::admin);
+      case MUTATED_FRAMES -> FloodFrames.unsolicited(FloodMutations.of(samples(), target.seed()));
+      case FUTURE_HEIGHT, FUTURE_ROUND, GARBAGE, EVIDENCE, ALL ->
+          new FloodVotes(kind, target.pair(), target.key(), working, target.seed());
+    };
+  }
+
+  private FloodGovernance governance(ToLongFunction<ChainKind> working) {
+    if (governance.isEmpty()) {
+      governance =
+          Optional.of(new FloodGovernance(target, accounts, working.applyAsLong(ChainKind.ALPHA)));
+    }
+    return governance.get();
+  }
+
+  private static List<PeerMessage> requests(IntFunction<PeerMessage> request) {
+    return IntStream.range(0, REQUESTS).mapToObj(request).toList();
+  }
+
+  private static List<PeerMessage> blocks() {
+    return requests(i -> new PeerMessage.BlocksRequest(chain(i), 1 + i / 2, MOST_BLOCKS));
+  }
+
+  private List<PeerMessage> chunks() {
+    return requests(i -> new GenesisMessage.GenesisChunkRequest(target.pair(), chain(i), 0));
+  }
+
+  private static ChainKind chain(int request) {
+    return ChainKind.values()[request % 2];
+  }
+
+  /** Returns one sample frame for most message kinds that an untrusted peer may send. */
+  private List<byte[]> samples() {
+    Hash hash = Sha256.tagged("adn/flood", Bytes.EMPTY);
+    List<PeerMessage> small =
+        List.of(
+            new PeerMessage.Ping(7),
+            new PeerMessage.ChainStatus(ChainKind.ALPHA, 7, hash, 0),
+            new PeerMessage.BlocksRequest(ChainKind.DELTA, 7, 7),
+            new GenesisMessage.AttestationsRequest(NetworkId.DEVNET, 0),
+            new GenesisMessage.GenesisChunkRequest(target.pair(), ChainKind.ALPHA, 0),
+            new GenesisMessage.ParametersRequest(parameters),
+            new GenesisMessage.CertificatesRequest(NetworkId.DEVNET, 0));
+    FloodSource votes =
+        new FloodSource(target.pair(), accounts.getFirst(), chain -> 7, target.seed());
+    return Stream.concat(
+            small.stream().map(message -> FloodBatch.of(List.of(message)).bytes()),
+            Stream.of(votes.vote()))
+        .toList();
+  }
+}

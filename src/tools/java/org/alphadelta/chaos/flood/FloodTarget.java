@@ -1,0 +1,30 @@
+package org.alphadelta.chaos.flood;
+
+import java.util.function.LongSupplier;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The chains that a flood attacks, and what the attacker has there.
+ *
+ * @param key the attacker's validator key, which need not be in the committee
+ * @param impersonated an honest validator, in whose name the attacker forges messages
+ * @param nextSequence gives the next sequence number of the attacker's Alpha account. It may block.
+ */
+public record FloodTarget(
+    GenesisPair genesis, Signer key, PublicKey impersonated, LongSupplier nextSequence, long seed) {
+  GenesisPairId pair() {
+    return genesis.id();
+  }
+
+  SignedTransaction sign(long sequence, Payload payload) {
+    return SignedTransaction.sign(
+        new Transaction(pair().chain(ChainKind.ALPHA), key.publicKey(), sequence, payload), key);
+  }
+}
