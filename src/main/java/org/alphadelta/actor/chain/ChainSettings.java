@@ -54,7 +54,12 @@ public record ChainSettings(
 
   /** Returns the consensus timeouts, which allow for the chain's block intervals. */
   Timeouts timeouts(ChainKind kind, ChainParameters parameters) {
-    return timeouts.withBlockInterval(
+    return timeouts(timeouts, kind, parameters);
+  }
+
+  /** Adds a chain's block intervals to the configured timeouts. */
+  public static Timeouts timeouts(Timeouts configured, ChainKind kind, ChainParameters parameters) {
+    return configured.withBlockInterval(
         minBlockIntervalMillis(kind, parameters), emptyBlockInterval(kind, parameters).toMillis());
   }
 

@@ -163,7 +163,13 @@ public final class RuleSchedule {
     return rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
   }
 
-  private void start(Rule rule) {
+  /** Ends a rule for good, because the schedule of another process has ended it. */
+  public void finish(Rule rule) {
+    end(rule, State.OVER);
+  }
+
+  /** Starts a rule whose trigger has occurred, unless it is on or over. */
+  public void start(Rule rule) {
     if (states.get(rule.id()) != State.WAITING) {
       return;
     }

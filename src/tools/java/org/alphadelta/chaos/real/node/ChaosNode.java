@@ -1,14 +1,139 @@
 package org.alphadelta.chaos.real.node;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.alphadelta.actor.peer.Dial;
+import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.app.Main;
+import org.alphadelta.app.NodeWiring;
+import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.EventLine;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.store.disk.HomeLock;
 
 /**
- * Runs {@code adn start} with behaviours and disk faults inside. A {@link NodeAgent} controls it.
+ * Runs {@code adn start} with behaviours and disk faults inside. A {@link NodeAgent} builds its
+ * command line and controls it. The last argument is the node's home.
  */
 public final class ChaosNode {
-  private ChaosNode() {}
+  /** The system property that names the agent's socket. */
+  static final String SOCKET = "adn.chaos.agent";
 
-  public static void main(String[] arguments) {
-    Main.main(arguments);
+  /** The exit code of a process that received SIGKILL. */
+  private static final int KILLED = 137;
+
+  private final CliContext context = Main.context(Shell.ofProcess());
+  private final List<Consumer<Event>> followers = new ArrayList<>();
+  private final AgentLink agent;
+  private final Signal.Setup setup;
+  private final HostThread thread;
+  private final InjectedFaults faults;
+
+  private ChaosNode(AgentLink agent, Signal.Setup setup) {
+    this.agent = agent;
+    this.setup = setup;
+    this.thread = new HostThread(this::fail);
+    this.faults = new InjectedFaults(this::fired, () -> Runtime.getRuntime().halt(KILLED));
+  }
+
+  public static void main(String[] arguments)
+      throws IOException, ConfigException, KeyFileException {
+    Dial.disableNameCache();
+    AgentLink agent = new AgentLink(Path.of(System.getProperty(SOCKET, "")));
+    List<Signal> briefing = agent.briefing();
+    System.exit(new ChaosNode(agent, (Signal.Setup) briefing.getFirst()).run(briefing, arguments));
+  }
+
+  private int run(List<Signal> briefing, String[] arguments)
+      throws ConfigException, KeyFileException {
+    Home home = new Home(Path.of(arguments[arguments.length - 1]));
+    PeerInterceptor peers = setup.scenario().isEmpty() ? PeerInterceptor.NONE : byzantine(home);
+    briefing.forEach(this::follow);
+    agent.follow(this::follow);
+    NodeWiring real = NodeWiring.standard();
+    return Main.start(
+        context,
+        new NodeWiring(
+            faults.disk(real.disk()), real.verifier(), faults.clock(real.clock()), peers),
+        arguments);
+  }
+
+  private PeerInterceptor byzantine(Home home) throws ConfigException, KeyFileException {
+    OwnVoteFilter.install();
+    try (HomeLock lock = HomeFiles.lock(home)) {
+      new Watermarks(HomeFiles.layout(home)).coverStoredBlocks();
+    }
+    NodeConfig config = HomeFiles.config(home, context);
+    KeyPair nodeKey = HomeFiles.nodeKey(config);
+    KeyPair key = Files.exists(home.validatorKey()) ? HomeFiles.validatorKey(config) : nodeKey;
+    NodeHost host =
+        new NodeHost(setup, new NodeHost.Identity(config, nodeKey, key), thread, agent::record);
+    Behaviors behaviors =
+        Behaviors.consensus().and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
+    ScheduledAdversary adversary = new ScheduledAdversary(host, scenario(behaviors), behaviors);
+    followers.add(host::follow);
+    followers.add(adversary::follow);
+    adversary.start();
+    return new Interception(host, adversary);
+  }
+
+  private Scenario scenario(Behaviors behaviors) {
+    Catalog catalog =
+        new Catalog(
+            Stream.of(
+                    behaviors.entries().stream(),
+                    Arrays.stream(NetworkFault.values()).map(NetworkFault::entry),
+                    Arrays.stream(HostFault.values()).map(HostFault::entry))
+                .flatMap(entries -> entries)
+                .toList());
+    return ScenarioReader.read("scenario", setup.scenario(), catalog);
+  }
+
+  private void follow(Signal signal) {
+    faults.follow(signal);
+    if (signal instanceof Signal.Happened(String line) && !followers.isEmpty()) {
+      thread.after(
+          0,
+          () -> {
+            Event event = EventLine.read(line);
+            followers.forEach(follower -> follower.accept(event));
+          });
+    }
+  }
+
+  private void fired(String rule, String action) {
+    agent.record(new Event.RuleFired(rule, setup.name(), action, Optional.empty()));
+    agent.flush();
+  }
+
+  private void fail(Throwable failure) {
+    if (!(failure instanceof OperatorError)) {
+      failure.printStackTrace();
+    }
+    agent.fail(
+        failure instanceof OperatorError told
+            ? String.join(" ", told.lines())
+            : "The behaviours of " + setup.name() + " failed: " + failure + ". See its log.");
   }
 }

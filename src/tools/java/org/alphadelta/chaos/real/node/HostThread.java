@@ -1,0 +1,46 @@
+package org.alphadelta.chaos.real.node;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.history.Scheduler;
+import org.alphadelta.core.MonotonicClock;
+
+/** One thread that runs actions in real time. Any thread may schedule an action. */
+public final class HostThread implements Scheduler, AutoCloseable {
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("chaos-host").factory());
+  private final long startMillis = MonotonicClock.system().millis();
+  private final Consumer<Throwable> failed;
+
+  /** Creates the thread. {@code failed} receives whatever an action throws. */
+  public HostThread(Consumer<Throwable> failed) {
+    this.failed = failed;
+  }
+
+  @Override
+  public long nowMillis() {
+    return MonotonicClock.system().millis() - startMillis;
+  }
+
+  @Override
+  public void after(long millis, Runnable action) {
+    Future<?> unused = thread.schedule(() -> run(action), millis, TimeUnit.MILLISECONDS);
+  }
+
+  private void run(Runnable action) {
+    try {
+      action.run();
+    } catch (RuntimeException | Error e) {
+      failed.accept(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

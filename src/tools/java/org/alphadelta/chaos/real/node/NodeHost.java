@@ -1,0 +1,171 @@
+package org.alphadelta.chaos.real.node;
+
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.alphadelta.actor.chain.ChainSettings;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.chaos.behavior.ProcessHost;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Scheduler;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+
+/** What a real process provides to the behaviours inside it. */
+final class NodeHost implements ProcessHost {
+  /** The node's configuration and keys. {@code signer} is the key with which behaviours sign. */
+  record Identity(NodeConfig config, KeyPair nodeKey, Signer signer) {}
+
+  private final Signal.Setup setup;
+  private final Identity identity;
+  private final Scheduler scheduler;
+  private final Consumer<Event> history;
+  private final Connections connections = new Connections(this::nameOf, this::pairOf);
+  private final Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
+  private Optional<GenesisPairId> source = Optional.empty();
+  private Roster roster = new Roster(List.of());
+
+  NodeHost(Signal.Setup setup, Identity identity, Scheduler scheduler, Consumer<Event> history) {
+    this.setup = setup;
+    this.identity = identity;
+    this.scheduler = scheduler;
+    this.history = history;
+  }
+
+  void follow(Event event) {
+    if (event instanceof Event.RunStarted started) {
+      roster = started.roster();
+    } else if (event instanceof Event.GenesisCreated(PairName name, GenesisPair genesis)) {
+      pairs.put(name, genesis);
+      source = genesis(PairName.SOURCE).map(GenesisPair::id);
+    }
+  }
+
+  /** Reads the target genesis from the home if the node has upgraded before the run noticed. */
+  void learnPair(PeerConnection connection) {
+    if (pairOf(connection) == PairName.TARGET && !pairs.containsKey(PairName.TARGET)) {
+      new ChainDirectory(new FileDisk(), new HomeLayout(home()), connection.pair().orElseThrow())
+          .genesis()
+          .ifPresent(genesis -> pairs.put(PairName.TARGET, genesis));
+    }
+  }
+
+  Connections connections() {
+    return connections;
+  }
+
+  String nameOf(PeerConnection connection) {
+    return setup.contacts().stream()
+        .filter(contact -> contact.nodeKey().equals(connection.nodeKey()))
+        .map(Contact::name)
+        .findFirst()
+        .or(() -> connection.member().map(roster::nameOf))
+        .orElseGet(connection.nodeKey()::brief);
+  }
+
+  PairName pairOf(PeerConnection connection) {
+    return connection.pair().isEmpty() || connection.pair().equals(source)
+        ? PairName.SOURCE
+        : PairName.TARGET;
+  }
+
+  @Override
+  public String name() {
+    return setup.name();
+  }
+
+  @Override
+  public Roster roster() {
+    return roster;
+  }
+
+  @Override
+  public Signer signer() {
+    return identity.signer();
+  }
+
+  @Override
+  public Scheduler scheduler() {
+    return scheduler;
+  }
+
+  @Override
+  public Optional<GenesisPair> genesis(PairName pair) {
+    return Optional.ofNullable(pairs.get(pair));
+  }
+
+  @Override
+  public Timeouts timeouts(ChainName chain) {
+    NodeConfig.Consensus set = identity.config().consensus();
+    Timeouts configured =
+        new Timeouts(
+            set.propose().toMillis(),
+            set.prevote().toMillis(),
+            set.precommit().toMillis(),
+            set.repair().toMillis(),
+            set.growth().toMillis());
+    return genesis(chain.pair())
+        .map(pair -> pair.of(chain.kind()).parameters().chain())
+        .map(parameters -> ChainSettings.timeouts(configured, chain.kind(), parameters))
+        .orElse(configured);
+  }
+
+  @Override
+  public List<String> peers(PairName pair) {
+    return connections.peers(pair);
+  }
+
+  @Override
+  public void transmit(Transmission outgoing) {
+    connections.transmit(outgoing);
+  }
+
+  @Override
+  public void deliver(Transmission incoming) {
+    connections.deliver(incoming);
+  }
+
+  @Override
+  public void record(Event event) {
+    history.accept(event);
+  }
+
+  @Override
+  public Path home() {
+    return identity.config().home().root();
+  }
+
+  @Override
+  public KeyPair nodeKey() {
+    return identity.nodeKey();
+  }
+
+  @Override
+  public List<Contact> contacts() {
+    return setup.contacts().stream().filter(contact -> !contact.name().equals(name())).toList();
+  }
+
+  @Override
+  public void disconnect(String peer) {
+    connections.disconnect(peer);
+  }
+
+  @Override
+  public void execute(Runnable action) {
+    scheduler.after(0, action);
+  }
+}
