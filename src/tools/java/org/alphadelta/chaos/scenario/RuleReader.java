@@ -18,7 +18,8 @@ import org.alphadelta.consensus.message.SigningStep;
 /** Reads the behaviours and faults of a scenario, and checks each against its catalogue entry. */
 final class RuleReader {
   private static final List<String> COMMON_KEYS =
-      List.of("does", "at", "for", "heights", "rounds", "chain", "chance", "name");
+      List.of(
+          "does", "at", "for", "heights", "rounds", "chain", "chance", "name", Rule.THROUGH_CALM);
   private static final List<String> TRIGGER_KEYS =
       List.of("height", "round", "signs", "step", "by");
   private static final List<SigningStep> SIGNATURES =
@@ -162,7 +163,9 @@ final class RuleReader {
     }
     keys.addAll(COMMON_KEYS);
     rule.block(keys);
-    return arguments;
+    return rule.get(Rule.THROUGH_CALM).flag().orElse(false)
+        ? arguments.with(Rule.THROUGH_CALM, new Arguments.Flag(true))
+        : arguments;
   }
 
   private Optional<Arguments.Value> value(Field field, Parameter parameter) {
