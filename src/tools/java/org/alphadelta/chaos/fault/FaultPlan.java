@@ -31,6 +31,7 @@ import org.alphadelta.core.PublicKey;
 public final class FaultPlan implements RuleSchedule.Listener {
   private static final Duration REORDER_WITHIN = Duration.ofMillis(200);
   private static final Duration DELAY_BY = Duration.ofMillis(500);
+  private static final Duration RESTORE_AFTER = Duration.ofSeconds(2);
   private static final long BYTES_PER_SECOND = 16 * 1024;
 
   private record MessageFault(NetworkFault fault, Rule rule, Draws draws) {}
@@ -144,6 +145,11 @@ public final class FaultPlan implements RuleSchedule.Listener {
     startMillis.put(rule.id(), scheduler.nowMillis());
     history.record(new Event.RuleStarted(rule.id()));
     fault.ifPresent(kind -> machines.inject(kind, rule, draws.of("effect")));
+    if (fault.equals(Optional.of(HostFault.RESTORED_DISK))
+        && rule.isOpenEnded()
+        && scenario.calm().isEmpty()) {
+      scheduler.after(RESTORE_AFTER.toMillis(), () -> schedule.end(rule));
+    }
   }
 
   @Override

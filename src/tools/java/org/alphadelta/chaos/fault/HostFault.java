@@ -15,7 +15,11 @@ public enum HostFault implements Labeled {
       "The node signs nothing twice, and catches up."),
   POWER_LOSS(
       "Kills the node and discards what it has not synced to disk.",
-      "The node has sent no signature that it forgets."),
+      "The node has sent no signature that it forgets.",
+      Parameter.optional(
+          "after-next-signature",
+          Parameter.Type.FLAG,
+          "Waits until the node has stored its next signature, and strikes before the signature is sent.")),
   PAUSE(
       "Freezes the node's process, as a long garbage collection does.",
       "The node continues safely with stale timers."),
@@ -51,8 +55,23 @@ public enum HostFault implements Labeled {
       "Kills the node and flips a bit in its signing files.",
       "The node repairs the damage or refuses to sign."),
   RESTORED_DISK(
-      "Copies the node's disk, and restarts the node from that copy when the fault ends.",
-      "The node notices its later signatures, and signs nothing twice.");
+      "Copies the node's disk, and restarts the node from that copy when the fault ends, or after 2s if nothing ends it.",
+      "The node notices its later signatures, and signs nothing twice."),
+  DATABASE_RESTART(
+      "Runs the validator on several machines, and restarts their shared database.",
+      "One machine takes the seat again, and signs nothing twice."),
+  DATABASE_ROLLBACK(
+      "Runs the validator on several machines, and makes their database lose its latest writes.",
+      "The machines notice the loss, and sign nothing twice."),
+  DATABASE_WRITE_ERROR(
+      "Runs the validator on several machines, and breaks the connection during a database write, which may commit or not.",
+      "The machine gives up the seat, and sends nothing that it could not store."),
+  DATABASE_RESTORE(
+      "Runs the validator on several machines, and restores their database from a backup that only the stale machines have seen.",
+      "No stale machine vouches for the database, and nothing is signed twice."),
+  STANDBY_POWER_LOSS(
+      "Runs the validator on several machines, and cuts the power of one that is not signing.",
+      "The signing machine is not disturbed, and the standby catches up.");
 
   @SuppressWarnings("ImmutableEnumChecker") // A record of unmodifiable collections.
   private final CatalogEntry entry;
@@ -63,7 +82,8 @@ public enum HostFault implements Labeled {
         Parameter.required("node", Parameter.Type.NODE, "The node that suffers the fault."));
     parameters.addAll(List.of(own));
     // A real power loss cannot be injected into a process: the kernel keeps what was written.
-    Set<Mode> modes = name().equals("POWER_LOSS") ? Set.of(Mode.SIM) : CatalogEntry.BOTH;
+    Set<Mode> modes =
+        name().equals("POWER_LOSS") || needsCluster() ? Set.of(Mode.SIM) : CatalogEntry.BOTH;
     entry =
         new CatalogEntry(
             label(),
@@ -73,6 +93,11 @@ public enum HostFault implements Labeled {
             modes,
             parameters,
             Set.of());
+  }
+
+  /** Returns whether the fault strikes a part that only a clustered validator has. */
+  public boolean needsCluster() {
+    return name().startsWith("DATABASE_") || name().startsWith("STANDBY_");
   }
 
   public CatalogEntry entry() {

@@ -179,6 +179,11 @@ public final class RuleSchedule {
     rule.duration().ifPresent(time -> scheduler.after(time.toMillis(), () -> end(rule, next)));
   }
 
+  /** Ends one rule for good. */
+  void end(Rule rule) {
+    end(rule, State.OVER);
+  }
+
   private void end(Rule rule, State next) {
     State before = states.get(rule.id());
     if (before != State.OVER) {

@@ -52,6 +52,11 @@ public record Rule(
     return arguments.flag(THROUGH_CALM);
   }
 
+  /** Returns whether the rule has neither a duration nor a last height. */
+  public boolean isOpenEnded() {
+    return duration.isEmpty() && window.heights().last() == Long.MAX_VALUE;
+  }
+
   /** Returns the node that this rule is about: its actor, or the {@code node} of a host fault. */
   public Optional<String> node() {
     return actor.or(() -> arguments.text("node"));

@@ -34,7 +34,7 @@ final class ByzantineNode implements SimPeer {
   private final int index;
   private final Misbehavior misbehavior;
   private final ByzantineBehavior behavior;
-  private final SimLedger ledger;
+  private final OldSimLedger ledger;
   private final BlockSync<Integer> sync = new BlockSync<>(Optional.empty(), peer -> false, 0);
   private Optional<Engine> engine = Optional.empty();
   private int incarnation;
@@ -49,7 +49,7 @@ final class ByzantineNode implements SimPeer {
     this.index = index;
     this.misbehavior = misbehavior;
     this.behavior = new ByzantineBehavior(world, index, misbehavior);
-    this.ledger = new SimLedger(world, index, alpha.map(a -> () -> a.ledger));
+    this.ledger = new OldSimLedger(world, index, alpha.map(a -> () -> a.ledger));
   }
 
   void boot() {

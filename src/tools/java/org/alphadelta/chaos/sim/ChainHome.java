@@ -3,35 +3,62 @@ package org.alphadelta.chaos.sim;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SharedBlocks;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
- * The files that a simulated validator keeps for one chain: blocks, write-ahead log and signing
- * state. If the validator runs on several machines, the files are those of the machine that
- * currently signs.
+ * The files that a simulated node keeps for one chain: blocks, write-ahead log and signing state.
+ * If the validator runs on several machines, the files are those of the machine that signs.
  */
-record ChainHome(HonestNode node, SimWorld world) {
-  /**
-   * Returns the path of the chain's file with this name. A validator on several machines uses the
-   * directory layout of a real node, because the code that shares the write-ahead log between
-   * machines recognizes the log by its path.
-   */
-  private Path path(String what) {
-    ChainId chain = world.chain;
-    return node.cluster().isEmpty()
-        ? NodeHome.HOME.resolve(chain.genesis().hex() + "-" + what)
-        : directory().resolve(what);
+final class ChainHome {
+  private final SimNode node;
+  private final ChainName name;
+  private final ChainId chain;
+  private final Path directory;
+  private final Path blocksFile;
+  private long height;
+
+  ChainHome(SimNode node, ChainName name, ChainId chain) {
+    this.node = node;
+    this.name = name;
+    this.chain = chain;
+    // The code that shares the log between machines recognizes it by the path of a real home.
+    this.directory =
+        NodeHome.LAYOUT
+            .chains()
+            .resolve(chain.network().label() + "-g" + chain.generation() + "-0")
+            .resolve(name.kind().label());
+    this.blocksFile = directory.resolve("blocks");
   }
 
-  private Path directory() {
-    return NodeHome.LAYOUT
-        .chains()
-        .resolve(world.chain.network().label() + "-g" + world.chain.generation() + "-0")
-        .resolve(world.kind.label());
+  /**
+   * Returns the height of the Alpha block that a Delta block refers to, or 0 for an Alpha block.
+   */
+  static long anchor(CertifiedBlock block) {
+    return block.block().header().anchor().map(Anchor::height).orElse(0L);
+  }
+
+  ChainName name() {
+    return name;
+  }
+
+  ChainId chain() {
+    return chain;
+  }
+
+  /** Returns the height up to which the history says that the node has stored this chain. */
+  long height() {
+    return height;
+  }
+
+  void stored(long newest) {
+    height = newest;
   }
 
   private Disk records() {
@@ -43,7 +70,7 @@ record ChainHome(HonestNode node, SimWorld world) {
   }
 
   FileSignState signState() {
-    return new FileSignState(records(), NodeHome.LAYOUT, world.chain, world.key(node.index()));
+    return new FileSignState(records(), NodeHome.LAYOUT, chain, node.key());
   }
 
   /**
@@ -56,33 +83,33 @@ record ChainHome(HonestNode node, SimWorld world) {
   }
 
   FileConsensusLog log() throws IOException {
-    return FileConsensusLog.open(records(), path("consensus.log"));
+    return FileConsensusLog.open(records(), logFile());
+  }
+
+  Path logFile() {
+    return directory.resolve("consensus.log");
   }
 
   Path blocksFile() {
-    return path("blocks");
+    return blocksFile;
   }
 
-  /**
-   * Returns the number of blocks on {@code disk}, and creates an empty block file there if none
-   * exists. It is for a validator that runs on several machines; the disk belongs to a standby
-   * machine, which follows the chain without signing.
-   */
+  /** Returns the number of blocks on a standby machine's disk, and creates the file if need be. */
   long follow(Disk disk) {
-    disk.mkdirs(directory());
-    if (!disk.exists(blocksFile())) {
-      disk.create(blocksFile()).close();
-      disk.syncDirectory(directory());
+    disk.mkdirs(directory);
+    if (!disk.exists(blocksFile)) {
+      disk.create(blocksFile).close();
+      disk.syncDirectory(directory);
     }
-    return StoredBlock.load(disk, blocksFile()).size();
+    return StoredBlock.load(disk, blocksFile).size();
   }
 
   List<StoredBlock> blocks() {
-    return StoredBlock.load(node.home().disk(), blocksFile());
+    return StoredBlock.load(node.home().disk(), blocksFile);
   }
 
-  void append(StoredBlock block) {
-    StoredBlock.append(node.home().disk(), blocksFile(), block);
-    node.cluster().ifPresent(machines -> machines.stored(world, block.certificate().height()));
+  void append(CertifiedBlock block) {
+    StoredBlock.append(node.home().disk(), blocksFile, StoredBlock.of(block));
+    node.cluster().ifPresent(machines -> machines.stored(name, block.block().height()));
   }
 }

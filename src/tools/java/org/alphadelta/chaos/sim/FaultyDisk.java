@@ -60,6 +60,11 @@ public final class FaultyDisk implements Disk {
     }
   }
 
+  /** Sees each modifying operation, such as "write" or "sync", and may choose a fault for it. */
+  interface Interference {
+    Optional<Fault> before(String operation, Path file);
+  }
+
   private sealed interface NameChange {
     record Put(Path path, FaultyContent content) implements NameChange {}
 
@@ -80,6 +85,16 @@ public final class FaultyDisk implements Disk {
   private int syncsLeft;
   private boolean losesAll;
   private boolean dead;
+  private Interference interference = (operation, file) -> Optional.empty();
+
+  void interfere(Interference other) {
+    interference = other;
+  }
+
+  /** Makes the next power loss discard everything that is not synced. */
+  void loseAllUnsynced() {
+    losesAll = true;
+  }
 
   /** Returns the number of modifying operations so far. */
   public long operations() {
@@ -269,6 +284,7 @@ public final class FaultyDisk implements Disk {
   private Optional<Crash> enter(String operation, Path file, long bytes) {
     checkState(!dead, "the disk was used after its process crashed: %s %s", operation, file);
     operations++;
+    interference.before(operation, file).ifPresent(kind -> strike(operations, kind));
     if (bytes > freeBytes) {
       throw new DiskFailure(operation, file, "No space left on device");
     }

@@ -28,7 +28,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   private final SimWorld world;
   private final HonestNode node;
   private final int index;
-  private final ChainHome home;
+  private final OldChainHome home;
   private final Optional<HonestChain> alpha;
   private final Predicate<HonestNode> due;
   private final OwnSignatures own;
@@ -41,7 +41,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
   HonestChain(
       SimWorld world,
       HonestNode node,
-      ChainHome home,
+      OldChainHome home,
       Optional<HonestChain> alpha,
       Predicate<HonestNode> due) {
     this.world = world;
@@ -62,7 +62,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     return world;
   }
 
-  private SimLedger ledger() {
+  private OldSimLedger ledger() {
     return sync.ledger();
   }
 
@@ -204,7 +204,7 @@ final class HonestChain implements SimPeer, HonestSync.Process {
     mayLackBlocks = true;
   }
 
-  ChainHome home() {
+  OldChainHome home() {
     return home;
   }
 

@@ -20,8 +20,8 @@ final class HonestNode {
   private final SimWorld world;
   private final Listener simulation;
   private final int index;
-  private final NodeHome home;
-  private final Optional<SimCluster> cluster;
+  private final OldNodeHome home;
+  private final Optional<OldSimCluster> cluster;
   private final List<HonestChain> chains = new ArrayList<>();
   private int incarnation;
   private boolean running;
@@ -33,9 +33,9 @@ final class HonestNode {
     this.world = world;
     this.simulation = simulation;
     this.index = index;
-    this.home = new NodeHome(world);
+    this.home = new OldNodeHome(world);
     this.cluster =
-        world.plan.clustered() ? Optional.of(new SimCluster(world, this)) : Optional.empty();
+        world.plan.clustered() ? Optional.of(new OldSimCluster(world, this)) : Optional.empty();
     add(world, Optional.empty(), node -> true);
   }
 
@@ -47,7 +47,7 @@ final class HonestNode {
    *     node starts and after every block
    */
   HonestChain add(SimWorld of, Optional<HonestChain> alpha, Predicate<HonestNode> due) {
-    ChainHome place = new ChainHome(this, of);
+    OldChainHome place = new OldChainHome(this, of);
     HonestChain chain = new HonestChain(of, this, place, alpha, due);
     chains.add(chain);
     of.peers.add(chain);
@@ -58,12 +58,12 @@ final class HonestNode {
     return index;
   }
 
-  NodeHome home() {
-    return cluster.map(SimCluster::home).orElse(home);
+  OldNodeHome home() {
+    return cluster.map(OldSimCluster::home).orElse(home);
   }
 
   /** Returns the machines on which this validator runs, or empty if it runs on a single machine. */
-  Optional<SimCluster> cluster() {
+  Optional<OldSimCluster> cluster() {
     return cluster;
   }
 
@@ -72,12 +72,12 @@ final class HonestNode {
   }
 
   int takeovers() {
-    return cluster.map(SimCluster::takeovers).orElse(0);
+    return cluster.map(OldSimCluster::takeovers).orElse(0);
   }
 
   /** Cancels all scheduled disk and database faults. */
   void calm() {
-    cluster.ifPresentOrElse(SimCluster::calm, home::calm);
+    cluster.ifPresentOrElse(OldSimCluster::calm, home::calm);
   }
 
   /** Returns this node's instance of the given chain, if it has one. */
@@ -103,7 +103,7 @@ final class HonestNode {
 
   /** Starts the node. If the validator runs on several machines, starts all of them. */
   void boot() {
-    cluster.ifPresentOrElse(SimCluster::start, this::run);
+    cluster.ifPresentOrElse(OldSimCluster::start, this::run);
   }
 
   /**
@@ -180,7 +180,7 @@ final class HonestNode {
   /** Schedules a disk or database fault, unless this node was restored from a backup. */
   void scheduleFault() {
     if (!restored) {
-      cluster.ifPresentOrElse(SimCluster::strike, home::scheduleFault);
+      cluster.ifPresentOrElse(OldSimCluster::strike, home::scheduleFault);
     }
   }
 

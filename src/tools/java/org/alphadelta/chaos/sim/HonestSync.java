@@ -38,19 +38,19 @@ final class HonestSync {
   private final SimWorld world;
   private final int index;
   private final Process process;
-  private final SimLedger ledger;
+  private final OldSimLedger ledger;
   private long announcedMillis;
   private final BlockSync<Integer> sync;
 
-  HonestSync(SimWorld world, int index, Optional<Supplier<SimLedger>> alpha, Process process) {
+  HonestSync(SimWorld world, int index, Optional<Supplier<OldSimLedger>> alpha, Process process) {
     this.world = world;
     this.index = index;
     this.process = process;
-    this.ledger = new SimLedger(world, index, alpha);
+    this.ledger = new OldSimLedger(world, index, alpha);
     this.sync = new BlockSync<>(Optional.of(world.key(index)), peer -> false, world.time.now());
   }
 
-  SimLedger ledger() {
+  OldSimLedger ledger() {
     return ledger;
   }
 

@@ -1,44 +1,32 @@
 package org.alphadelta.chaos.sim;
 
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.ChainId;
+import java.util.Set;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.store.disk.HomeLayout;
 
-/**
- * One machine's simulated disk, which holds the files of all its chains. It supports injected
- * faults and restoring from a backup.
- */
+/** One simulated machine's disk, with the faults that act on it or hold the machine down. */
 final class NodeHome {
-  static final Path HOME = Path.of("/home");
-  static final HomeLayout LAYOUT = new HomeLayout(HOME);
+  static final HomeLayout LAYOUT = new HomeLayout(Path.of("/home"));
 
-  /**
-   * A disk fault is scheduled to hit a random one of the next disk operations. This is how many
-   * operations ahead it can be.
-   */
-  private static final int SOON = 30;
-
-  /**
-   * One kind of injected fault cuts the power right after the n-th fsync of a chosen file. This is
-   * the greatest n that is drawn.
-   */
-  private static final int SOON_SYNCED = 2;
-
-  /** One in this many injected disk faults is a power loss right after a file has been synced. */
-  private static final int SYNCED_EVERY = 3;
-
-  private final SimWorld world;
+  private final Draws draws;
+  private final Map<String, FaultyDisk.Interference> interferences = new LinkedHashMap<>();
+  private final Set<String> holders = new HashSet<>();
   private FaultyDisk disk = new FaultyDisk();
-  private Optional<FaultyDisk> backup = Optional.empty();
-  private boolean mayFail;
+  private Optional<Event.StopCause> cause = Optional.empty();
+  private int powerLosses;
 
-  NodeHome(SimWorld world) {
-    this.world = world;
+  NodeHome(Draws draws) {
+    this.draws = draws;
     disk.mkdirs(LAYOUT.signing());
+    replace(disk);
   }
 
   /** Returns the current disk. Do not keep the result, because a crash replaces it. */
@@ -46,63 +34,69 @@ final class NodeHome {
     return disk;
   }
 
-  /** Schedules a fault at one of the next operations on the disk. */
-  void scheduleFault() {
-    Random random = world.random;
-    List<Path> files = disk.files();
-    if (!files.isEmpty() && (world.plan.hidesLocks() || random.nextInt(SYNCED_EVERY) == 0)) {
-      disk.strikeAfterSync(
-          files.get(random.nextInt(files.size())), 1 + random.nextInt(SOON_SYNCED));
-      return;
+  void replace(FaultyDisk other) {
+    disk = other;
+    disk.interfere(this::before);
+  }
+
+  private Optional<FaultyDisk.Fault> before(String operation, Path file) {
+    if (!interferences.isEmpty()) {
+      for (FaultyDisk.Interference interference : List.copyOf(interferences.values())) {
+        Optional<FaultyDisk.Fault> fault = interference.before(operation, file);
+        if (fault.isPresent()) {
+          return fault;
+        }
+      }
     }
-    boolean fails = random.nextInt(100) < world.plan.diskErrorPercent();
-    FaultyDisk.Fault[] kinds = FaultyDisk.Fault.values();
-    int kind = fails ? 3 + random.nextInt(2) : random.nextInt(3);
-    mayFail = mayFail || fails;
-    disk.strike(disk.operations() + 1 + random.nextInt(SOON), kinds[kind]);
+    return Optional.empty();
+  }
+
+  void interfere(String rule, FaultyDisk.Interference interference) {
+    interferences.put(rule, interference);
+  }
+
+  /** Removes a rule's interference. Returns false if it had none. */
+  boolean stopInterfering(String rule) {
+    return interferences.remove(rule) != null;
+  }
+
+  /** Keeps the machine's process from starting until the rule is released. */
+  void hold(String rule) {
+    holders.add(rule);
+  }
+
+  void release(String rule) {
+    holders.remove(rule);
+  }
+
+  boolean isHeld() {
+    return !holders.isEmpty();
+  }
+
+  /** Notes that an injected fault is about to end the process. */
+  void blame(Event.StopCause injected) {
+    cause = Optional.of(injected);
+  }
+
+  /** Returns and forgets the injected fault that explains why the process has ended. */
+  Optional<Event.StopCause> takeCause() {
+    Optional<Event.StopCause> taken = cause;
+    cause = Optional.empty();
+    return taken;
   }
 
   /**
-   * Schedules a power loss for the moment right after the key's next signature on this chain has
-   * been synced to disk.
-   */
-  void strikeAfterSignature(ChainId chain, PublicKey key) {
-    disk.strikeAfterSync(LAYOUT.signState(chain, key), 1);
-  }
-
-  void calm() {
-    disk.strikeAfterSync(HOME, 0);
-    disk.strike(-1, FaultyDisk.Fault.CRASH_BEFORE);
-  }
-
-  /**
-   * Returns whether an I/O error or a full disk was scheduled since the last call. It is called
-   * when a node stops, to tell whether an injected fault explains the stop.
-   */
-  boolean mayHaveFailed() {
-    boolean asked = mayFail;
-    mayFail = false;
-    return asked;
-  }
-
-  /**
-   * Simulates a crash. After a power loss only synced data is certain to survive. After a kill, all
-   * written data survives.
+   * Simulates a crash. A kill keeps all written data, and a power loss only synced data for sure.
    */
   void crash(boolean powerLoss) {
-    disk = powerLoss ? disk.afterPowerLoss(world.random) : disk.afterKill();
-  }
-
-  /** Takes a backup of the disk for {@link #restore}. */
-  void backUp() {
-    backup = Optional.of(disk.copy());
-  }
-
-  /** Replaces the disk with the backup. Returns false if there is no backup. */
-  boolean restore() {
-    backup.ifPresent(copy -> disk = copy);
-    boolean restored = backup.isPresent();
-    backup = Optional.empty();
-    return restored;
+    if (!powerLoss) {
+      replace(disk.afterKill());
+      return;
+    }
+    Draws loss = draws.of("power loss").of(powerLosses++);
+    if (loss.chance(0.5)) {
+      disk.loseAllUnsynced();
+    }
+    replace(disk.afterPowerLoss(new Random(loss.state())));
   }
 }

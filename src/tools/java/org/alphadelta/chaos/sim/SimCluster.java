@@ -4,31 +4,35 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.store.disk.DiskFailure;
 
 /**
  * A simulated validator that runs on two or three machines with a shared database. Only one machine
- * at a time has the right to sign. This class also injects faults into the machines and the
- * database.
+ * at a time has the right to sign.
+ *
+ * <p>A method that injects a fault returns what it did, or empty if it cannot act at the moment.
  */
 final class SimCluster {
   private static final int POLL_MILLIS = 200;
   private static final int AWAY_MILLIS = 1_000;
-  private static final int PAUSE_MILLIS = 600;
   private static final int LOST_MILLIS = 10_000;
 
-  /**
-   * A scheduled database fault occurs within this many database writes. The number is larger than
-   * the writes of one height, so a fault can hit any write of a height.
-   */
+  /** A failing write is one of this many next writes, which are more than one height has. */
   private static final int SOON_WRITES = 12;
 
-  private final SimWorld world;
-  private final HonestNode node;
+  private final World world;
+  private final SimNode node;
+  private final Draws draws;
   private final SimDatabase database;
   private final List<SimMachine> machines;
 
@@ -37,28 +41,35 @@ final class SimCluster {
    */
   private final boolean synchronousFailover;
 
-  private boolean restoring;
   private Optional<SimMachine.Taken> last = Optional.empty();
-  private int takeovers;
+  private boolean restoring;
+  private boolean rolledBack;
 
-  SimCluster(SimWorld world, HonestNode node) {
+  SimCluster(World world, SimNode node) {
     this.world = world;
     this.node = node;
-    List<String> names = List.of("m1", "m2", "m3").subList(0, 2 + world.random.nextInt(2));
-    this.database = new SimDatabase(world, names);
+    this.draws = world.draws.of(node.name()).of("cluster");
+    List<String> names = List.of("m1", "m2", "m3").subList(0, 2 + draws.of("size").below(2));
+    this.database = new SimDatabase(world.time, names);
     this.machines =
         names.stream().map(name -> new SimMachine(world, node, database, name)).toList();
-    this.synchronousFailover = world.random.nextInt(3) == 0;
+    this.synchronousFailover = draws.of("synchronous").below(3) == 0;
+  }
+
+  /** Returns whether the scenario declares a node as clustered, or strikes its database. */
+  static boolean isClustered(Scenario scenario, String name) {
+    return scenario.network().clustered().contains(name)
+        || scenario.faults().stream()
+            .filter(rule -> rule.node().equals(Optional.of(name)))
+            .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())
+            .anyMatch(HostFault::needsCluster);
   }
 
   void start() {
-    machines.forEach(this::tick);
+    machines.forEach(machine -> world.time.after(0, () -> tick(machine, 0)));
   }
 
-  /**
-   * Returns the disk of the validator's currently signing machine. If no machine is signing,
-   * returns the disk of the machine that signed last.
-   */
+  /** Returns the disk of the machine that signs, or that signed last. */
   NodeHome home() {
     return last.map(SimMachine.Taken::machine).orElse(machines.getFirst()).home();
   }
@@ -71,30 +82,33 @@ final class SimCluster {
     return last.filter(taken -> taken.session().holds()).isPresent();
   }
 
-  int takeovers() {
-    return takeovers;
+  /** Returns whether the database has ever lost writes, so that a new holder may lack blocks. */
+  boolean hasRolledBack() {
+    return rolledBack;
   }
 
-  void stored(SimWorld chain, long height) {
+  void stored(ChainName chain, long height) {
     last.orElseThrow().machine().stores(chain, height);
   }
 
   private boolean signs(SimMachine machine) {
-    return node.runs() && machine.home() == home();
+    return node.process().runs() && last.orElseThrow().machine().equals(machine);
   }
 
-  private void tick(SimMachine machine) {
-    world.time.after(1 + world.random.nextInt(POLL_MILLIS), () -> tick(machine));
-    if (node.runs() && !holds()) {
-      machine.note("notices that it has lost the seat");
-      pause(world.random.nextInt(POLL_MILLIS));
+  private void tick(SimMachine machine, long count) {
+    Draws now = draws.of(machine.name()).of(count);
+    world.time.after(1 + now.below(POLL_MILLIS), () -> tick(machine, count + 1));
+    if (node.process().runs() && !holds()) {
+      int millis = now.of("notices").below(POLL_MILLIS);
+      last.orElseThrow().machine().pause(millis + 1);
+      world.time.after(millis, detach(Event.StopCause.DISK_FAULT, "it has lost the seat"));
     }
-    if (machine.runs()) {
-      guarded(machine, () -> work(machine));
+    if (machine.runs() && !node.isGone()) {
+      guarded(machine, () -> work(machine, now));
     }
   }
 
-  private void work(SimMachine machine) throws IOException {
+  private void work(SimMachine machine, Draws now) throws IOException {
     Optional<SeatWatch.Call> call;
     try {
       call = machine.look(synchronousFailover);
@@ -102,63 +116,64 @@ final class SimCluster {
       throw new IllegalStateException("unexpected SQL error from the simulated database", e);
     }
     if (signs(machine)) {
-      node.chains().forEach(chain -> forgetStored(chain.world()));
+      node.homes().forEach(this::forgetStored);
       return;
     }
-    if (world.random.nextBoolean()) {
-      node.chains().forEach(chain -> machine.follow(chain, served(chain.world())));
+    if (now.of("follows").chance(0.5)) {
+      node.homes().forEach(chain -> machine.follow(chain, served(chain.name())));
     }
-    if (call.isPresent()) {
-      machine
-          .answer(call.get())
-          .ifPresent(
-              taken -> {
-                last = Optional.of(taken);
-                takeovers++;
-                node.run();
-              });
+    Optional<SimMachine.Taken> taken =
+        call.isPresent() ? machine.answer(call.get(), now) : Optional.empty();
+    if (taken.isPresent()) {
+      last = taken;
+      node.run();
     }
   }
 
-  private void guarded(SimMachine machine, HonestNode.Body body) {
+  private void guarded(SimMachine machine, SimProcess.Body body) {
     try {
       body.run();
-    } catch (FaultyDisk.Crash crash) {
-      fail(machine, crash.isPowerLoss() || world.random.nextBoolean());
-    } catch (IOException | DiskFailure failure) {
-      if (!machine.home().mayHaveFailed()) {
-        world.observer.violation("a machine of node " + node.index() + " stopped: " + failure);
+    } catch (FaultyDisk.Crash | IOException | DiskFailure failure) {
+      Event.StopCause cause = machine.home().takeCause().orElse(Event.StopCause.CRASHED);
+      String detail = machine.name() + ": " + failure.getMessage();
+      if (signs(machine)) {
+        node.die(cause, detail);
+        return;
       }
-      fail(machine, false);
+      if (cause == Event.StopCause.CRASHED) {
+        world.record(new Event.NodeStopped(node.name(), cause, detail));
+      }
+      crash(machine, cause == Event.StopCause.POWER_LOSS);
     }
   }
 
-  private void fail(SimMachine machine, boolean powerLoss) {
-    if (signs(machine)) {
-      node.die(powerLoss);
-    } else {
-      machine.crash(powerLoss, 1 + world.random.nextInt(AWAY_MILLIS));
-    }
+  private void crash(SimMachine machine, boolean powerLoss) {
+    machine.crash(powerLoss, 1 + draws.of(world.time.now()).below(AWAY_MILLIS));
   }
 
-  /** Handles a crash of the clustered validator's currently signing machine. */
+  /** Handles a crash of the signing machine. */
   void crashed(boolean powerLoss) {
     last.orElseThrow().session().close();
-    fail(last.orElseThrow().machine(), powerLoss);
+    crash(last.orElseThrow().machine(), powerLoss);
   }
 
   /**
-   * Returns the highest block height that the validator's non-signing machines can fetch from other
-   * nodes. Returns 0 while network faults are being injected, so that those machines fall behind.
+   * Returns the highest block that the standby machines can fetch from other nodes. It is 0 while a
+   * network fault is on, so that they fall behind.
    */
-  private long served(SimWorld chain) {
-    if (world.network.storming()) {
+  private long served(ChainName chain) {
+    if (world.scenario.faults().stream()
+        .anyMatch(
+            rule ->
+                rule.node().isEmpty()
+                    && world.plan.schedule().isOn(rule)
+                    && rule.duration().isPresent())) {
       return 0;
     }
     LongStream peers =
-        IntStream.range(0, chain.peers.size())
-            .filter(peer -> chain.peers.get(peer).runs())
-            .mapToLong(chain.observer::height);
+        world.nodes().stream()
+            .filter(peer -> peer.chain(chain).isPresent())
+            .mapToLong(peer -> peer.height(chain));
     return LongStream.concat(
             peers,
             machines.stream().filter(SimMachine::runs).mapToLong(other -> other.stored(chain)))
@@ -166,54 +181,60 @@ final class SimCluster {
         .orElse(0);
   }
 
-  private void forgetStored(SimWorld chain) {
-    long everywhere = machines.stream().mapToLong(machine -> machine.stored(chain)).min().orElse(0);
-    database.tables().decided(chain.chain).headMap(everywhere, true).clear();
+  private void forgetStored(ChainHome chain) {
+    long everywhere =
+        machines.stream().mapToLong(machine -> machine.stored(chain.name())).min().orElse(0);
+    database.tables().decided(chain.chain()).headMap(everywhere, true).clear();
   }
 
-  /**
-   * Injects or schedules one random fault: a database restart, lost or failing database writes, a
-   * pause of the signing machine, a disk fault on one machine, or a restore that only stale
-   * machines see.
-   */
-  void strike() {
-    switch (world.random.nextInt(9)) {
-      case 0 -> database.restart(world.random.nextInt(AWAY_MILLIS), 0, false);
-      case 1 -> forget(world.random.nextBoolean());
-      case 2, 3 -> world.time.after(1, () -> pause(world.random.nextInt(PAUSE_MILLIS)));
-      case 4 -> machines.get(world.random.nextInt(machines.size())).home().scheduleFault();
-      case 5 -> restoreBehindStaleMachines();
-      default -> database.strike(1 + world.random.nextInt(SOON_WRITES));
-    }
+  Optional<String> restartDatabase(Draws fault) {
+    database.restart(fault.below(AWAY_MILLIS), 0, false);
+    return Optional.of("restarts the database");
   }
 
-  private void forget(boolean failover) {
-    // Without a new WAL timeline, only the last seat holder can notice that the latest writes were
-    // lost.
-    boolean witnessed = machines.stream().allMatch(SimMachine::runs);
-    if (synchronousFailover && (failover || !witnessed)) {
-      world.note(node.index(), () -> "has its database failed over without loss");
-      database.restart(world.random.nextInt(POLL_MILLIS), 0, true);
-      return;
+  /** Makes one of the next writes fail. Returns the action that cancels the fault. */
+  Runnable failWrite(Draws fault, Consumer<String> fired) {
+    SimDatabase.Fault kind = fault.of("kind").among(List.of(SimDatabase.Fault.values()));
+    database.strike(
+        1 + fault.below(SOON_WRITES), kind, () -> fired.accept("fails a write: " + kind.label()));
+    return () -> database.strike(0, kind, () -> {});
+  }
+
+  /** Makes the database lose its latest writes. Sometimes the signing machine is lost with them. */
+  Optional<String> rollBack(Draws fault) {
+    boolean withHolder = fault.of("holder").below(4) == 0 && node.process().runs();
+    if (withHolder) {
+      node.die(Event.StopCause.POWER_LOSS, "the signing machine is lost with the database");
+      last.orElseThrow().machine().pause(LOST_MILLIS);
     }
-    int writes = 1 + world.random.nextInt(SimDatabase.HISTORY);
-    world.note(node.index(), () -> "has its database rolled back by " + writes + " writes");
-    database.restart(world.random.nextInt(POLL_MILLIS), writes, failover || !witnessed);
-    node.chains().forEach(HonestChain::mayLackBlocks);
+    // Without a new WAL timeline, only the last seat holder can notice that writes were lost.
+    boolean failover =
+        withHolder
+            || fault.of("failover").chance(0.5)
+            || !machines.stream().allMatch(SimMachine::runs);
+    int writes =
+        synchronousFailover && failover ? 0 : 1 + fault.of("writes").below(SimDatabase.HISTORY);
+    database.restart(fault.below(POLL_MILLIS), writes, failover);
+    rolledBack |= writes > 0;
+    return Optional.of(
+        (failover ? "fails over" : "restarts")
+            + " the database, which loses "
+            + writes
+            + " writes");
   }
 
   /**
    * Stops the standby machines and backs the database up. A little later the signing machine is
    * lost too, the backup is restored, and the standby machines start first.
    */
-  private void restoreBehindStaleMachines() {
-    if (restoring || world.random.nextBoolean() || !node.runs() || !holds()) {
-      return;
+  Optional<String> restoreBehindStaleMachines(Draws fault) {
+    if (restoring || !node.process().runs() || !holds()) {
+      return Optional.empty();
     }
     restoring = true;
     SimMachine holder = last.orElseThrow().machine();
-    int millis = 1 + world.random.nextInt(AWAY_MILLIS);
-    List<SimMachine> stale = machines.stream().filter(other -> other != holder).toList();
+    int millis = 1 + fault.below(AWAY_MILLIS);
+    List<SimMachine> stale = machines.stream().filter(other -> !other.equals(holder)).toList();
     stale.forEach(machine -> machine.crash(false, millis + 1));
     SimDatabase.Tables backup = database.backup();
     world.time.after(
@@ -221,52 +242,47 @@ final class SimCluster {
         () -> {
           restoring = false;
           if (signs(holder)) {
-            world.note(node.index(), () -> "has its database restored behind stale machines");
-            node.die(true);
-            holder.pause(1 + world.random.nextInt(LOST_MILLIS));
+            node.die(Event.StopCause.POWER_LOSS, "the signing machine is lost with the database");
+            holder.pause(1 + fault.of("lost").below(LOST_MILLIS));
             stale.forEach(machine -> machine.crash(false, 1));
             database.restore(backup, synchronousFailover);
-            node.chains().forEach(HonestChain::mayLackBlocks);
+            rolledBack = true;
           }
         });
+    return Optional.of("stops the standby machines, and restores the database behind them");
+  }
+
+  Optional<String> losePowerOnStandby(Draws fault) {
+    SimMachine standby = fault.among(machines.stream().filter(machine -> !signs(machine)).toList());
+    crash(standby, true);
+    return Optional.of("cuts the power of " + standby.name());
   }
 
   /**
-   * Takes the validator's signing machine down for a long time. At the same moment, the shared
-   * database fails over to a standby that lacks the latest writes, unless failovers are
-   * synchronous.
+   * Pauses the signing machine, so that another may take over. Returns the action that resumes it.
    */
-  void loseHolderAndPrimary() {
-    node.die(true);
-    last.orElseThrow().machine().pause(LOST_MILLIS);
-    forget(true);
+  Runnable pause() {
+    return node.process().runs()
+        ? detach(Event.StopCause.KILLED, "the signing machine is paused")
+        : () -> {};
   }
 
   /**
-   * Pauses the validator's signing machine. When the machine resumes, it tries to carry on signing,
-   * although another of the validator's machines may have taken over.
+   * Takes the signing machine out of the validator without telling it. The returned action lets it
+   * try to carry on signing, although another machine may have taken over.
    */
-  private void pause(long millis) {
-    if (!node.runs()) {
-      return;
-    }
+  private Runnable detach(Event.StopCause cause, String detail) {
     SimMachine.Taken paused = last.orElseThrow();
-    List<HonestVoter> voters =
+    FaultyDisk disk = paused.machine().home().disk();
+    List<SimVoter> voters =
         node.chains().stream().flatMap(chain -> chain.voter().stream()).toList();
-    node.end();
+    node.end(cause, detail);
     paused.session().fallSilent();
-    paused.machine().pause(millis + 1);
-    world.time.after(
-        millis,
-        () -> {
-          paused.machine().note("resumes after a pause");
-          guarded(paused.machine(), () -> voters.forEach(HonestVoter::wakeUp));
-          paused.session().close();
-        });
-  }
-
-  void calm() {
-    database.strike(0);
-    machines.forEach(machine -> machine.home().calm());
+    return () -> {
+      if (paused.machine().home().disk().equals(disk)) {
+        guarded(paused.machine(), () -> voters.forEach(SimVoter::wakeUp));
+      }
+      paused.session().close();
+    };
   }
 }

@@ -20,6 +20,7 @@ import org.alphadelta.cluster.SeatView;
 import org.alphadelta.cluster.SharedStore;
 import org.alphadelta.cluster.SigningRecovery;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
 
@@ -42,7 +43,7 @@ final class SimDatabase {
    * The faults that can hit a write to the simulated database. Each fault also closes the writer's
    * database session.
    */
-  enum Fault {
+  enum Fault implements Labeled {
     LOST_BEFORE_COMMIT,
     LOST_AFTER_COMMIT,
     /** The write is delayed, and reaches the database after its sender has given up. */
@@ -100,7 +101,7 @@ final class SimDatabase {
     }
   }
 
-  private final SimWorld world;
+  private final VirtualTime time;
   private final List<String> machines;
   private final Deque<Tables> history = new ArrayDeque<>();
   private final Set<String> looked = new TreeSet<>();
@@ -111,9 +112,11 @@ final class SimDatabase {
   private long startsAt;
   private int tokens;
   private int writesToFault;
+  private Fault fault = Fault.GHOST;
+  private Runnable struck = () -> {};
 
-  SimDatabase(SimWorld world, List<String> machines) {
-    this.world = world;
+  SimDatabase(VirtualTime time, List<String> machines) {
+    this.time = time;
     this.machines = List.copyOf(machines);
   }
 
@@ -130,7 +133,7 @@ final class SimDatabase {
   }
 
   boolean answers() {
-    return world.time.now() >= startsAt;
+    return time.now() >= startsAt;
   }
 
   void commit(Consumer<Tables> change) {
@@ -146,14 +149,18 @@ final class SimDatabase {
    * Schedules a fault for the n-th database write from now, where n is {@code writes}. Zero cancels
    * a scheduled fault.
    */
-  void strike(int writes) {
+  void strike(int writes, Fault kind, Runnable whenStruck) {
     writesToFault = writes;
+    fault = kind;
+    struck = whenStruck;
   }
 
   Optional<Fault> nextFault() {
-    return writesToFault > 0 && --writesToFault == 0
-        ? Optional.of(Fault.values()[world.random.nextInt(Fault.values().length)])
-        : Optional.empty();
+    if (writesToFault == 0 || --writesToFault > 0) {
+      return Optional.empty();
+    }
+    struck.run();
+    return Optional.of(fault);
   }
 
   /**
@@ -167,7 +174,7 @@ final class SimDatabase {
     }
     server++;
     timeline += failover ? 1 : 0;
-    startsAt = world.time.now() + millis;
+    startsAt = time.now() + millis;
     looked.clear();
   }
 
@@ -189,7 +196,7 @@ final class SimDatabase {
           all.raise(machine, String.valueOf(++tokens), all.seat.doubt());
           all.server = server;
         });
-    holder = Optional.of(new SimSession(world, this));
+    holder = Optional.of(new SimSession(time, this));
     return holder.get();
   }
 
@@ -217,7 +224,7 @@ final class SimDatabase {
 
   /** Records the heartbeat that a machine writes after each poll. */
   void beat(String machine) {
-    tables.heartbeats.put(machine, new Heartbeat(server, world.time.now()));
+    tables.heartbeats.put(machine, new Heartbeat(server, time.now()));
   }
 
   private SeatPoll.Continuity continuity(String machine) {
@@ -241,8 +248,7 @@ final class SimDatabase {
       @Override
       public SeatPoll look() {
         looked.add(machine);
-        boolean waits =
-            looked.size() < machines.size() && world.time.now() < startsAt + GRACE_MILLIS;
+        boolean waits = looked.size() < machines.size() && time.now() < startsAt + GRACE_MILLIS;
         boolean free = !waits && holder.filter(SimSession::looksAlive).isEmpty();
         return new SeatPoll(
             tables.seat,

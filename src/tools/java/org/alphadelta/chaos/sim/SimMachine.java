@@ -3,16 +3,19 @@ package org.alphadelta.chaos.sim;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.actor.chain.MemberHeights;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.disk.DiskFailure;
@@ -29,23 +32,23 @@ final class SimMachine {
    */
   record Taken(SimMachine machine, SimSession session, SharedHome shared) {}
 
-  private final SimWorld world;
-  private final HonestNode node;
+  private final World world;
+  private final SimNode node;
   private final SimDatabase database;
   private final String name;
   private final NodeHome home;
-  private final Map<SimWorld, Long> stored = new LinkedHashMap<>();
+  private final Map<ChainName, Long> stored = new EnumMap<>(ChainName.class);
   private Optional<SeatWatch> watch = Optional.empty();
   private MemberHeights heights;
   private long askedAt = -1;
   private long backAt;
 
-  SimMachine(SimWorld world, HonestNode node, SimDatabase database, String name) {
+  SimMachine(World world, SimNode node, SimDatabase database, String name) {
     this.world = world;
     this.node = node;
     this.database = database;
     this.name = name;
-    this.home = new NodeHome(world);
+    this.home = new NodeHome(world.draws.of(node.name()).of(name));
     this.heights = new MemberHeights(this::nanos);
   }
 
@@ -53,12 +56,16 @@ final class SimMachine {
     return TimeUnit.MILLISECONDS.toNanos(world.time.now());
   }
 
+  String name() {
+    return name;
+  }
+
   NodeHome home() {
     return home;
   }
 
   boolean runs() {
-    return world.time.now() >= backAt;
+    return world.time.now() >= backAt && !home.isHeld();
   }
 
   /** Pauses the machine for the given time. */
@@ -74,11 +81,11 @@ final class SimMachine {
   }
 
   /** Returns the height of a chain that this machine has stored. */
-  long stored(SimWorld chain) {
+  long stored(ChainName chain) {
     return stored.getOrDefault(chain, 0L);
   }
 
-  void stores(SimWorld chain, long height) {
+  void stores(ChainName chain, long height) {
     stored.put(chain, height);
   }
 
@@ -89,11 +96,11 @@ final class SimMachine {
    */
   Optional<SeatWatch.Call> look(boolean synchronousFailover) throws SQLException {
     if (watch.isEmpty()) {
-      for (HonestChain chain : node.chains()) {
-        stores(chain.world(), chain.home().follow(home.disk()));
+      for (ChainHome chain : node.homes()) {
+        stores(chain.name(), chain.follow(home.disk()));
       }
       watch =
-          Optional.of(new SeatWatch(name, home.disk(), NodeHome.LAYOUT, this::nanos, this::note));
+          Optional.of(new SeatWatch(name, home.disk(), NodeHome.LAYOUT, this::nanos, what -> {}));
     }
     if (!database.answers()) {
       return Optional.empty();
@@ -109,27 +116,22 @@ final class SimMachine {
    * machine does to keep up. Stops at the first height at which the validator is not in the
    * committee.
    */
-  void follow(HonestChain chain, long served) {
-    SimWorld of = chain.world();
+  void follow(ChainHome chain, long served) {
+    ChainName of = chain.name();
+    long alphaHeight = stored(ChainName.of(of.pair(), ChainKind.ALPHA));
     for (long height = stored(of) + 1; height <= served && isMember(of, height); height++) {
       Optional<CertifiedBlock> block =
-          of.oracle
-              .store()
-              .block(height)
-              .filter(found -> chain.isAnchored(found, alpha -> stored(alpha.world())));
+          world.block(of, height).filter(found -> ChainHome.anchor(found) <= alphaHeight);
       if (block.isEmpty()) {
         return;
       }
-      StoredBlock.append(home.disk(), chain.home().blocksFile(), StoredBlock.of(block.get()));
+      StoredBlock.append(home.disk(), chain.blocksFile(), StoredBlock.of(block.get()));
       stores(of, height);
     }
   }
 
-  private boolean isMember(SimWorld of, long height) {
-    return of.oracle
-        .committee(height)
-        .filter(all -> all.contains(world.key(node.index())))
-        .isPresent();
+  private boolean isMember(ChainName of, long height) {
+    return world.committee(of, height).filter(all -> all.contains(node.key())).isPresent();
   }
 
   /**
@@ -137,9 +139,11 @@ final class SimMachine {
    * such as taking over signing. Returns a result only if this machine now has the right to sign
    * and can start the validator.
    */
-  Optional<Taken> answer(SeatWatch.Call call) throws IOException {
+  Optional<Taken> answer(SeatWatch.Call call, Draws draws) throws IOException {
     Optional<Map<ChainId, Long>> last =
-        call instanceof SeatWatch.Doubted doubted ? askMembers(doubted) : Optional.of(Map.of());
+        call instanceof SeatWatch.Doubted doubted
+            ? askMembers(doubted, draws)
+            : Optional.of(Map.of());
     if (last.isEmpty()) {
       return Optional.empty();
     }
@@ -151,16 +155,9 @@ final class SimMachine {
         case SeatWatch.Free free -> {
           shared.copyHere();
           signs = shared.hasBlocks(this::storedBeside, true);
-          note(signs ? "takes the seat" : "gives up the seat because it lacks blocks");
         }
-        case SeatWatch.Remind remind -> {
-          shared.remind();
-          note("has restored the signing state that the database lost");
-        }
-        case SeatWatch.Doubted doubted -> {
-          shared.forbid(world.key(node.index()), last.get());
-          note("forbids signatures up to " + last.get().values());
-        }
+        case SeatWatch.Remind remind -> shared.remind();
+        case SeatWatch.Doubted doubted -> shared.forbid(node.key(), last.get());
       }
     } catch (SeatLost | DiskFailure | IOException e) {
       if (session.holds()) {
@@ -175,9 +172,9 @@ final class SimMachine {
   }
 
   private long storedBeside(Path log) {
-    return node.chains().stream()
-        .filter(chain -> chain.home().blocksFile().equals(log.resolveSibling("blocks")))
-        .mapToLong(chain -> stored(chain.world()))
+    return node.homes().stream()
+        .filter(chain -> chain.blocksFile().equals(log.resolveSibling("blocks")))
+        .mapToLong(chain -> stored(chain.name()))
         .sum();
   }
 
@@ -186,31 +183,37 @@ final class SimMachine {
    * lost writes. The estimate is based on the heights of a random subset of the other validators.
    * Returns one height for each chain, or empty until enough validators have responded.
    */
-  private Optional<Map<ChainId, Long>> askMembers(SeatWatch.Doubted doubted) {
+  private Optional<Map<ChainId, Long>> askMembers(SeatWatch.Doubted doubted, Draws draws) {
     if (askedAt != doubted.sinceMillis()) {
       askedAt = doubted.sinceMillis();
       heights = new MemberHeights(this::nanos);
     }
-    List<SimWorld> all = node.chains().stream().map(HonestChain::world).toList();
-    int generation = isMember(world, stored(world) + 1) ? 0 : 1;
-    for (SimWorld of : all.stream().filter(any -> any.chain.generation() <= generation).toList()) {
-      Optional<Committee> next = of.oracle.committee(stored(of) + 1);
+    PairName pair =
+        isMember(ChainName.ALPHA, stored(ChainName.ALPHA) + 1) ? PairName.SOURCE : PairName.TARGET;
+    for (ChainHome chain : node.homes()) {
+      ChainName of = chain.name();
+      if (of.pair().compareTo(pair) > 0) {
+        continue;
+      }
+      Optional<Committee> next = world.committee(of, stored(of) + 1);
       if (next.isEmpty()) {
         return Optional.empty();
       }
-      heights.stored(of.chain, next.get(), stored(of));
-      for (int peer = 0; peer < of.peers.size(); peer++) {
-        if (peer != node.index() && of.peers.get(peer).runs() && world.random.nextBoolean()) {
-          heights.heard(of.chain, of.key(peer), of.observer.height(peer));
+      heights.stored(chain.chain(), next.get(), stored(of));
+      for (SimNode peer : world.nodes()) {
+        if (!peer.equals(node)
+            && peer.chain(of).isPresent()
+            && draws.of(peer.name()).of(of.ordinal()).chance(0.5)) {
+          // A Byzantine validator claims the height that would do the most harm.
+          heights.heard(chain.chain(), peer.key(), peer.isByzantine() ? 0 : peer.height(of));
         }
       }
     }
     return heights.lastSigned(
-        world.key(node.index()),
-        all.stream().map(of -> of.chain).filter(id -> id.generation() == generation).toList());
-  }
-
-  void note(String what) {
-    world.note(node.index(), () -> name + " " + what);
+        node.key(),
+        node.homes().stream()
+            .filter(chain -> chain.name().pair() == pair)
+            .map(ChainHome::chain)
+            .toList());
   }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SharedStore;
@@ -20,15 +21,15 @@ import org.alphadelta.ledger.CertifiedBlock;
 final class SimSession implements SharedStore {
   private static final int LATE_COMMIT_MILLIS = 300;
 
-  private final SimWorld world;
+  private final VirtualTime time;
   private final SimDatabase database;
   private final Seat seat;
   private final int server;
   private boolean closed;
   private boolean silent;
 
-  SimSession(SimWorld world, SimDatabase database) {
-    this.world = world;
+  SimSession(VirtualTime time, SimDatabase database) {
+    this.time = time;
     this.database = database;
     this.seat = database.tables().seat;
     this.server = database.server();
@@ -81,8 +82,8 @@ final class SimSession implements SharedStore {
       case LOST_BEFORE_COMMIT -> {}
       case LOST_AFTER_COMMIT -> database.commit(change);
       case GHOST ->
-          world.time.after(
-              world.random.nextInt(LATE_COMMIT_MILLIS),
+          time.after(
+              new Draws(time.now()).below(LATE_COMMIT_MILLIS),
               () -> {
                 if (passesFence()) {
                   database.commit(change);

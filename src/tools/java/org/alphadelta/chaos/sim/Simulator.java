@@ -1,14 +1,33 @@
 package org.alphadelta.chaos.sim;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.core.Labeled;
 
-/** Runs a scenario in virtual time, and records its history. */
+/**
+ * Runs a scenario in virtual time, and records its history. The same scenario always gives the same
+ * history. The simulator checks nothing itself.
+ */
 public final class Simulator {
+  /** The largest committee. The cost of a height grows with the square of this number. */
+  public static final int MOST_VALIDATORS = 64;
+
+  /** A run with more events counts as livelocked, and ends like one that has run out of time. */
+  private static final long MOST_EVENTS = 50_000_000;
+
   /**
    * The parts of a run that the scenario does not describe.
    *
@@ -17,15 +36,127 @@ public final class Simulator {
    */
   public record Options(VerificationCache cache, Engines engines, BooleanSupplier stop) {}
 
-  private Simulator() {}
+  private final World world;
+  private final BooleanSupplier stop;
+  private final Finish finish;
+  private boolean progressed;
 
-  /** Runs a scenario to its end. The history must still be empty. */
+  private Simulator(World world, BooleanSupplier stop) {
+    this.world = world;
+    this.stop = stop;
+    this.finish = new Finish(world);
+    world.history.subscribe(
+        entry ->
+            progressed |=
+                entry.event() instanceof Event.BlockStored
+                    || entry.event() instanceof Event.ChainLeft
+                    || entry.event() instanceof Event.NodeStopped);
+  }
+
+  /**
+   * Runs a scenario to its end. The history must still be empty.
+   *
+   * @throws IllegalArgumentException if the scenario has {@link #refusals}
+   */
   public static void run(Scenario scenario, Behaviors behaviors, History history, Options options) {
-    history.record(new Event.RunEnded(Event.EndCause.INTERRUPTED));
+    List<String> refusals = refusals(scenario);
+    if (!refusals.isEmpty()) {
+      throw new IllegalArgumentException(String.join("; ", refusals));
+    }
+    Simulator simulator = new Simulator(new World(scenario, history, options), options.stop());
+    simulator.start(behaviors);
+    history.record(new Event.RunEnded(simulator.loop()));
+  }
+
+  private void start(Behaviors behaviors) {
+    world.record(new Event.RunStarted(Mode.SIM, world.roster));
+    for (PairName pair : PairName.values()) {
+      world
+          .genesis
+          .pair(pair)
+          .ifPresent(genesis -> world.record(new Event.GenesisCreated(pair, genesis)));
+    }
+    for (SimNode node : world.nodes()) {
+      if (!node.isJoiner()) {
+        node.admit();
+      }
+      if (node.isByzantine()) {
+        Adversary adversary =
+            new Adversary(
+                new SimHost(world, node), world.scenario, behaviors, world.plan.schedule());
+        node.interceptBy(adversary);
+        world.time.after(0, adversary::start);
+      }
+    }
+    world.time.after(0, world.plan::begin);
+    new SimClients(world).start();
+  }
+
+  private Event.EndCause loop() {
+    long limitMillis = world.scenario.end().atMost().toMillis();
+    for (long events = 0; events < MOST_EVENTS && world.time.stepUntil(limitMillis); events++) {
+      if (stop.getAsBoolean()) {
+        return Event.EndCause.VIOLATION;
+      }
+      if (progressed && finish.isReached()) {
+        return Event.EndCause.FINISHED;
+      }
+      progressed = false;
+    }
+    return Event.EndCause.TIME_LIMIT;
   }
 
   /** Returns one sentence for each part of the scenario that the simulator cannot run. */
   public static List<String> refusals(Scenario scenario) {
-    return List.of();
+    List<String> refusals = new ArrayList<>();
+    if (scenario.network().members().size() > MOST_VALIDATORS) {
+      refusals.add("the simulator runs at most " + MOST_VALIDATORS + " validators");
+    }
+    scenario
+        .upgrade()
+        .flatMap(upgrade -> refusal(scenario.network(), upgrade))
+        .ifPresent(refusals::add);
+    for (Rule rule : scenario.rules()) {
+      refusal(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
+    }
+    for (String name : scenario.byzantine()) {
+      if (SimCluster.isClustered(scenario, name)) {
+        refusals.add(name + " is Byzantine, so it cannot be a clustered validator");
+      }
+    }
+    return refusals;
+  }
+
+  private static Optional<String> refusal(Scenario.Network network, Scenario.Upgrade upgrade) {
+    long earliest = SimGenesis.earliestActivation(network);
+    if (network.deltaGate().isEmpty()) {
+      return Optional.of("an upgrade needs Delta; set network.delta-starts-at to a height");
+    }
+    if (upgrade.yes().stream().noneMatch(network.governors()::contains)) {
+      return Optional.of(
+          "the Yes voters form the new committee, so one of them must be a governor");
+    }
+    return upgrade.activationHeight() < earliest
+        ? Optional.of("the vote and the notice need an activation height of at least " + earliest)
+        : Optional.empty();
+  }
+
+  private static Optional<String> refusal(Scenario scenario, Rule rule) {
+    if (rule.at().flatMap(Trigger::step).equals(Optional.of(UpgradeStep.ANNOUNCED))) {
+      return Optional.of(
+          "no simulated preflight fails, so no node reaches the step announced; use preflighted");
+    }
+    Optional<HostFault> fault = Labeled.of(HostFault.class, rule.does());
+    String node = rule.node().orElse("");
+    if (fault.filter(HostFault::needsCluster).isPresent()
+        && !scenario.network().members().contains(node)) {
+      return Optional.of("only a validator has a database and standby machines");
+    }
+    return fault
+        .filter(kind -> kind == HostFault.FLIPPED_BIT || kind == HostFault.RESTORED_DISK)
+        .filter(kind -> SimCluster.isClustered(scenario, node))
+        .map(
+            kind ->
+                "a clustered validator keeps its signing files in its database; use database-rollback");
   }
 }

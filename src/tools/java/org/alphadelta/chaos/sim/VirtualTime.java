@@ -1,17 +1,21 @@
 package org.alphadelta.chaos.sim;
 
-import java.util.Comparator;
 import java.util.PriorityQueue;
+import org.alphadelta.chaos.history.Scheduler;
 
 /**
  * A virtual clock in milliseconds that jumps from one event to the next. Events with the same time
  * run in the order in which they were scheduled.
  */
-final class VirtualTime {
-  private record Event(long at, long order, Runnable action) {}
+final class VirtualTime implements Scheduler {
+  private record Event(long at, long order, Runnable action) implements Comparable<Event> {
+    @Override
+    public int compareTo(Event other) {
+      return at == other.at ? Long.compare(order, other.order) : Long.compare(at, other.at);
+    }
+  }
 
-  private final PriorityQueue<Event> events =
-      new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
+  private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long now;
   private long scheduled;
 
@@ -19,14 +23,25 @@ final class VirtualTime {
     return now;
   }
 
-  void after(long millis, Runnable action) {
-    events.add(new Event(now + millis, scheduled++, action));
+  @Override
+  public long nowMillis() {
+    return now;
   }
 
-  /** Runs the next event. Returns false if there is none. */
+  @Override
+  public void after(long millis, Runnable action) {
+    events.add(new Event(now + Math.max(0, millis), scheduled++, action));
+  }
+
   boolean step() {
+    return stepUntil(Long.MAX_VALUE);
+  }
+
+  /** Runs the next event. Returns false if there is none up to this time. */
+  boolean stepUntil(long limitMillis) {
     Event next = events.poll();
-    if (next == null) {
+    if (next == null || next.at() > limitMillis) {
+      now = limitMillis;
       return false;
     }
     now = next.at();

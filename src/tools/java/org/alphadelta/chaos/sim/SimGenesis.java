@@ -1,0 +1,225 @@
+package org.alphadelta.chaos.sim;
+
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalRules;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The keys and genesis blocks of a simulated network, created by the real genesis generator, and
+ * the proposal and votes of its upgrade.
+ */
+final class SimGenesis {
+  /** The number of accounts from which clients send transfers. */
+  static final int CLIENTS = 32;
+
+  private static final NetworkId NETWORK = NetworkId.DEVNET;
+  private static final long BALANCE = 1_000_000_000;
+  private static final int FREEZE = 1;
+
+  /** The Delta gate of a network whose Delta never starts. */
+  private static final long NEVER = ProposalRules.MAX_DELTA_MIN_ALPHA_BLOCKS;
+
+  /** A transaction that all proposers have, for the Alpha blocks at these heights. */
+  private record Planned(SignedTransaction transaction, Span heights) {}
+
+  private final Scenario scenario;
+  private final Map<String, KeyPair> keys = new HashMap<>();
+  private final Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
+  private final Map<ChainName, ChainOrigin> origins = new EnumMap<>(ChainName.class);
+  private final List<Planned> planned = new ArrayList<>();
+
+  SimGenesis(Scenario scenario) {
+    this.scenario = scenario;
+    Committee founders = committee(scenario.network().members());
+    long gate = scenario.network().deltaGate().orElse(NEVER);
+    add(PairName.SOURCE, pair(NETWORK, 0, founders, gate, Optional.empty()));
+    scenario.upgrade().ifPresent(this::plan);
+  }
+
+  /** Returns the key of a node or client. It depends only on the name. */
+  KeyPair key(String name) {
+    return keys.computeIfAbsent(
+        name, any -> KeyPair.ofSeed(Sha256.tagged("sim/key", Bytes.utf8(name)).bytes()));
+  }
+
+  KeyPair client(int number) {
+    return key("client " + number);
+  }
+
+  Optional<GenesisPair> pair(PairName pair) {
+    return Optional.ofNullable(pairs.get(pair));
+  }
+
+  ChainOrigin origin(ChainName chain) {
+    return Objects.requireNonNull(origins.get(chain));
+  }
+
+  /** Returns whether another build runs the new chains, because they are of another network. */
+  boolean isHandover() {
+    return pair(PairName.TARGET).filter(pair -> pair.id().network() != NETWORK).isPresent();
+  }
+
+  /** Returns the proposal and votes that are due in the block after {@code head}. */
+  List<SignedTransaction> due(ChainHead head) {
+    if (planned.isEmpty() || !head.chain().equals(origin(ChainName.ALPHA).chain())) {
+      return List.of();
+    }
+    return planned.stream()
+        .filter(one -> one.heights().contains(head.nextHeight()))
+        .map(Planned::transaction)
+        .filter(transaction -> SimPool.isOpen(transaction, head))
+        .toList();
+  }
+
+  /** Returns the lowest activation height that leaves time to propose, vote and give notice. */
+  static long earliestActivation(Scenario.Network network) {
+    return network.deltaGate().orElse(NEVER) + 2 + FREEZE + network.members().size();
+  }
+
+  /** Divides the spare heights between the wait for a proposer and the voting period. */
+  private long votingPeriod() {
+    long earliest = earliestActivation(scenario.network());
+    return 1 + scenario.upgrade().map(up -> (up.activationHeight() - earliest) / 2).orElse(0L);
+  }
+
+  private void plan(Scenario.Upgrade upgrade) {
+    NetworkId target = upgrade.target().orElse(NETWORK);
+    ChainOrigin source = origin(ChainName.ALPHA);
+    GenesisPair next =
+        pair(
+            target,
+            target == NETWORK ? 1 : 0,
+            committee(upgrade.yes()),
+            upgrade.deltaGate(),
+            Optional.of(source.genesis().hash()));
+    add(PairName.TARGET, next);
+    ProposalTerms terms = terms(next, upgrade.activationHeight());
+    String proposer = upgrade.yes().getFirst();
+    long first = source.genesis().deltaMinAlphaBlocks() + 1;
+    long votingEnds = upgrade.activationHeight() - source.parameters().notice();
+    plan(proposer, 0, new Payload.SubmitProposal(terms), first, votingEnds - votingPeriod());
+    Hash id = terms.id(source.chain(), key(proposer).publicKey(), 0);
+    Draws draws = new Draws(scenario.seed()).of("votes");
+    for (String voter : Iterables.concat(upgrade.yes(), upgrade.no())) {
+      Ballot ballot = upgrade.yes().contains(voter) ? Ballot.YES : Ballot.NO;
+      long from = first + draws.of(voter).below((int) Math.min(4, 1 + votingPeriod() / 4));
+      plan(
+          voter,
+          voter.equals(proposer) ? 1 : 0,
+          new Payload.CastVote(id, ballot),
+          from,
+          votingEnds);
+    }
+  }
+
+  private void plan(String sender, long sequence, Payload payload, long first, long last) {
+    KeyPair key = key(sender);
+    Transaction transaction =
+        new Transaction(origin(ChainName.ALPHA).chain(), key.publicKey(), sequence, payload);
+    planned.add(new Planned(SignedTransaction.sign(transaction, key), new Span(first, last)));
+  }
+
+  private void add(PairName name, GenesisPair pair) {
+    pairs.put(name, pair);
+    for (ChainKind kind : ChainKind.values()) {
+      origins.put(ChainName.of(name, kind), GenesisGenerator.origin(pair.of(kind)));
+    }
+  }
+
+  private Committee committee(List<String> names) {
+    List<String> governors = scenario.network().governors();
+    return Committee.of(
+        names.stream()
+            .map(
+                n ->
+                    new Member(
+                        key(n).publicKey(), governors.contains(n) ? Role.GOVERNOR : Role.PUBLIC))
+            .toList());
+  }
+
+  private static ProposalTerms terms(GenesisPair next, long activation) {
+    return new ProposalTerms(
+        NETWORK,
+        next.id().network(),
+        next.id().generation(),
+        activation,
+        next.alpha().hash(),
+        next.alpha().parameters().cid(),
+        next.delta().hash(),
+        next.delta().parameters().cid(),
+        next.alpha().header().deltaMinAlphaBlocks(),
+        1,
+        0,
+        false,
+        next.alpha().header(),
+        next.delta().header(),
+        next.committee());
+  }
+
+  private GenesisPair pair(
+      NetworkId network, int generation, Committee members, long gate, Optional<Hash> predecessor) {
+    ChainParameters chain = parameters(members);
+    Stream<PublicKey> clients =
+        IntStream.range(0, scenario.transfersPerSecond() > 0 ? CLIENTS : 0)
+            .mapToObj(number -> client(number).publicKey());
+    List<GenesisAccount> accounts =
+        Stream.concat(members.keys().stream(), clients)
+            .sorted()
+            .map(key -> new GenesisAccount(key, BALANCE))
+            .toList();
+    return GenesisGenerator.pair(
+        GenesisParameters.of(network, generation, ChainKind.ALPHA, chain, gate, members, accounts),
+        GenesisParameters.of(network, generation, ChainKind.DELTA, chain, gate, members, accounts),
+        predecessor);
+  }
+
+  private ChainParameters parameters(Committee members) {
+    long notice = FREEZE + members.size();
+    return new ChainParameters(
+        scenario.network().blockInterval().toMillis(),
+        votingPeriod(),
+        notice,
+        FREEZE,
+        notice + 2 * votingPeriod() + 1,
+        1,
+        1,
+        scenario.network().minBlockInterval().toMillis(),
+        0,
+        0);
+  }
+}

@@ -1,0 +1,326 @@
+package org.alphadelta.chaos.sim;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.behavior.Interceptor;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * A simulated node: one process that runs all its chains and keeps their files on one disk. A crash
+ * destroys everything except the disk. In a Byzantine node, an {@link Interceptor} sits between
+ * this honest node and its peers.
+ */
+final class SimNode {
+  /** The real node's block sync runs this often. */
+  static final int TICK_MILLIS = 150;
+
+  static final int RESTART_MILLIS = 100;
+
+  private final World world;
+  private final Roster.Node identity;
+  private final SimProcess process;
+  private final NodeHome home;
+  private final WallClock clock;
+  private final SimUpgrade upgrade;
+  private final Optional<SimCluster> cluster;
+  private final Map<ChainName, ChainHome> homes = new EnumMap<>(ChainName.class);
+  private final Map<ChainName, SimChain> open = new EnumMap<>(ChainName.class);
+  private final Map<PairName, SortedMap<String, Links.End>> connections =
+      new EnumMap<>(PairName.class);
+  private Optional<Interceptor> interceptor = Optional.empty();
+  private boolean admitted;
+  private boolean damaged;
+  private boolean gone;
+
+  SimNode(World world, Roster.Node identity) {
+    this.world = world;
+    this.identity = identity;
+    Draws draws = world.draws.of(identity.name());
+    this.process = new SimProcess(world.time, this::failed);
+    this.home = new NodeHome(draws);
+    this.clock = new WallClock(world.time, draws);
+    this.upgrade = new SimUpgrade(world, this);
+    for (ChainName chain : ChainName.values()) {
+      if (mayRun(chain)) {
+        homes.put(chain, new ChainHome(this, chain, world.genesis.origin(chain).chain()));
+      }
+    }
+    this.cluster =
+        SimCluster.isClustered(world.scenario, identity.name())
+            ? Optional.of(new SimCluster(world, this))
+            : Optional.empty();
+  }
+
+  private boolean mayRun(ChainName chain) {
+    if (chain == ChainName.DELTA && world.scenario.network().deltaGate().isEmpty()) {
+      return false;
+    }
+    return world.scenario.joiners().stream()
+        .filter(joiner -> joiner.name().equals(name()))
+        .findFirst()
+        .map(joiner -> joiner.chain().pair() == chain.pair())
+        .orElseGet(() -> chain.pair() == PairName.SOURCE || isMember(PairName.TARGET));
+  }
+
+  String name() {
+    return identity.name();
+  }
+
+  PublicKey key() {
+    return identity.key();
+  }
+
+  Signer signer() {
+    return world.cache.signer(world.genesis.key(world.roster.nameOf(key())));
+  }
+
+  boolean isByzantine() {
+    return identity.byzantine();
+  }
+
+  boolean isJoiner() {
+    return identity.part() == Roster.Part.JOINER;
+  }
+
+  /** Returns whether the node is in the genesis committee of a pair. */
+  boolean isMember(PairName pair) {
+    return pair == PairName.SOURCE
+        ? identity.isMember()
+        : world.genesis.pair(pair).filter(next -> next.committee().contains(key())).isPresent();
+  }
+
+  /** Returns whether the node has refused to continue, so that only its operator could help. */
+  boolean isGone() {
+    return gone;
+  }
+
+  SimProcess process() {
+    return process;
+  }
+
+  WallClock clock() {
+    return clock;
+  }
+
+  SimUpgrade upgrade() {
+    return upgrade;
+  }
+
+  Optional<SimCluster> cluster() {
+    return cluster;
+  }
+
+  /** Returns the node's disk, or the disk of the signing machine of a clustered validator. */
+  NodeHome home() {
+    return cluster.isPresent() ? cluster.get().home() : home;
+  }
+
+  /** Returns the files of all chains that the node may come to run. */
+  Collection<ChainHome> homes() {
+    return homes.values();
+  }
+
+  /** Returns the height of the node's newest block, also while the node is down. */
+  long height(ChainName chain) {
+    ChainHome files = homes.get(chain);
+    return files == null ? 0 : files.height();
+  }
+
+  /** Returns a chain if the node is running it. */
+  Optional<SimChain> chain(ChainName chain) {
+    return Optional.ofNullable(open.get(chain));
+  }
+
+  Collection<SimChain> chains() {
+    return open.values();
+  }
+
+  boolean serves(PairName pair) {
+    return open.containsKey(ChainName.of(pair, ChainKind.ALPHA));
+  }
+
+  void interceptBy(Interceptor adversary) {
+    interceptor = Optional.of(adversary);
+  }
+
+  /** Starts the node for the first time. Later calls do nothing. */
+  void admit() {
+    if (!admitted) {
+      admitted = true;
+      cluster.ifPresentOrElse(SimCluster::start, () -> restartAfter(0));
+    }
+  }
+
+  /** Starts the node after this time, unless a fault holds it down then. */
+  void restartAfter(long millis) {
+    world.time.after(
+        millis,
+        () -> {
+          if (admitted && cluster.isEmpty() && !gone && !process.runs() && !home.isHeld()) {
+            run();
+          }
+        });
+  }
+
+  /** Starts the process. */
+  void run() {
+    process.start();
+    world.record(new Event.NodeStarted(name()));
+    process.execute(this::openDue);
+    process.later(TICK_MILLIS, this::tick);
+  }
+
+  /** Opens the chains whose time has come. */
+  void openDue() throws IOException {
+    for (ChainHome files : homes.values()) {
+      ChainName name = files.name();
+      if (!open.containsKey(name) && upgrade.prepare(name)) {
+        SimChain chain = new SimChain(world, this, files);
+        open.put(name, chain);
+        upgrade.opened(name);
+        if (name.kind() == ChainKind.ALPHA) {
+          world.links.dialAll(this, name.pair());
+        }
+        connections(name.pair()).forEach(chain::connected);
+        chain.start();
+      }
+    }
+  }
+
+  private void tick() {
+    process.later(TICK_MILLIS, this::tick);
+    open.values().forEach(SimChain::tick);
+  }
+
+  /** Records that a fault has changed the disk, so that the node may rightly refuse to run. */
+  void damage() {
+    damaged = true;
+    world.record(new Event.DiskDamaged(name()));
+  }
+
+  /** Ends a process whose code cannot continue. It has crashed unless a fault explains that. */
+  private void failed(String reason) {
+    Optional<Event.StopCause> injected = home().takeCause();
+    if (injected.isPresent()) {
+      die(injected.get(), reason);
+    } else if (cluster.filter(machines -> !machines.holds()).isPresent()) {
+      end(Event.StopCause.DISK_FAULT, "it has lost the seat: " + reason);
+    } else {
+      gone = !isByzantine();
+      die(damaged ? Event.StopCause.DISK_FAULT : Event.StopCause.CRASHED, reason);
+    }
+  }
+
+  /** Ends the process, which starts again as soon as no fault holds its machine down. */
+  void die(Event.StopCause cause, String detail) {
+    if (process.runs()) {
+      end(cause, detail);
+      boolean powerLoss = cause == Event.StopCause.POWER_LOSS;
+      cluster.ifPresentOrElse(machines -> machines.crashed(powerLoss), () -> home.crash(powerLoss));
+      restartAfter(RESTART_MILLIS);
+    }
+  }
+
+  /** Discards everything that the process has in memory, and closes its connections. */
+  void end(Event.StopCause cause, String detail) {
+    process.end();
+    open.clear();
+    for (PairName pair : PairName.values()) {
+      List.copyOf(connections(pair)).forEach(world.links::close);
+    }
+    world.record(new Event.NodeStopped(name(), cause, detail));
+  }
+
+  /** Returns the open connections of a pair, sorted by peer. */
+  Collection<Links.End> connections(PairName pair) {
+    return ends(pair).values();
+  }
+
+  Optional<Links.End> connection(PairName pair, String peer) {
+    return Optional.ofNullable(ends(pair).get(peer));
+  }
+
+  private SortedMap<String, Links.End> ends(PairName pair) {
+    return connections.computeIfAbsent(pair, any -> new TreeMap<>());
+  }
+
+  void add(Links.End end) {
+    ends(end.pair).put(end.peer.name(), end);
+  }
+
+  void connected(Links.End end) {
+    chainsOf(end.pair).forEach(chain -> chain.connected(end));
+  }
+
+  void remove(Links.End end) {
+    ends(end.pair).remove(end.peer.name());
+    process.later(0, () -> chainsOf(end.pair).forEach(chain -> chain.disconnected(end)));
+  }
+
+  private Stream<SimChain> chainsOf(PairName pair) {
+    return open.values().stream().filter(chain -> chain.name().pair() == pair);
+  }
+
+  /** Sends a message of the honest node, unless the connection has closed. */
+  void send(PairName pair, String to, PeerMessage message) {
+    Links.End end = ends(pair).get(to);
+    if (end == null) {
+      return;
+    }
+    Transmission outgoing = new Transmission(name(), to, pair, message);
+    if (interceptor.isPresent()) {
+      interceptor.get().sending(outgoing);
+    } else {
+      world.links.transmit(end, outgoing);
+    }
+  }
+
+  /** Handles a message that has come off the wire. */
+  void arrived(Transmission incoming) {
+    if (interceptor.isPresent()) {
+      interceptor.get().receiving(incoming);
+    } else {
+      deliver(incoming);
+    }
+  }
+
+  /** Hands a message to the honest node. */
+  void deliver(Transmission incoming) {
+    if (process.isBusy()) {
+      process.later(0, () -> route(incoming));
+    } else {
+      process.execute(() -> route(incoming));
+    }
+  }
+
+  private void route(Transmission incoming) {
+    Links.End from = ends(incoming.pair()).get(incoming.from());
+    if (from == null) {
+      return;
+    }
+    if (incoming.message() instanceof PeerMessage.OfChain message) {
+      SimChain chain = open.get(ChainName.of(from.pair, message.chain()));
+      if (chain != null) {
+        chain.receive(from, message);
+      }
+    } else if (incoming.message() instanceof PeerMessage.TransactionGossip gossip) {
+      chainsOf(from.pair).forEach(chain -> chain.gossiped(gossip.transactions()));
+    }
+  }
+}

@@ -1,0 +1,249 @@
+package org.alphadelta.chaos.sim;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.engine.Effect;
+import org.alphadelta.consensus.engine.Engine;
+import org.alphadelta.consensus.engine.EngineConfig;
+import org.alphadelta.consensus.engine.EngineInput;
+import org.alphadelta.consensus.engine.PeerIdentity;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.consensus.round.Timeout;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Runs one chain's consensus engine in a simulated node and carries out its effects, as the actor
+ * {@code Consensus} does in a real node.
+ */
+final class SimVoter {
+  private static final int MOST_BUILD_MILLIS = 20;
+  private static final int MOST_VALIDATION_MILLIS = 10;
+
+  private final World world;
+  private final SimNode node;
+  private final SimChain chain;
+  private final PairName pair;
+  private final Engine engine;
+
+  /** The running timers, each with the time at which it is due. */
+  private final Map<Timeout, Long> timers = new LinkedHashMap<>();
+
+  private Optional<Effect.BuildBlock> gathering = Optional.empty();
+
+  SimVoter(World world, SimNode node, SimChain chain, Engine.Storage storage) {
+    this.world = world;
+    this.node = node;
+    this.chain = chain;
+    this.pair = chain.name().pair();
+    this.engine =
+        world.engines.create(
+            new EngineConfig(
+                chain.head().chain(), world.timeouts(chain.name()), Proposers.ROTATING),
+            storage,
+            world.cache,
+            world.cache::names,
+            Optional.of(node.signer()));
+  }
+
+  static PeerIdentity identity(Links.End end) {
+    return new PeerIdentity(end.peer.name(), Optional.of(end.peer.key()));
+  }
+
+  /**
+   * Shows the engine this validator's precommit in a certificate, so that it notices a signature
+   * that it has forgotten. A Byzantine node must not see what its behaviours have signed.
+   */
+  void seeOwn(CommitCertificate certificate) {
+    if (!node.isByzantine()) {
+      new OwnSignatures(Optional.of(node.key()))
+          .in(certificate)
+          .forEach(vote -> handle(new EngineInput.SeeOwn(vote)));
+    }
+  }
+
+  /** Passes an input to the engine, and carries out its effects when its writes have returned. */
+  void handle(EngineInput input) {
+    List<Effect> effects = effectsOf(input);
+    if (node.process().isStalled()) {
+      node.process().afterStall(() -> perform(effects));
+    } else {
+      perform(effects);
+    }
+  }
+
+  private List<Effect> effectsOf(EngineInput input) {
+    try {
+      return engine.handle(input);
+    } catch (RuntimeException bug) {
+      throw new SimProcess.Exit(bug.toString());
+    }
+  }
+
+  private void perform(List<Effect> effects) {
+    for (Effect effect : effects) {
+      perform(effect);
+      node.process().checkpoint();
+    }
+  }
+
+  private void perform(Effect effect) {
+    switch (effect) {
+      case Effect.Broadcast e -> broadcast(e.message());
+      case Effect.Send e -> node.send(pair, e.to().name(), frame(e.message()));
+      case Effect.SendToMembers e -> sendTo(e.members(), frame(e.message()));
+      case Effect.Schedule e -> schedule(e.timeout(), e.millis());
+      case Effect.BuildBlock e -> {
+        gathering = Optional.of(e);
+        node.process()
+            .later(Math.max(0, chain.emptyBlockDueMillis() - world.time.now()), this::gather);
+        gather();
+      }
+      case Effect.ValidateBlock e ->
+          node.process()
+              .later(
+                  chain.jitter("validate", MOST_VALIDATION_MILLIS),
+                  () ->
+                      judge(
+                          new BlockExecutor.Candidate(e.height(), e.value(), e.body(), e.fresh())));
+      case Effect.Decided e -> {
+        timers.clear();
+        chain.decided(e);
+      }
+      case Effect.Marked e -> chain.marked(e.height());
+      case Effect.EvidenceFound e ->
+          world.record(new Event.EvidenceRecorded(node.name(), chain.name(), e.evidence()));
+      case Effect.PeerRefused e ->
+          node.connection(pair, e.peer().name())
+              .ifPresent(end -> world.links.refuse(end, e.reason().sentence()));
+      case Effect.SigningRefused e -> {}
+      case Effect.SafetyStop e ->
+          throw new SimProcess.Exit(chain.name().label() + ": " + e.reason());
+    }
+  }
+
+  private PeerMessage frame(ConsensusMessage message) {
+    return PeerMessage.ConsensusFrame.fitting(chain.name().kind(), message);
+  }
+
+  /**
+   * Sends a message to all members. The history shows it also where the connection is down, so that
+   * the checker sees every signature. Outsiders overhear it, but get no block.
+   */
+  private void broadcast(ConsensusMessage message) {
+    PeerMessage frame = frame(message);
+    for (SimNode peer : world.nodes()) {
+      if (peer.key().equals(node.key())) {
+        continue;
+      }
+      if (!peer.isMember(pair)) {
+        if (peer.isByzantine()) {
+          node.send(pair, peer.name(), frame(withoutBlock(message)));
+        }
+      } else if (node.isByzantine() || node.connection(pair, peer.name()).isPresent()) {
+        node.send(pair, peer.name(), frame);
+      } else {
+        world.links.lose(new Transmission(node.name(), peer.name(), pair, frame));
+      }
+    }
+  }
+
+  private static ConsensusMessage withoutBlock(ConsensusMessage message) {
+    return message instanceof ConsensusMessage.ProposalMessage whole
+        ? new ConsensusMessage.ProposalMessage(whole.proposal(), Optional.empty())
+        : message;
+  }
+
+  private void sendTo(List<PublicKey> members, PeerMessage frame) {
+    for (SimNode peer : world.nodes()) {
+      if (members.contains(peer.key())) {
+        node.send(pair, peer.name(), frame);
+      }
+    }
+  }
+
+  /** Starts a timer, which replaces an earlier one for the same timeout. */
+  private void schedule(Timeout timeout, long millis) {
+    long due = world.time.now() + millis;
+    timers.put(timeout, due);
+    node.process()
+        .later(
+            millis,
+            () -> {
+              if (timers.remove(timeout, due)) {
+                handle(new EngineInput.Elapse(timeout));
+              }
+            });
+  }
+
+  /** Builds the requested block if it has a transaction, or if the wait for one is over. */
+  void gather() {
+    gathering = gathering.filter(wanted -> wanted.height() == chain.head().nextHeight());
+    if (gathering.isEmpty()) {
+      return;
+    }
+    Effect.BuildBlock wanted = gathering.get();
+    if (wanted.round() > 0
+        || world.time.now() >= chain.emptyBlockDueMillis()
+        || !chain.pool().candidates().isEmpty()) {
+      gathering = Optional.empty();
+      node.process().later(chain.jitter("build", MOST_BUILD_MILLIS), () -> build(wanted));
+    }
+  }
+
+  private void build(Effect.BuildBlock wanted) {
+    if (wanted.height() == chain.head().nextHeight()) {
+      chain
+          .ledger()
+          .build(node.key(), chain.pool().candidates(), node.clock().millis())
+          .map(
+              b ->
+                  new EngineInput.ValueBuilt(
+                      wanted.height(), wanted.round(), b.hash(), b.canonical()))
+          .ifPresent(this::handle);
+    }
+  }
+
+  void judgeWaiting() {
+    chain.ledger().held().forEach(held -> judge(held.candidate()));
+  }
+
+  private void judge(BlockExecutor.Candidate candidate) {
+    long height = candidate.height();
+    if (height != chain.head().nextHeight()) {
+      return;
+    }
+    switch (chain.ledger().judge(candidate, node.clock().millis())) {
+      case BlockExecutor.Verdict.Valid valid ->
+          handle(new EngineInput.ValueValidated(height, candidate.id(), Optional.empty()));
+      case BlockExecutor.Verdict.Invalid invalid ->
+          handle(
+              new EngineInput.ValueValidated(
+                  height, candidate.id(), Optional.of(invalid.reason())));
+      case BlockExecutor.Verdict.Later later -> {}
+    }
+  }
+
+  /**
+   * Wakes the engine of a machine that has lost the seat during a pause. All its timers fire, and
+   * whatever it still manages to sign is broadcast.
+   */
+  void wakeUp() {
+    for (Timeout timeout : timers.keySet()) {
+      for (Effect effect : engine.handle(new EngineInput.Elapse(timeout))) {
+        if (effect instanceof Effect.Broadcast(ConsensusMessage message)) {
+          broadcast(message);
+        }
+      }
+    }
+  }
+}
