@@ -1,6 +1,10 @@
 package org.alphadelta.chaos;
 
 import org.alphadelta.app.Main;
+import org.alphadelta.chaos.cli.ListCommand;
+import org.alphadelta.chaos.cli.ReplayCommand;
+import org.alphadelta.chaos.cli.RunCommand;
+import org.alphadelta.chaos.cli.ShowCommand;
 import org.alphadelta.chaos.cluster.ClusterFaultsCommand;
 import org.alphadelta.chaos.flood.FloodCommand;
 import org.alphadelta.chaos.kill.KillCommand;
@@ -20,8 +24,16 @@ import picocli.CommandLine.Command;
     description =
         "Tests a network against Byzantine peers and faults, in simulation and with "
             + "real processes.",
-    footer = {"  adn chaos simulate --seeds 4 --heights 10", "  adn chaos kill --kills 4"},
+    footer = {
+      "  adn chaos list scenarios",
+      "  adn chaos run one-equivocator",
+      "  adn chaos run one-equivocator --on real"
+    },
     subcommands = {
+      ListCommand.class,
+      ShowCommand.class,
+      RunCommand.class,
+      ReplayCommand.class,
       SimulateCommand.class,
       TwinsCommand.class,
       KillCommand.class,

@@ -153,6 +153,21 @@ public record Scenario(
         expect);
   }
 
+  public Scenario withName(String other) {
+    return new Scenario(
+        other,
+        about,
+        seed,
+        network,
+        transfersPerSecond,
+        rules,
+        upgrade,
+        joiners,
+        calm,
+        end,
+        expect);
+  }
+
   public Scenario withRules(List<Rule> other) {
     return new Scenario(
         name, about, seed, network, transfersPerSecond, other, upgrade, joiners, calm, end, expect);

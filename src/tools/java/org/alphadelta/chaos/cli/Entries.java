@@ -1,0 +1,114 @@
+package org.alphadelta.chaos.cli;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Scenario;
+
+/** Describes catalogue entries and scenarios for {@code list}, {@code show} and the documents. */
+public final class Entries {
+  private Entries() {}
+
+  static ObjectNode json(CatalogEntry entry) {
+    ObjectNode json = json(entry.name(), entry.description(), entry.runsOn());
+    json.put("category", entry.category().label());
+    if (!entry.mustHold().isEmpty()) {
+      json.put("must_hold", entry.mustHold());
+    }
+    needs(entry).forEach(json.putArray("needs")::add);
+    ArrayNode parameters = json.putArray("parameters");
+    for (Parameter parameter : entry.parameters()) {
+      ObjectNode one =
+          parameters
+              .addObject()
+              .put("name", parameter.name())
+              .put("type", parameter.type().label())
+              .put("required", parameter.required())
+              .put("description", parameter.description());
+      parameter.choices().forEach(one.putArray("choices")::add);
+    }
+    return json.put("example", String.join("\n", example(entry)));
+  }
+
+  static ObjectNode json(Scenario scenario, Set<Mode> modes) {
+    return json(scenario.name(), scenario.about(), modes).put("category", "scenario");
+  }
+
+  private static ObjectNode json(String name, String description, Set<Mode> modes) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("name", name).put("description", description);
+    labels(modes).forEach(json.putArray("runs_on")::add);
+    json.putNull("category").putNull("must_hold").putArray("needs");
+    json.putArray("parameters");
+    return json.putNull("example");
+  }
+
+  public static List<String> labels(Set<Mode> modes) {
+    return Arrays.stream(Mode.values()).filter(modes::contains).map(Mode::label).toList();
+  }
+
+  public static List<String> needs(CatalogEntry entry) {
+    return Arrays.stream(Need.values()).filter(entry.needs()::contains).map(Need::label).toList();
+  }
+
+  static String where(Set<Mode> modes) {
+    if (modes.contains(Mode.SIM)) {
+      return "in the simulator" + (modes.contains(Mode.REAL) ? " and on real processes" : " only");
+    }
+    return modes.isEmpty() ? "in neither mode" : "on real processes only";
+  }
+
+  /** Returns the lines of the shortest scenario that uses an entry. */
+  public static List<String> example(CatalogEntry entry) {
+    List<String> lines = new ArrayList<>();
+    if (entry.needs().contains(Need.UPGRADE)) {
+      lines.add("upgrade {}");
+    }
+    if (entry.needs().contains(Need.JOINER)) {
+      lines.add("joiners = [j1]");
+    }
+    StringBuilder rule = new StringBuilder("[{ does = " + entry.name());
+    entry.parameters().stream()
+        .filter(Parameter::required)
+        .forEach(parameter -> rule.append(", " + parameter.name() + " = " + sample(parameter)));
+    lines.addAll(
+        switch (entry.category()) {
+          case BEHAVIOUR -> List.of("byzantine.v4 = " + rule + " }]");
+          case NETWORK_FAULT, HOST_FAULT ->
+              List.of("faults = " + rule + ", at.height = 5, for = 3s }]");
+          case SOMETIMES -> List.of("expect.sometimes = [" + entry.name() + "]");
+          case ALWAYS -> List.<String>of();
+        });
+    return lines;
+  }
+
+  private static String sample(Parameter parameter) {
+    return switch (parameter.type()) {
+      case NODE -> "v3";
+      case NODES -> "[v3]";
+      case SIDES -> "[[v1, v2], [v3, v4]]";
+      case WORD, WORDS -> parameter.choices().stream().findFirst().orElse("word");
+      case NUMBER -> "1";
+      case SIZE -> "64KiB";
+      case DURATION, OFFSET -> "1s";
+      case FLAG -> "true";
+    };
+  }
+
+  /** Returns a parameter's description with its type, its choices and whether it is required. */
+  public static String describe(Parameter parameter) {
+    return parameter.description()
+        + (parameter.choices().isEmpty()
+            ? ""
+            : " The choices are " + String.join(", ", parameter.choices()) + ".")
+        + (parameter.required() ? " Required." : "");
+  }
+}

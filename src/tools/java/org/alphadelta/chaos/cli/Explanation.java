@@ -1,0 +1,169 @@
+package org.alphadelta.chaos.cli;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.core.Labeled;
+
+/** Says in sentences what a scenario will do, including the defaults that its file leaves out. */
+final class Explanation {
+  private final Scenario scenario;
+  private final List<String> lines = new ArrayList<>();
+
+  private Explanation(Scenario scenario) {
+    this.scenario = scenario;
+  }
+
+  static List<String> of(Scenario scenario, Catalog catalog) {
+    Explanation explanation = new Explanation(scenario);
+    if (!scenario.about().isEmpty()) {
+      explanation.lines.add(scenario.about());
+    }
+    explanation.network(scenario.network());
+    scenario.upgrade().ifPresent(explanation::upgrade);
+    scenario.joiners().forEach(explanation::joiner);
+    explanation.attackers();
+    scenario
+        .rules()
+        .forEach(rule -> explanation.rule(rule, catalog.find(rule.does()).orElseThrow()));
+    explanation.ending(scenario.end());
+    explanation.expectations(scenario.expect());
+    return explanation.lines;
+  }
+
+  /** Adds a sentence that consists of these parts. */
+  private void add(Object... parts) {
+    StringBuilder sentence = new StringBuilder();
+    for (Object part : parts) {
+      sentence.append(
+          switch (part) {
+            case List<?> list -> String.join(", ", list.stream().map(String::valueOf).toList());
+            case Duration time -> ScenarioWriter.text(time);
+            case Labeled constant -> constant.label();
+            default -> part.toString();
+          });
+    }
+    lines.add(sentence.append('.').toString());
+  }
+
+  private void network(Scenario.Network network) {
+    add("The governors are ", network.governors());
+    if (!network.validators().isEmpty()) {
+      add("The other validators are ", network.validators());
+    }
+    if (!network.clustered().isEmpty()) {
+      add("These validators run on several machines: ", network.clustered());
+    }
+    add("The block interval is ", network.blockInterval(), ", and the seed is ", scenario.seed());
+    network
+        .deltaGate()
+        .ifPresentOrElse(
+            gate -> add("Delta starts at Alpha height ", gate), () -> add("Delta never starts"));
+    add("Clients send ", scenario.transfersPerSecond(), " transfers per second");
+  }
+
+  private void upgrade(Scenario.Upgrade upgrade) {
+    add(upgrade.yes().getFirst(), " proposes an upgrade for height ", upgrade.activationHeight());
+    add("Yes: ", upgrade.yes(), ". No: ", upgrade.no().isEmpty() ? "nobody" : upgrade.no());
+  }
+
+  private void joiner(Scenario.Joiner joiner) {
+    add(joiner.name(), " joins when ", joiner.chain(), " reaches height ", joiner.height());
+  }
+
+  private void attackers() {
+    List<String> members = scenario.network().members();
+    List<String> inside = scenario.byzantine().stream().filter(members::contains).toList();
+    int tolerated = (members.size() - 1) / 3;
+    if (!inside.isEmpty()) {
+      add(
+          "Byzantine validators: ",
+          inside,
+          ". A committee of ",
+          members.size(),
+          " tolerates ",
+          tolerated);
+    }
+    scenario.byzantine().stream()
+        .filter(node -> !members.contains(node))
+        .forEach(node -> add(node, " is not a validator, and attacks from outside the committee"));
+  }
+
+  private void rule(Rule rule, CatalogEntry entry) {
+    lines.add("  " + rule.id() + ": " + entry.description());
+    List<String> parts = new ArrayList<>();
+    rule.at().ifPresent(at -> parts.add(trigger(rule, at)));
+    rule.duration().ifPresent(time -> parts.add("for " + ScenarioWriter.text(time)));
+    Window window = rule.window();
+    window.chain().ifPresent(chain -> parts.add("on " + chain.label()));
+    if (!window.heights().equals(Span.ALL)) {
+      parts.add("at heights " + window.heights());
+    }
+    if (!window.rounds().equals(Span.ALL)) {
+      parts.add("in rounds " + window.rounds());
+    }
+    if (parts.isEmpty()) {
+      parts.add("from the start");
+    }
+    if (rule.chance() < 1) {
+      parts.add("with a chance of " + rule.chance());
+    }
+    rule.arguments()
+        .values()
+        .forEach((name, value) -> parts.add("with " + name + " = " + ScenarioWriter.text(value)));
+    add("    It acts ", parts);
+  }
+
+  private static String trigger(Rule rule, Trigger at) {
+    String node = at.by().or(rule::node).orElse("any node");
+    StringBuilder text = new StringBuilder();
+    at.step().ifPresent(step -> text.append(" when " + node + " reaches the step " + step.label()));
+    if (at.signs().isPresent() || at.round().isPresent()) {
+      text.append(at.repeats() ? " whenever " : " when ")
+          .append(node + " signs a " + at.signs().map(step -> step.label()).orElse("message"));
+    }
+    at.height().ifPresent(height -> text.append(" from height " + height));
+    at.round().ifPresent(round -> text.append(" in round " + round + " or later"));
+    return text.toString().strip();
+  }
+
+  private void ending(Scenario.End end) {
+    scenario
+        .calm()
+        .ifPresent(
+            calm ->
+                add(
+                    "Attacks and faults stop at height ",
+                    calm.height(),
+                    ", or after ",
+                    calm.atLatest()));
+    String after =
+        scenario.upgrade().isPresent()
+            ? " (height " + end.heightAfterUpgrade() + " on the new chains)"
+            : "";
+    add("The run ends at height ", end.height(), after, ", or after ", end.atMost());
+  }
+
+  private void expectations(Scenario.Expectations expect) {
+    if (!expect.sometimes().isEmpty()) {
+      add("The run must reach ", expect.sometimes());
+    }
+    if (!expect.evidenceAgainst().isEmpty()) {
+      add("Honest nodes must record evidence against ", expect.evidenceAgainst());
+    }
+    expect
+        .decidesWithinRounds()
+        .ifPresent(most -> add("In the calm period, a height may take ", most, " rounds"));
+    expect
+        .allCaughtUp()
+        .ifPresent(time -> add("In the calm period, all honest nodes must catch up within ", time));
+  }
+}

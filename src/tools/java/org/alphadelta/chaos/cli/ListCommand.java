@@ -1,0 +1,116 @@
+package org.alphadelta.chaos.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.common.base.Strings;
+import com.google.common.collect.Streams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry.Category;
+import org.alphadelta.config.NearestKey;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn chaos list}: prints the catalogue and the shipped scenarios. */
+@Command(
+    name = "list",
+    description = "List the behaviours, faults and properties, and the shipped scenarios.",
+    footer = {
+      "  adn chaos list scenarios",
+      "  adn chaos list behaviours --with my-attacks.jar -o json"
+    })
+public final class ListCommand extends ChaosCommand {
+  private static final List<String> KINDS =
+      List.of("behaviours", "faults", "properties", "scenarios");
+
+  /** One table of the text output. The shipped scenarios have no category. */
+  private record Section(String kind, String title, Optional<Category> category) {
+    Section(String kind, String title, Category category) {
+      this(kind, title, Optional.of(category));
+    }
+  }
+
+  private static final List<Section> SECTIONS =
+      List.of(
+          new Section("behaviours", "Behaviours, for 'byzantine.NODE'", Category.BEHAVIOUR),
+          new Section("faults", "Network faults, for 'faults'", Category.NETWORK_FAULT),
+          new Section("faults", "Host faults, for 'faults'", Category.HOST_FAULT),
+          new Section("properties", "Properties that every run checks", Category.ALWAYS),
+          new Section("properties", "Situations, for 'expect.sometimes'", Category.SOMETIMES),
+          new Section("scenarios", "Scenarios, for 'adn chaos run NAME'", Optional.empty()));
+
+  @Parameters(
+      paramLabel = "KIND",
+      arity = "0..1",
+      description = "behaviours, faults, properties or scenarios (default: all of them).")
+  private Optional<String> kind = Optional.empty();
+
+  @Override
+  public Integer call() {
+    List<String> kinds = kind.map(ListCommand::known).map(List::of).orElse(KINDS);
+    ChaosCatalog catalog = catalog();
+    ArrayNode all = JsonNodeFactory.instance.arrayNode();
+    List<String> lines = new ArrayList<>();
+    for (Section section : SECTIONS) {
+      if (kinds.contains(section.kind())) {
+        List<JsonNode> entries = entries(section, catalog);
+        all.addAll(entries);
+        lines.add(section.title());
+        lines.addAll(rows(entries));
+        lines.add("");
+      }
+    }
+    lines.add("Next: 'adn chaos show NAME' explains an entry, and gives the lines to paste.");
+    print(lines, all);
+    return ExitCode.DONE;
+  }
+
+  private static String known(String typed) {
+    String kind = typed.equals("behaviors") ? "behaviours" : typed;
+    if (!KINDS.contains(kind)) {
+      throw OperatorError.usage(
+          "'"
+              + typed
+              + "' is not one of "
+              + String.join(", ", KINDS)
+              + ". Did you mean '"
+              + NearestKey.of(typed, KINDS).orElseThrow()
+              + "'?");
+    }
+    return kind;
+  }
+
+  private static List<JsonNode> entries(Section section, ChaosCatalog catalog) {
+    if (section.category().isPresent()) {
+      Catalog names = catalog.names();
+      return names.of(section.category().get()).stream().<JsonNode>map(Entries::json).toList();
+    }
+    return ScenarioSource.SHIPPED.stream()
+        .map(name -> catalog.read(ScenarioSource.shipped(name), Set.of()))
+        .<JsonNode>map(scenario -> Entries.json(scenario, catalog.modes(scenario)))
+        .toList();
+  }
+
+  private static List<String> rows(List<JsonNode> entries) {
+    int width =
+        entries.stream().mapToInt(one -> one.path("name").asText().length()).max().orElse(0);
+    List<String> rows = new ArrayList<>();
+    for (JsonNode entry : entries) {
+      List<String> modes = Streams.stream(entry.path("runs_on")).map(JsonNode::asText).toList();
+      rows.add(
+          "  "
+              + Strings.padEnd(entry.path("name").asText(), width + 2, ' ')
+              + Strings.padEnd(String.join(" ", modes), 10, ' ')
+              + entry.path("description").asText());
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,130 @@
+package org.alphadelta.chaos.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.run.ShellLine;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.config.NearestKey;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn chaos show}: explains a catalogue entry, a scenario or the result of a run. */
+@Command(
+    name = "show",
+    description =
+        "Explain a behaviour, fault or property, print a shipped scenario, check a scenario file, "
+            + "or print the result of a run.",
+    footer = {
+      "  adn chaos show equivocate-votes",
+      "  adn chaos show one-equivocator",
+      "  adn chaos show my-scenario.conf",
+      "  adn chaos show adn-chaos/one-equivocator-1"
+    })
+public final class ShowCommand extends ChaosCommand {
+  @Parameters(
+      paramLabel = "NAME|FILE|RUN",
+      description = "A name from 'adn chaos list', a scenario file, or the directory of a run.")
+  private String name = "";
+
+  @Override
+  public Integer call() throws IOException {
+    ChaosCatalog catalog = catalog();
+    Path path = Path.of(name);
+    Optional<CatalogEntry> entry = catalog.names().find(name);
+    if (entry.isPresent()) {
+      print(lines(entry.get()), Entries.json(entry.get()));
+    } else if (ScenarioSource.SHIPPED.contains(name)) {
+      scenario(ScenarioSource.shipped(name), catalog, true);
+    } else if (Files.isDirectory(path) || name.matches(".*(\\.jsonl|result\\.json|\\.html)")) {
+      run(StoredRun.at(path));
+    } else if (Files.exists(path) || name.contains("/") || name.contains(".")) {
+      scenario(ScenarioSource.file(path), catalog, false);
+    } else {
+      List<String> known = new ArrayList<>(ScenarioSource.SHIPPED);
+      known.addAll(catalog.names().names(CatalogEntry.Category.values()));
+      throw OperatorError.usage(
+          "There is no entry, scenario, file or run '"
+              + name
+              + "'. Did you mean '"
+              + NearestKey.of(name, known).orElseThrow()
+              + "'? 'adn chaos list' shows all names.");
+    }
+    return ExitCode.DONE;
+  }
+
+  private static List<String> lines(CatalogEntry entry) {
+    List<String> lines = new ArrayList<>();
+    lines.add(entry.name() + ": " + entry.description());
+    if (!entry.mustHold().isEmpty()) {
+      lines.add("What must hold: " + entry.mustHold());
+    }
+    if (entry.category() == CatalogEntry.Category.ALWAYS) {
+      lines.add("Every run checks this property. A scenario need not name it.");
+      return lines;
+    }
+    lines.add("It works " + Entries.where(entry.runsOn()) + ".");
+    if (!entry.needs().isEmpty()) {
+      lines.add("It needs: " + String.join(", ", Entries.needs(entry)) + ".");
+    }
+    if (entry.category() != CatalogEntry.Category.SOMETIMES) {
+      lines.addAll(List.of("", "Parameters"));
+      for (Parameter parameter : entry.parameters()) {
+        lines.add(
+            "  "
+                + parameter.name()
+                + " ("
+                + parameter.type().label()
+                + "): "
+                + Entries.describe(parameter));
+      }
+      lines.add(
+          "  Every rule accepts at, for, heights, rounds, chain, chance, name and through-calm.");
+    }
+    lines.addAll(List.of("", "In a scenario file"));
+    Entries.example(entry).forEach(line -> lines.add("  " + line));
+    return lines;
+  }
+
+  /** Prints a shipped scenario as a file to copy, and explains any other in sentences. */
+  private void scenario(ScenarioSource source, ChaosCatalog catalog, boolean isShipped) {
+    Scenario scenario = catalog.read(source, Set.of());
+    Set<Mode> modes = catalog.modes(scenario);
+    if (modes.isEmpty()) {
+      catalog.read(source, CatalogEntry.BOTH);
+    }
+    List<String> explanation = Explanation.of(scenario, catalog.names());
+    ObjectNode json = Entries.json(scenario, modes).put("text", source.text());
+    explanation.stream().map(String::strip).forEach(json.putArray("explanation")::add);
+    List<String> run = new ArrayList<>(List.of("run", source.name()));
+    run.addAll(modes.contains(Mode.SIM) ? List.of() : List.of("--on", "real"));
+    List<String> lines = new ArrayList<>();
+    lines.add(source.name() + " has no errors. It runs " + Entries.where(modes) + ".");
+    lines.add("");
+    lines.addAll(explanation);
+    lines.addAll(List.of("", "Next: " + ShellLine.chaos(run, catalog.jars())));
+    print(isShipped ? source.text().lines().toList() : lines, json);
+  }
+
+  private void run(StoredRun run) {
+    if (!run.result().has("verdict")) {
+      throw OperatorError.usage(
+          run.directory().result()
+              + " is missing or damaged. If the run has a history, check it with 'adn chaos replay"
+              + " --check-only'.");
+    }
+    print(BatchText.lines(run.result()), run.result());
+  }
+}

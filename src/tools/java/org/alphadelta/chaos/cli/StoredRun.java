@@ -1,0 +1,106 @@
+package org.alphadelta.chaos.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.RunDirectory;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
+
+/**
+ * An earlier run, named by its directory or by a history file in it.
+ *
+ * @param result the content of its {@code result.json}, or a missing node if that is unreadable
+ */
+record StoredRun(RunDirectory directory, Path history, JsonNode result) {
+  static StoredRun at(Path path) throws IOException {
+    if (!Files.exists(path)) {
+      throw OperatorError.usage(path + " does not exist. Give the directory of a run.");
+    }
+    boolean isDirectory = Files.isDirectory(path);
+    RunDirectory directory =
+        new RunDirectory(
+            isDirectory ? path : Objects.requireNonNull(path.toAbsolutePath().getParent()));
+    boolean isHistory =
+        !isDirectory && !path.toString().matches(".*\\.(conf|html|xml)|.*(result|trace)\\.json");
+    return new StoredRun(directory, isHistory ? path : directory.history(), result(directory));
+  }
+
+  private static JsonNode result(RunDirectory directory) throws IOException {
+    try {
+      return Files.isRegularFile(directory.result())
+          ? Json.parse(new String(Files.readAllBytes(directory.result()), StandardCharsets.UTF_8))
+          : MissingNode.getInstance();
+    } catch (Json.MalformedException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  /** Requires the files from which a run can be replayed. */
+  StoredRun complete() {
+    if (result.has("runs") && !Files.exists(directory.scenario())) {
+      throw OperatorError.usage(
+          directory.path()
+              + " holds several runs. Give one of them, as in: "
+              + result.path("replay").asText());
+    }
+    for (Path file : List.of(directory.scenario(), history)) {
+      if (!Files.isRegularFile(file)) {
+        throw OperatorError.usage(
+            file + " is missing. Give a directory that 'adn chaos run' has written.");
+      }
+    }
+    return this;
+  }
+
+  /** Returns the mode that the history begins with, or else the mode of the stored result. */
+  Mode mode() throws IOException {
+    try (BufferedReader lines = Files.newBufferedReader(history, StandardCharsets.ISO_8859_1)) {
+      JsonNode first = Json.parse(Objects.requireNonNullElse(lines.readLine(), ""));
+      return mode(first.has("mode") ? first : result);
+    } catch (Json.MalformedException e) {
+      return mode(result);
+    }
+  }
+
+  private static Mode mode(JsonNode json) {
+    return Labeled.of(Mode.class, json.path("mode").asText()).orElse(Mode.SIM);
+  }
+
+  /** Reads the run's scenario. Jars are never loaded just because a stored file names them. */
+  Scenario scenario(ChaosCatalog catalog, Set<Mode> modes) {
+    try {
+      Scenario scenario = catalog.read(ScenarioSource.file(directory.scenario()), modes);
+      String name = result.path("scenario").asText();
+      return name.isEmpty() || name.contains("/") ? scenario : scenario.withName(name);
+    } catch (OperatorError e) {
+      List<String> lines = new ArrayList<>(e.lines());
+      if (needsJars(catalog)) {
+        lines.add(jarHint());
+      }
+      throw new OperatorError(e.exitCode(), lines);
+    }
+  }
+
+  /** Returns whether the run had jars of the user, and this command has none. */
+  boolean needsJars(ChaosCatalog catalog) {
+    return catalog.jars().isEmpty() && result.path("replay").asText().contains(" --with ");
+  }
+
+  String jarHint() {
+    return "The run used classes of your own. Name them again: " + result.path("replay").asText();
+  }
+}

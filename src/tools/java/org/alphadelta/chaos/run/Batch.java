@@ -1,0 +1,141 @@
+package org.alphadelta.chaos.run;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Directories;
+
+/**
+ * The runs of one command: scenarios, seeds and modes. A single run uses the batch's directory, and
+ * several runs each get a directory inside it.
+ *
+ * <p>To save disk space, a scenario keeps the files of only a few runs with each verdict in each
+ * mode. The others keep just their scenario file, from which they can be run again.
+ */
+public final class Batch {
+  private static final int KEPT_VALID_RUNS = 1;
+  private static final int KEPT_OTHER_RUNS = 3;
+
+  private final ScenarioRunner runner;
+  private final RunDirectory directory;
+  private final boolean single;
+  private final List<Outcome> runs = new ArrayList<>();
+  private final List<String> disagreements = new ArrayList<>();
+
+  public Batch(ScenarioRunner runner, RunDirectory directory, boolean single) {
+    this.runner = runner;
+    this.directory = directory;
+    this.single = single;
+  }
+
+  /** Returns the directory that the next run of this scenario will use. */
+  public Path place(Scenario scenario, Mode mode) {
+    String name = scenario.name() + "-" + mode.label() + "-seed" + scenario.seed();
+    Path place = directory.path().resolve(name);
+    return single
+        ? directory.path()
+        : Files.exists(place) ? place.resolveSibling(name + "-" + runs.size()) : place;
+  }
+
+  public Outcome run(Scenario scenario, Mode mode) throws IOException {
+    Outcome recorded = runner.record(scenario, mode, RunDirectory.create(place(scenario, mode)));
+    if (!runner.interrupted().getAsBoolean()) {
+      compareModes(recorded);
+    }
+    Outcome run = isKept(recorded) ? ScenarioRunner.write(recorded) : discard(recorded);
+    runs.add(run);
+    return run;
+  }
+
+  private void compareModes(Outcome run) {
+    if (runs.isEmpty() || run.mode() != Mode.REAL) {
+      return;
+    }
+    Outcome before = runs.getLast();
+    if (before.mode() == Mode.SIM
+        && before.scenario().equals(run.scenario())
+        && before.verdict() != run.verdict()) {
+      disagreements.add(
+          "The verdicts differ: "
+              + run.scenario().name()
+              + " with seed "
+              + run.scenario().seed()
+              + " is "
+              + before.verdict().label()
+              + " in the simulator, but "
+              + run.verdict().label()
+              + " on real processes.");
+    }
+  }
+
+  /** Returns how many earlier runs of the same scenario had this mode and verdict. */
+  public long countLike(Outcome run) {
+    return runs.stream()
+        .filter(other -> other.mode() == run.mode() && other.verdict() == run.verdict())
+        .filter(other -> other.scenario().withSeed(run.scenario().seed()).equals(run.scenario()))
+        .count();
+  }
+
+  private boolean isKept(Outcome run) {
+    return countLike(run) < (run.verdict() == Verdict.VALID ? KEPT_VALID_RUNS : KEPT_OTHER_RUNS);
+  }
+
+  private Outcome discard(Outcome run) throws IOException {
+    RunDirectory place = run.directory().orElseThrow();
+    Directories.delete(place.path());
+    Files.createDirectory(place.path());
+    Files.writeString(place.scenario(), ScenarioWriter.write(run.scenario()));
+    List<String> again = List.of("run", place.scenario().toString(), "--on", run.mode().label());
+    return new Outcome(
+        run.scenario(),
+        run.mode(),
+        run.result(),
+        Optional.empty(),
+        ShellLine.chaos(again, runner.catalog().jars()));
+  }
+
+  public List<Outcome> runs() {
+    return List.copyOf(runs);
+  }
+
+  /** Returns the first run with the worst verdict. Its files are always kept. */
+  public Outcome worst() {
+    return runs.stream().max(Comparator.comparing(Outcome::verdict)).orElseThrow();
+  }
+
+  /** Returns a sentence for each scenario and seed whose verdict depends on the mode. */
+  public List<String> disagreements() {
+    return List.copyOf(disagreements);
+  }
+
+  public int exitCode() {
+    return disagreements.isEmpty() ? Outcome.exitCode(worst().verdict()) : ExitCode.NO;
+  }
+
+  /**
+   * Returns the worst run's result, with all results under {@code runs}. For several runs, also
+   * writes it and a JUnit file into the batch's directory.
+   */
+  public ObjectNode finish() throws IOException {
+    ObjectNode json = worst().json();
+    disagreements.forEach(json.putArray("disagreements")::add);
+    ArrayNode all = json.putArray("runs");
+    runs.forEach(run -> all.add(run.json()));
+    if (!single) {
+      Files.writeString(directory.result(), json.toPrettyString() + "\n");
+      Files.writeString(directory.junit(), JunitFile.of(runs));
+    }
+    return json;
+  }
+}

@@ -1,0 +1,149 @@
+package org.alphadelta.chaos.run;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.behavior.Behavior;
+import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Extensions;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.sim.Simulator;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.SignatureVerifier;
+
+/**
+ * All behaviours, faults and properties of a run: those of adn, and the user's own.
+ *
+ * @param properties creates the user's properties, a new instance for each run
+ * @param jars the absolute paths of the jars or class directories with the user's classes
+ */
+public record ChaosCatalog(
+    Behaviors behaviors, List<Supplier<? extends Property>> properties, List<Path> jars) {
+  public ChaosCatalog {
+    properties = List.copyOf(properties);
+    jars = List.copyOf(jars);
+  }
+
+  public static ChaosCatalog builtIn() {
+    return new ChaosCatalog(Behaviors.consensus(), List.of(), List.of());
+  }
+
+  /**
+   * Adds the behaviours and properties in these jars or class directories.
+   *
+   * @throws OperatorError if one cannot be read, or if they contain neither
+   */
+  public ChaosCatalog withJars(List<Path> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    Extensions extensions = Extensions.of(more);
+    Behaviors found = Behaviors.load(extensions);
+    List<Supplier<Property>> checks = extensions.find(Property.class);
+    if (found.entries().isEmpty() && checks.isEmpty()) {
+      throw OperatorError.usage(
+          "No class in "
+              + String.join(" or ", more.stream().map(Path::toString).toList())
+              + " implements "
+              + Behavior.class.getName()
+              + " or "
+              + Property.class.getName()
+              + ". Check that it is the right jar.");
+    }
+    return and(new ChaosCatalog(found, List.copyOf(checks), more));
+  }
+
+  ChaosCatalog and(ChaosCatalog other) {
+    return new ChaosCatalog(
+        behaviors.and(other.behaviors),
+        Stream.concat(properties.stream(), other.properties.stream()).toList(),
+        Stream.concat(jars.stream(), other.jars.stream())
+            .map(jar -> jar.toAbsolutePath().normalize())
+            .distinct()
+            .toList());
+  }
+
+  /** Returns everything that a scenario can name. */
+  public Catalog names() {
+    List<CatalogEntry> entries = new ArrayList<>(behaviors.entries());
+    Arrays.stream(NetworkFault.values()).map(NetworkFault::entry).forEach(entries::add);
+    Arrays.stream(HostFault.values()).map(HostFault::entry).forEach(entries::add);
+    entries.addAll(Checker.catalog());
+    newProperties().stream().map(ChaosCatalog::entry).forEach(entries::add);
+    return new Catalog(entries);
+  }
+
+  private static CatalogEntry entry(Property property) {
+    return new CatalogEntry(
+        property.name(),
+        CatalogEntry.Category.ALWAYS,
+        property.description(),
+        "",
+        CatalogEntry.BOTH,
+        List.of(),
+        Set.of());
+  }
+
+  /**
+   * Reads a scenario that is to run in these modes.
+   *
+   * @throws OperatorError with exit code 2, and a line for each error in the file or each part that
+   *     a mode cannot run
+   */
+  public Scenario read(ScenarioSource source, Set<Mode> modes) {
+    Scenario scenario = ScenarioReader.read(source.name(), source.text(), names(), modes);
+    List<String> refused =
+        Arrays.stream(Mode.values())
+            .filter(modes::contains)
+            .flatMap(mode -> refusals(scenario, mode).stream())
+            .distinct()
+            .map(source::locate)
+            .toList();
+    if (!refused.isEmpty()) {
+      throw new OperatorError(ExitCode.USAGE, refused);
+    }
+    return scenario;
+  }
+
+  /** Returns the modes that can run a scenario. */
+  public Set<Mode> modes(Scenario scenario) {
+    Catalog names = names();
+    Set<Mode> modes = EnumSet.allOf(Mode.class);
+    Stream.concat(
+            scenario.rules().stream().map(rule -> rule.does()),
+            scenario.expect().sometimes().stream())
+        .flatMap(name -> names.find(name).stream())
+        .forEach(entry -> modes.retainAll(entry.runsOn()));
+    modes.removeIf(mode -> !refusals(scenario, mode).isEmpty());
+    return modes;
+  }
+
+  private static List<String> refusals(Scenario scenario, Mode mode) {
+    return switch (mode) {
+      case SIM -> Simulator.refusals(scenario);
+      case REAL -> List.of("Real processes cannot run scenarios yet. Use --on sim.");
+    };
+  }
+
+  Checker checker(Scenario scenario, SignatureVerifier verifier) {
+    return new Checker(scenario, verifier, newProperties());
+  }
+
+  private List<Property> newProperties() {
+    return properties.stream().<Property>map(Supplier::get).toList();
+  }
+}

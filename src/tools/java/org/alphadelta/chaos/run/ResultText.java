@@ -1,0 +1,105 @@
+package org.alphadelta.chaos.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Strings;
+import com.google.common.collect.Streams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Says in a screen of text what a run did and found. It reads the JSON of {@link Outcome#json}, so
+ * that a stored result is shown like a fresh one.
+ */
+public final class ResultText {
+  private static final int MOST_FINDINGS = 3;
+
+  private ResultText() {}
+
+  /** Returns, for example, "VALID one-equivocator, simulated, seed 1". */
+  public static String headline(JsonNode run) {
+    return Strings.padEnd(run.path("verdict").asText().toUpperCase(Locale.ROOT), 9, ' ')
+        + run.path("scenario").asText()
+        + (run.path("mode").asText().equals("sim") ? ", simulated" : ", on real processes")
+        + ", seed "
+        + run.path("seed").asText();
+  }
+
+  public static List<String> lines(JsonNode run) {
+    List<String> lines = new ArrayList<>(List.of(headline(run), run.path("summary").asText()));
+    int width =
+        Streams.concat(Streams.stream(run.path("rules")), Streams.stream(run.path("properties")))
+            .mapToInt(row -> row.path("name").asText().length() + 2)
+            .max()
+            .orElse(0);
+    if (!run.path("rules").isEmpty()) {
+      lines.addAll(List.of("", "Attacks and faults"));
+      run.path("rules").forEach(rule -> lines.add(rule(rule, width)));
+    }
+    lines.addAll(List.of("", "Properties"));
+    run.path("properties").forEach(property -> property(property, width, lines));
+    lines.add("");
+    if (!run.path("culprits").isEmpty()) {
+      List<String> names = Streams.stream(run.path("culprits")).map(JsonNode::asText).toList();
+      lines.add("Culprits  " + String.join(", ", names));
+    }
+    for (String key : List.of("Report", "Smallest", "Replay")) {
+      JsonNode value = run.path(key.toLowerCase(Locale.ROOT));
+      if (value.isTextual()) {
+        lines.add(Strings.padEnd(key, 10, ' ') + value.asText());
+      }
+    }
+    return lines;
+  }
+
+  private static String rule(JsonNode rule, int width) {
+    long fired = rule.path("fired").asLong();
+    return row(
+        fired == 0 ? "UNKNOWN" : "ok",
+        rule,
+        width,
+        fired == 0 ? "never fired" : "fired " + times(fired));
+  }
+
+  private static void property(JsonNode property, int width, List<String> lines) {
+    long checked = property.path("checked").asLong();
+    String mark =
+        switch (property.path("verdict").asText()) {
+          case "valid" -> checked == 0 ? "-" : "ok";
+          case "invalid" -> "VIOLATED";
+          default -> "UNKNOWN";
+        };
+    lines.add(row(mark, property, width, checked == 0 ? "did not arise" : times(checked)));
+    Streams.stream(property.path("findings"))
+        .limit(MOST_FINDINGS)
+        .forEach(finding -> lines.add(" ".repeat(14) + finding.path("sentence").asText()));
+  }
+
+  private static String row(String mark, JsonNode named, int width, String count) {
+    return "  "
+        + Strings.padEnd(mark, 10, ' ')
+        + Strings.padEnd(named.path("name").asText(), width, ' ')
+        + count;
+  }
+
+  private static String times(long count) {
+    return count == 1 ? "once" : String.format(Locale.ROOT, "%,d times", count);
+  }
+
+  /** Returns the sentence that says what to do after this run. */
+  public static String nextStep(JsonNode run) {
+    boolean simulated = run.path("mode").asText().equals("sim");
+    return "Next: "
+        + switch (run.path("verdict").asText()) {
+          case "valid" ->
+              "open the report in a browser"
+                  + (simulated ? ", or try other seeds with --runs 20." : ".");
+          case "invalid" ->
+              "open the report in a browser. It shows the messages around the failure."
+                  + (simulated ? "" : " The nodes' logs are beside it, in logs/.");
+          default ->
+              "the run did not test all that it should. Give the rules marked UNKNOWN more heights"
+                  + " or a higher chance, or raise end.at-most.";
+        };
+  }
+}

@@ -1,0 +1,107 @@
+package org.alphadelta.chaos.run;
+
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.alphadelta.chaos.scenario.Limits;
+import org.alphadelta.config.NearestKey;
+import org.alphadelta.core.OperatorError;
+
+/**
+ * The text of a scenario, from a file or from the scenarios that ship with adn.
+ *
+ * @param name the path of the file, or the name of the shipped scenario
+ */
+public record ScenarioSource(String name, String text) {
+  /** The scenarios in {@code chaos/scenarios}, from the simplest to the most involved. */
+  public static final List<String> SHIPPED = List.of("one-equivocator");
+
+  private static final Pattern QUOTED = Pattern.compile("'([^']+)'");
+  private static final int MOST_BYTES_PER_CHARACTER = 4;
+
+  /**
+   * Returns the file with this path, or else the shipped scenario with this name.
+   *
+   * @throws OperatorError if there is neither
+   */
+  public static ScenarioSource find(String nameOrFile) {
+    Path path = Path.of(nameOrFile);
+    if (SHIPPED.contains(nameOrFile) && !Files.isRegularFile(path)) {
+      return shipped(nameOrFile);
+    }
+    boolean isPath = nameOrFile.contains("/") || nameOrFile.contains(".") || Files.exists(path);
+    return isPath ? file(path) : shipped(nameOrFile);
+  }
+
+  /**
+   * Returns a scenario that ships with adn.
+   *
+   * @throws OperatorError if there is none with this name
+   */
+  public static ScenarioSource shipped(String name) {
+    if (!SHIPPED.contains(name)) {
+      throw OperatorError.usage(
+          "There is no file or shipped scenario '"
+              + name
+              + "'. Did you mean '"
+              + NearestKey.of(name, SHIPPED).orElseThrow()
+              + "'? 'adn chaos list scenarios' shows all of them.");
+    }
+    try {
+      return new ScenarioSource(
+          name,
+          Resources.toString(
+              Resources.getResource(ScenarioSource.class, "/chaos/scenarios/" + name + ".conf"),
+              StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Reads a scenario file. The reader refuses a file that is too long, so the rest is not read.
+   *
+   * @throws OperatorError if the file cannot be read
+   */
+  public static ScenarioSource file(Path file) {
+    if (!Files.exists(file)) {
+      throw OperatorError.usage("The file " + file + " does not exist. Check the path.");
+    }
+    if (Files.isDirectory(file)) {
+      throw OperatorError.usage(
+          file + " is a directory. Give a scenario file, or use 'adn chaos replay' for a run.");
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(MOST_BYTES_PER_CHARACTER * (Limits.CHARACTERS + 1));
+      return new ScenarioSource(file.toString(), new String(bytes, StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw OperatorError.usage("Cannot read " + file + ". Check its permissions.");
+    }
+  }
+
+  /**
+   * Puts the file's name in front of an engine's refusal, and the first line that has a key or name
+   * which the refusal quotes.
+   */
+  String locate(String refusal) {
+    List<String> lines = text.lines().map(line -> line.replaceFirst("#.*|^about.*", "")).toList();
+    return QUOTED
+            .matcher(refusal)
+            .results()
+            .map(quoted -> quoted.group(1).replaceFirst(".*[./]", ""))
+            .flatMapToInt(
+                word -> IntStream.range(0, lines.size()).filter(i -> lines.get(i).contains(word)))
+            .mapToObj(index -> name + ":" + (index + 1))
+            .findFirst()
+            .orElse(name)
+        + ": "
+        + refusal;
+  }
+}

@@ -1,0 +1,49 @@
+package org.alphadelta.chaos.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Builds command lines that work when they are pasted into a shell. */
+public final class ShellLine {
+  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
+
+  private ShellLine() {}
+
+  /** Returns {@code adn chaos} with these arguments, and a {@code --with} for each jar. */
+  public static String chaos(List<String> arguments, List<Path> jars) {
+    List<String> words = new ArrayList<>(List.of(launcher(), "chaos"));
+    words.addAll(arguments);
+    jars.forEach(jar -> words.addAll(List.of("--with", jar.toString())));
+    return String.join(" ", words.stream().map(ShellLine::quoted).toList());
+  }
+
+  /** Returns "adn" if that name starts this launcher, and otherwise the launcher's path. */
+  private static String launcher() {
+    String launcher = System.getProperty("adn.launcher", "adn");
+    boolean isOnPath =
+        Arrays.stream(Objects.requireNonNullElse(System.getenv("PATH"), "").split(":"))
+            .map(directory -> Path.of(directory, "adn"))
+            .filter(Files::isExecutable)
+            .limit(1)
+            .anyMatch(found -> isSame(found, Path.of(launcher)));
+    return isOnPath ? "adn" : launcher;
+  }
+
+  private static boolean isSame(Path one, Path other) {
+    try {
+      return Files.isSameFile(one, other);
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  private static String quoted(String word) {
+    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}
