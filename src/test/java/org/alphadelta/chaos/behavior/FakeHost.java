@@ -1,0 +1,220 @@
+package org.alphadelta.chaos.behavior;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.chaos.fault.RuleSchedule;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Scheduler;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.round.Timeouts;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.wire.PeerMessage;
+
+/** The validator v4 of four. The test plays its honest node, its peers and the clock. */
+final class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
+  static final List<String> PEERS = List.of("v1", "v2", "v3");
+
+  private static final GenesisPair GENESIS = Pairs.testnet(4);
+  private static final TestChains CHAINS = Pairs.chains(GENESIS);
+
+  static {
+    CHAINS.alphaTo(4);
+  }
+
+  /** The height at which v4 proposes in round 0. */
+  static final long OWN = 1 + Math.floorMod(GENESIS.committee().keys().indexOf(Actors.v(4)) - 1, 4);
+
+  /** The height at which v3 proposes in round 0. */
+  static final long OF_V3 =
+      1 + Math.floorMod(GENESIS.committee().keys().indexOf(Actors.v(3)) - 1, 4);
+
+  private record Timer(long millis, Runnable action) {}
+
+  final List<Transmission> wire = new ArrayList<>();
+  final List<Transmission> delivered = new ArrayList<>();
+  final List<Event.RuleFired> fired = new ArrayList<>();
+  final RuleSchedule schedule;
+  final Adversary adversary;
+  private final String name;
+  private final Roster roster;
+  private final List<Timer> timers = new ArrayList<>();
+  private long now;
+
+  FakeHost(String name, String text, Behaviors behaviors) {
+    this.name = name;
+    Scenario scenario = ScenarioReader.read("test", text, new Catalog(behaviors.entries()));
+    roster =
+        new Roster(
+            IntStream.rangeClosed(1, 4)
+                .mapToObj(
+                    i ->
+                        new Roster.Node(
+                            "v" + i,
+                            Roster.Part.GOVERNOR,
+                            Actors.v(i),
+                            scenario.byzantine().contains("v" + i)))
+                .toList());
+    schedule = new RuleSchedule(scenario.rules(), this, this);
+    adversary = new Adversary(this, scenario, behaviors, schedule);
+    schedule.reached(ChainName.ALPHA, 1);
+    adversary.start();
+  }
+
+  /** Returns a v4 with these rules of the catalogue. */
+  static FakeHost with(String... rules) {
+    return new FakeHost(
+        "v4", "byzantine.v4 = [{" + String.join("}, {", rules) + "}]", Behaviors.consensus());
+  }
+
+  static Block block(long height) {
+    return certified(height).block();
+  }
+
+  static CertifiedBlock certified(long height) {
+    return CHAINS.alphaBlocks.get((int) height - 1);
+  }
+
+  /** Returns the parent of the block at a height. */
+  static ChainHead before(long height) {
+    return CHAINS.alphaHeads.get((int) height - 1);
+  }
+
+  static Forger signerOf(String node) {
+    return new Forger(GENESIS.id().chain(ChainKind.ALPHA), Actors.pair(node.charAt(1) - '0'));
+  }
+
+  static VoteMessage vote(String node, VoteType type, long height) {
+    return signerOf(node).vote(type, height, 0, Optional.of(block(height).hash()));
+  }
+
+  static PeerMessage frame(ConsensusMessage message) {
+    return new PeerMessage.ConsensusFrame(ChainKind.ALPHA, message);
+  }
+
+  /** Lets the honest node broadcast. */
+  void says(ConsensusMessage message) {
+    PEERS.forEach(peer -> says(peer, frame(message)));
+  }
+
+  void says(String peer, PeerMessage message) {
+    adversary.sending(new Transmission(name, peer, PairName.SOURCE, message));
+  }
+
+  void hears(String peer, ConsensusMessage message) {
+    adversary.receiving(new Transmission(peer, name, PairName.SOURCE, frame(message)));
+  }
+
+  /** Lets the honest node propose, prevote and precommit its block. */
+  void playsOwnRound() {
+    schedule.reached(ChainName.ALPHA, OWN);
+    says(signerOf("v4").proposal(0, block(OWN)));
+    says(vote("v4", VoteType.PREVOTE, OWN));
+    says(vote("v4", VoteType.PRECOMMIT, OWN));
+  }
+
+  List<ConsensusMessage> sentTo(String peer) {
+    return wire.stream()
+        .filter(sent -> sent.to().equals(peer))
+        .flatMap(sent -> sent.consensus().stream())
+        .toList();
+  }
+
+  void waits(long millis) {
+    long until = now + millis;
+    timers.sort(Comparator.comparingLong(Timer::millis));
+    while (!timers.isEmpty() && timers.getFirst().millis() <= until) {
+      Timer next = timers.removeFirst();
+      now = next.millis();
+      next.action().run();
+      timers.sort(Comparator.comparingLong(Timer::millis));
+    }
+    now = until;
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public Roster roster() {
+    return roster;
+  }
+
+  @Override
+  public Signer signer() {
+    return Actors.pair(4);
+  }
+
+  @Override
+  public Scheduler scheduler() {
+    return this;
+  }
+
+  @Override
+  public Optional<GenesisPair> genesis(PairName pair) {
+    return Optional.of(GENESIS).filter(any -> pair == PairName.SOURCE);
+  }
+
+  @Override
+  public Timeouts timeouts(ChainName chain) {
+    return Timeouts.STANDARD;
+  }
+
+  @Override
+  public List<String> peers(PairName pair) {
+    return PEERS;
+  }
+
+  @Override
+  public void transmit(Transmission outgoing) {
+    wire.add(outgoing);
+  }
+
+  @Override
+  public void deliver(Transmission incoming) {
+    delivered.add(incoming);
+  }
+
+  @Override
+  public void record(Event event) {
+    fired.add((Event.RuleFired) event);
+  }
+
+  @Override
+  public long nowMillis() {
+    return now;
+  }
+
+  @Override
+  public void after(long millis, Runnable action) {
+    timers.add(new Timer(now + millis, action));
+  }
+
+  @Override
+  public void started(Rule rule) {}
+
+  @Override
+  public void ended(Rule rule) {}
+}
