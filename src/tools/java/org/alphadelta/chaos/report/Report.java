@@ -1,46 +1,34 @@
 package org.alphadelta.chaos.report;
 
-import com.google.common.html.HtmlEscapers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioWriter;
 
-/** Writes the report of a run: one HTML file that makes no outside requests. */
+/** Writes the report of a run, and its trace. */
 public final class Report {
   public static final String PAGE = "report.html";
+  private static final String TRACE = "trace.json";
+
+  /**
+   * What a report shows besides the history.
+   *
+   * @param catalog describes the scenario's rules
+   * @param replay the command line that repeats the run
+   */
+  public record Subject(Scenario scenario, Catalog catalog, Result result, String replay) {}
 
   private Report() {}
 
-  /**
-   * Writes the report into a run directory.
-   *
-   * @param history the run's complete history file
-   * @param replay the command line that replays the run
-   */
-  public static void write(
-      Path directory, Scenario scenario, Result result, Path history, String replay)
-      throws IOException {
-    StringBuilder page = new StringBuilder("<!doctype html>\n<meta charset=\"utf-8\">\n");
-    page.append(element("title", scenario.name()))
-        .append(element("h1", scenario.name() + ": " + result.verdict().label()))
-        .append(element("p", result.summary()))
-        .append(element("pre", replay))
-        .append(element("pre", ScenarioWriter.write(scenario)));
-    for (Result.RuleCount rule : result.rules()) {
-      page.append(element("p", rule.id() + " fired " + rule.fired() + " times."));
-    }
-    for (Result.PropertyResult property : result.properties()) {
-      page.append(element("p", property.name() + ": " + property.verdict().label()));
-      property.findings().forEach(finding -> page.append(element("p", finding.sentence())));
-    }
-    page.append(element("p", "The history is in " + history.getFileName() + "."));
-    Files.writeString(directory.resolve(PAGE), page);
-  }
-
-  private static String element(String tag, String text) {
-    return "<" + tag + ">" + HtmlEscapers.htmlEscaper().escape(text) + "</" + tag + ">\n";
+  /** Reads a history file, and writes the page and the trace into an existing directory. */
+  public static void write(Path directory, Subject subject, Path history) throws IOException {
+    Timeline timeline = new Timeline();
+    MessageLog messages = new MessageLog();
+    HistoryFile.read(history, timeline.andThen(messages));
+    Files.writeString(directory.resolve(PAGE), new Page(subject, timeline, messages).html());
+    PerfettoTrace.write(directory.resolve(TRACE), timeline, messages);
   }
 }

@@ -1,4 +1,7 @@
-/** Turns a checked history into a report for people. */
+/**
+ * Turns a history into pictures: one HTML page without scripts or outside requests, and a trace for
+ * Perfetto.
+ */
 @NullMarked
 package org.alphadelta.chaos.report;
 

@@ -53,7 +53,7 @@ public final class Batch {
     if (!runner.interrupted().getAsBoolean()) {
       compareModes(recorded);
     }
-    Outcome run = isKept(recorded) ? ScenarioRunner.write(recorded) : discard(recorded);
+    Outcome run = isKept(recorded) ? runner.write(recorded) : discard(recorded);
     runs.add(run);
     return run;
   }

@@ -54,10 +54,11 @@ public record ScenarioRunner(
   }
 
   /** Writes the report and the results of a recorded run. */
-  static Outcome write(Outcome run) throws IOException {
+  Outcome write(Outcome run) throws IOException {
     RunDirectory directory = run.directory().orElseThrow();
     Files.writeString(directory.junit(), JunitFile.of(List.of(run)));
-    Report.write(directory.path(), run.scenario(), run.result(), directory.history(), run.replay());
+    var subject = new Report.Subject(run.scenario(), catalog.names(), run.result(), run.replay());
+    Report.write(directory.path(), subject, directory.history());
     Files.writeString(directory.result(), run.json().toPrettyString() + "\n");
     return run;
   }

@@ -1,0 +1,289 @@
+package org.alphadelta.chaos.report;
+
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Window;
+
+/** The HTML page of a report. It reads from the verdict down to the details. */
+final class Page {
+  private static final int MOST_NOTES = 200;
+  private static final String HEAD =
+      """
+      <!doctype html><html lang="en"><meta charset="utf-8">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
+      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src data:">
+      <link rel="icon" href="data:,">
+      """;
+
+  private final Report.Subject subject;
+  private final Scenario scenario;
+  private final Result result;
+  private final Timeline timeline;
+  private final MessageLog messages;
+  private final Element main = new Element("main");
+
+  Page(Report.Subject subject, Timeline timeline, MessageLog messages) {
+    this.subject = subject;
+    this.scenario = subject.scenario();
+    this.result = subject.result();
+    this.timeline = timeline;
+    this.messages = messages;
+  }
+
+  String html() throws IOException {
+    header();
+    findings();
+    rules();
+    main.add("h2").text("What happened");
+    Optional<Result.Finding> violation =
+        result.violated().stream().flatMap(property -> property.findings().stream()).findFirst();
+    new TimelineChart(main.add("figure"), scenario, timeline, messages)
+        .draw(
+            violation.stream()
+                .mapToLong(finding -> timeline.millisOf(finding.entry()))
+                .findFirst());
+    if (scenario.upgrade().isPresent()) {
+      main.add("h2").text("The upgrade at height " + scenario.upgrade().get().activationHeight());
+      UpgradeChart.draw(main.add("figure"), timeline);
+    }
+    diagram(violation);
+    properties();
+    details();
+    String style =
+        Resources.toString(Resources.getResource(Page.class, "report.css"), StandardCharsets.UTF_8);
+    return HEAD
+        + new Element("title").text(scenario.name() + ": " + result.verdict().label())
+        + "<style>"
+        + style
+        + "</style>\n"
+        + main
+        + "</html>\n";
+  }
+
+  private void header() {
+    main.add("p", "faint")
+        .text(
+            "adn chaos report, "
+                + (timeline.mode == Mode.SIM ? "simulated" : "on real processes")
+                + ", seed "
+                + scenario.seed());
+    main.add("h1").text(scenario.name());
+    main.add("p", "about").text(scenario.about());
+    Element verdict = main.add("p", "verdict " + result.verdict().label());
+    verdict.add("strong").text(result.verdict().label());
+    verdict.add("span").text(result.summary());
+    Element facts = main.add("dl");
+    List<String> byzantine = scenario.byzantine();
+    fact(facts, "Network", Words.count(scenario.network().members().size(), "validator"));
+    fact(facts, "Byzantine", byzantine.isEmpty() ? "nobody" : String.join(", ", byzantine));
+    fact(
+        facts,
+        timeline.mode == Mode.SIM ? "Virtual time" : "Time",
+        Words.seconds(timeline.endMillis));
+    timeline
+        .chains()
+        .forEach(
+            chain -> fact(facts, Words.chain(chain), Words.count(timeline.height(chain), "block")));
+    fact(
+        facts,
+        "Messages",
+        Words.number(messages.sent()) + ", " + Words.number(messages.lost()) + " lost");
+    if (!timeline.transfers.isEmpty()) {
+      fact(
+          facts,
+          "Transfers",
+          Words.number(timeline.transfers.size())
+              + ", "
+              + Words.number(
+                  timeline.transfers.values().stream().filter(Timeline.Transfer::isFinal).count())
+              + " final");
+    }
+    main.add("p", "replay").text("Replay: ").add("code").text(subject.replay());
+  }
+
+  private static void fact(Element facts, String name, String value) {
+    Element fact = facts.add("div");
+    fact.add("dt").text(name);
+    fact.add("dd").text(value);
+  }
+
+  private void findings() {
+    List<Result.PropertyResult> open =
+        Stream.concat(
+                result.violated().stream(),
+                result.properties().stream()
+                    .filter(property -> property.verdict() == Verdict.UNKNOWN))
+            .toList();
+    if (open.isEmpty()) {
+      return;
+    }
+    main.add("h2")
+        .text(result.verdict() == Verdict.INVALID ? "What went wrong" : "What was not tested");
+    Element list = main.add("ul");
+    for (Result.PropertyResult property : open) {
+      for (Result.Finding finding : property.findings()) {
+        Element item = list.add("li");
+        item.add("strong", property.verdict().label()).text(property.name() + ": ");
+        item.text(finding.sentence());
+      }
+    }
+  }
+
+  private void rules() {
+    main.add("h2").text("What was done");
+    if (scenario.rules().isEmpty()) {
+      main.add("p").text("The scenario has no attacks and no faults.");
+      return;
+    }
+    Element rows = table("Rule", "What it does", "When", "Acted");
+    for (Rule rule : scenario.rules()) {
+      Element row = rows.add("tr");
+      row.add("th", rule.actor().isPresent() ? "attack" : "fault").text(rule.id());
+      Element does =
+          row.add("td")
+              .text(subject.catalog().find(rule.does()).map(CatalogEntry::description).orElse(""));
+      rule.arguments()
+          .values()
+          .forEach(
+              (name, value) ->
+                  does.text(" ").add("code").text(name + " = " + ScenarioWriter.text(value)));
+      row.add("td").text(when(rule));
+      long fired =
+          result.rules().stream()
+              .filter(count -> count.id().equals(rule.id()))
+              .mapToLong(Result.RuleCount::fired)
+              .sum();
+      row.add("td", fired == 0 ? "count unknown" : "count")
+          .text(fired == 0 ? "never" : Words.count(fired, "time"));
+    }
+  }
+
+  private static String when(Rule rule) {
+    List<String> parts = new ArrayList<>();
+    Window window = rule.window();
+    window.chain().ifPresent(chain -> parts.add("on " + Words.chain(chain)));
+    rule.at()
+        .ifPresent(
+            at -> {
+              at.height().ifPresent(height -> parts.add("at height " + height));
+              at.round().ifPresent(round -> parts.add("in round " + round));
+              at.signs().ifPresent(step -> parts.add("after a " + step));
+              at.step().ifPresent(step -> parts.add("at the step " + step.label()));
+              at.by().ifPresent(node -> parts.add("by " + node));
+            });
+    span("height", window.heights()).ifPresent(parts::add);
+    span("round", window.rounds()).ifPresent(parts::add);
+    rule.duration().ifPresent(time -> parts.add("for " + ScenarioWriter.text(time)));
+    if (rule.chance() < 1) {
+      parts.add("with chance " + rule.chance());
+    }
+    return parts.isEmpty() ? "from the start" : String.join(", ", parts);
+  }
+
+  private static Optional<String> span(String noun, Span span) {
+    if (span.last() == Long.MAX_VALUE) {
+      return span.first() == 0
+          ? Optional.empty()
+          : Optional.of("from " + noun + " " + span.first());
+    }
+    return Optional.of(
+        span.first() == span.last()
+            ? noun + " " + span.first()
+            : noun + "s " + span.first() + " to " + span.last());
+  }
+
+  private void diagram(Optional<Result.Finding> violation) {
+    HeightStory story = new HeightStory(scenario, timeline, messages);
+    Optional<MessageLog.Place> failed =
+        violation
+            .filter(finding -> finding.height().isPresent())
+            .map(
+                finding ->
+                    new MessageLog.Place(
+                        finding.chain().orElse(ChainName.ALPHA), finding.height().orElseThrow()))
+            .filter(place -> !story.rows(place).isEmpty());
+    failed
+        .or(story::mostEventful)
+        .ifPresent(
+            place -> {
+              main.add("h2")
+                  .text(
+                      "The messages at "
+                          + Words.chain(place.chain())
+                          + " height "
+                          + place.height()
+                          + (failed.isPresent() ? ", where it went wrong" : ", as an example"));
+              Element figure = main.add("figure");
+              MessageDiagram diagram = new MessageDiagram(figure, timeline.roster);
+              diagram.draw(story.rows(place));
+              figure
+                  .add("figcaption")
+                  .text(
+                      "Each row is a proposal, vote or polka. A dot marks its sender, an arrow a delivery, a red cross a loss, and a bar a message that was withheld. Shaded rows are the work of a Byzantine behaviour. Block "
+                          + diagram.key()
+                          + ".");
+            });
+  }
+
+  private void properties() {
+    main.add("h2").text("What was checked");
+    Element rows = table("Property", "What must hold", "Verdict", "Checked");
+    for (Result.PropertyResult property : result.properties()) {
+      Element row = rows.add("tr");
+      row.add("th").text(property.name());
+      row.add("td").text(property.description());
+      boolean idle = property.checked() == 0 && property.verdict() == Verdict.VALID;
+      row.add("td", idle ? "faint" : property.verdict().label())
+          .text(idle ? "did not arise" : property.verdict().label());
+      row.add("td", "count").text(Words.count(property.checked(), "time"));
+    }
+  }
+
+  private void details() {
+    main.add("h2").text("Details");
+    if (!timeline.notes.isEmpty()) {
+      Element events = main.add("details");
+      events
+          .add("summary")
+          .text("Stops, starts, evidence and disconnects (" + timeline.notes.size() + ")");
+      Element list = events.add("ul");
+      timeline.notes.stream()
+          .limit(MOST_NOTES)
+          .forEach(
+              note ->
+                  list.add("li")
+                      .text(Words.seconds(note.millis()) + ": " + note.node() + " " + note.text()));
+    }
+    Element file = main.add("details");
+    file.add("summary").text("The scenario");
+    file.add("pre").text(ScenarioWriter.write(scenario));
+    main.add("p", "faint")
+        .text(
+            "Beside this page, history.jsonl has every event, and trace.json opens in Perfetto."
+                + (timeline.mode == Mode.REAL
+                    ? " The folders logs and homes have the nodes' own files."
+                    : ""));
+  }
+
+  private Element table(String... headings) {
+    Element table = main.add("div", "scroll").add("table");
+    Element head = table.add("thead").add("tr");
+    Arrays.stream(headings).forEach(heading -> head.add("th").text(heading));
+    return table.add("tbody");
+  }
+}

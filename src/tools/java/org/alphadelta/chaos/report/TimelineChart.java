@@ -1,0 +1,236 @@
+package org.alphadelta.chaos.report;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+
+/** The main picture: rules, heights, rounds and transfer latency over one time axis. */
+final class TimelineChart {
+  private static final int LANE = 18;
+  private static final int HEADING = 30;
+  private static final int PLOT = 120;
+  private static final int COLOURS = 8;
+  private static final int MOST_TRANSFERS = 3_000;
+  private static final int LABEL_LENGTH = 28;
+
+  private final Scenario scenario;
+  private final Timeline timeline;
+  private final MessageLog messages;
+  private final TimeAxis axis;
+  private final Element svg;
+  private final Element behind;
+  private double y;
+
+  TimelineChart(Element parent, Scenario scenario, Timeline timeline, MessageLog messages) {
+    this.scenario = scenario;
+    this.timeline = timeline;
+    this.messages = messages;
+    this.axis = new TimeAxis(0, timeline.endMillis);
+    this.svg = parent.add("svg").with("role", "img").with("aria-label", "The run over time");
+    this.behind = svg.add("g");
+  }
+
+  /** Draws the chart, and marks the time of the first violation if there is one. */
+  void draw(OptionalLong violationMillis) {
+    if (!scenario.rules().isEmpty()) {
+      heading("Attacks and faults", "a bar while the rule is on, and a stroke each time it acts");
+      scenario.rules().forEach(this::rule);
+    }
+    timeline.chains().forEach(this::heights);
+    heading(
+        "Rounds",
+        "a number for each round after the first in which an honest node signed; grey while a node is down");
+    timeline.nodes().forEach(this::rounds);
+    if (!timeline.transfers.isEmpty()) {
+      latency();
+    }
+    y += 6;
+    axis.draw(behind, HEADING, y);
+    timeline.calmMillis.ifPresent(millis -> mark("calm", millis, "calm begins", 0));
+    violationMillis.ifPresent(millis -> mark("violation", millis, "violation", 1));
+    svg.with("viewBox", "0 0 " + TimeAxis.WIDTH + " " + Math.round(y + TimeAxis.HEIGHT + 2 * LANE));
+  }
+
+  private void mark(String style, long millis, String text, int row) {
+    double x = axis.x(millis);
+    double bottom = y + TimeAxis.HEIGHT + row * LANE + 6;
+    boolean late = x > TimeAxis.WIDTH / 2.0;
+    svg.line(style + " mark", x, HEADING, x, bottom + 6);
+    svg.label(style + (late ? " strong end" : " strong"), x + (late ? -6 : 6), bottom, text);
+  }
+
+  private void heading(String title, String explanation) {
+    y += HEADING;
+    svg.label("strong", 0, y - 11, title);
+    svg.label("faint", TimeAxis.LEFT, y - 11, explanation);
+  }
+
+  private void lane(String style, String name) {
+    svg.label(style + " end", TimeAxis.LEFT - 10, y + LANE / 2.0, Words.fit(name, LABEL_LENGTH));
+  }
+
+  private void rule(Rule rule) {
+    String style = rule.actor().isPresent() ? "attack" : "fault";
+    lane(
+        style,
+        rule.actor().isEmpty() && rule.node().isPresent()
+            ? rule.node().get() + "/" + rule.id()
+            : rule.id());
+    for (Timeline.Period on : timeline.rules) {
+      if (on.of().equals(rule.id())) {
+        svg.box(style + " on", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4)
+            .tip(rule.id() + " from " + Words.seconds(on.fromMillis()));
+      }
+    }
+    Timeline.Firings firings = timeline.firings.get(rule.id());
+    if (firings == null) {
+      svg.label("faint", TimeAxis.LEFT + 4, y + LANE / 2.0, "never acted");
+    } else {
+      firings.millis().stream()
+          .map(millis -> Math.round(axis.x(millis)))
+          .distinct()
+          .forEach(x -> svg.line(style + " stroke", x, y + 4, x, y + LANE - 4));
+    }
+    y += LANE;
+  }
+
+  /** Shades the times at which a fault was on, so that its effect on a plot can be seen. */
+  private void bands(double height) {
+    Set<String> faults = scenario.faults().stream().map(Rule::id).collect(Collectors.toSet());
+    Element shade = behind.add("g", "bands");
+    timeline.rules.stream()
+        .filter(on -> faults.contains(on.of()))
+        .forEach(
+            on -> shade.box("fault", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y, height));
+  }
+
+  /**
+   * Draws the scale of a plot from 0 to at least {@code most}, and returns the position of a value.
+   */
+  private LongFunction<Double> plot(long most, String unit) {
+    long step = TimeAxis.step(most, 4);
+    long top = Math.max(1, Math.ceilDiv(most, step)) * step;
+    double bottom = y + PLOT;
+    LongFunction<Double> position = value -> bottom - (double) PLOT * value / top;
+    bands(PLOT);
+    for (long value = 0; value <= top; value += step) {
+      behind.line(
+          "grid", TimeAxis.LEFT, position.apply(value), TimeAxis.RIGHT, position.apply(value));
+      svg.label("faint end", TimeAxis.LEFT - 10, position.apply(value), Words.number(value) + unit);
+    }
+    return position;
+  }
+
+  private void heights(ChainName chain) {
+    heading(
+        Words.chain(chain) + " height",
+        "one line for each node; lines that part show a node falling behind");
+    LongFunction<Double> position = plot(timeline.height(chain), "");
+    List<String> nodes =
+        timeline.nodes().stream().filter(node -> !timeline.blocks(node, chain).isEmpty()).toList();
+    for (String node : nodes) {
+      List<Timeline.Stored> blocks = timeline.blocks(node, chain);
+      StringBuilder path =
+          new StringBuilder(
+              "M"
+                  + Math.round(axis.x(blocks.getFirst().millis()))
+                  + " "
+                  + Math.round(position.apply(0)));
+      blocks.forEach(
+          block ->
+              path.append('H')
+                  .append(Math.round(axis.x(block.millis())))
+                  .append('V')
+                  .append(Math.round(position.apply(block.height()))));
+      svg.add("path", colour(node) + " curve")
+          .with("d", path.append('H').append(TimeAxis.RIGHT))
+          .tip(node + " reached height " + blocks.getLast().height());
+      int row = nodes.indexOf(node);
+      if (row < COLOURS) {
+        svg.label(
+            colour(node) + " strong",
+            8,
+            y + 8 + row * 15,
+            "— " + Words.fit(node, LABEL_LENGTH / 2));
+      }
+    }
+    y += PLOT;
+  }
+
+  private String colour(String node) {
+    return "c" + timeline.nodes().indexOf(node) % COLOURS;
+  }
+
+  private void rounds(String node) {
+    boolean honest = timeline.roster.isHonest(node);
+    lane(colour(node) + " strong", honest ? node : node + " (Byzantine)");
+    bands(LANE);
+    behind.line("grid", TimeAxis.LEFT, y + LANE / 2.0, TimeAxis.RIGHT, y + LANE / 2.0);
+    for (Timeline.Period down : timeline.outages) {
+      if (down.of().equals(node)) {
+        svg.box("down", axis.x(down.fromMillis()), axis.x(down.untilMillis()), y + 2, LANE - 4)
+            .tip(node + " " + down.label() + " at " + Words.seconds(down.fromMillis()));
+      }
+    }
+    Set<List<Object>> drawn = new HashSet<>();
+    messages
+        .flights()
+        .filter(flight -> honest && flight.copy.from().equals(node) && isOwnLaterRound(flight.copy))
+        .filter(
+            flight ->
+                drawn.add(
+                    List.of(flight.copy.statement().place(), flight.copy.statement().round())))
+        .forEach(this::round);
+    y += LANE;
+  }
+
+  private boolean isOwnLaterRound(MessageLog.Copy copy) {
+    return copy.statement().round() > 0
+        && copy.statement()
+            .signer()
+            .equals(timeline.roster.find(copy.from()).map(Roster.Node::key));
+  }
+
+  private void round(MessageLog.Flight first) {
+    MessageLog.Statement signed = first.copy.statement();
+    double x = axis.x(first.sentMillis);
+    Element mark = svg.add("g");
+    mark.tip(
+        Words.chain(signed.place().chain())
+            + " height "
+            + signed.place().height()
+            + ", round "
+            + signed.round());
+    mark.dot(colour(first.copy.from()), x, y + LANE / 2.0, 7);
+    mark.label("inverse middle", x, y + LANE / 2.0 - 0.5, signed.round());
+  }
+
+  private void latency() {
+    heading(
+        "Transfer latency",
+        "from sending to final; a red dot on the base line is a transfer that was refused or got no answer");
+    List<Timeline.Transfer> all = List.copyOf(timeline.transfers.values());
+    LongFunction<Double> position =
+        plot(all.stream().mapToLong(TimelineChart::latencyMillis).max().orElse(0), " ms");
+    for (int i = 0; i < all.size(); i += Math.ceilDiv(all.size(), MOST_TRANSFERS)) {
+      Timeline.Transfer transfer = all.get(i);
+      svg.dot(
+          transfer.isFinal() ? "c0 transfer" : "violation transfer",
+          axis.x(transfer.sentMillis()),
+          position.apply(latencyMillis(transfer)),
+          2);
+    }
+    y += PLOT;
+  }
+
+  private static long latencyMillis(Timeline.Transfer transfer) {
+    return transfer.isFinal() ? transfer.answeredMillis().orElseThrow() - transfer.sentMillis() : 0;
+  }
+}
