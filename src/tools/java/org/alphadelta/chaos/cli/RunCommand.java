@@ -3,6 +3,7 @@ package org.alphadelta.chaos.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.alphadelta.chaos.run.ResultText;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioRunner;
 import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.run.ShellLine;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.ExitCode;
@@ -39,6 +41,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class RunCommand extends ChaosCommand {
   private static final int MOST_RUNS = 10_000;
+  private static final Duration SHRINK_TIME = Duration.ofSeconds(30);
 
   /** The values of {@code --on}. */
   enum Where implements Labeled {
@@ -185,6 +188,17 @@ public final class RunCommand extends ChaosCommand {
     return run;
   }
 
-  private void shrink(Outcome run, ScenarioRunner runner, RunProgress progress)
-      throws IOException {}
+  private void shrink(Outcome run, ScenarioRunner runner, RunProgress progress) throws IOException {
+    say("The run is invalid. Searching for the smallest scenario that fails in the same way.");
+    progress.busy("Shrinking");
+    boolean isCutShort =
+        runner.shrink(run, SHRINK_TIME).filter(found -> !found.complete()).isPresent();
+    progress.erase();
+    if (isCutShort) {
+      String smallest = run.directory().orElseThrow().smallest().toString();
+      say(
+          "The search has stopped early. To go on: "
+              + ShellLine.chaos(List.of("shrink", smallest), runner.catalog().jars()));
+    }
+  }
 }

@@ -20,8 +20,8 @@ import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.chaos.search.SimulatedRunner;
 import org.alphadelta.chaos.sim.Simulator;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
 
@@ -105,18 +105,8 @@ public record ChaosCatalog(
    *     a mode cannot run
    */
   public Scenario read(ScenarioSource source, Set<Mode> modes) {
-    Scenario scenario = ScenarioReader.read(source.name(), source.text(), names(), modes);
-    List<String> refused =
-        Arrays.stream(Mode.values())
-            .filter(modes::contains)
-            .flatMap(mode -> refusals(scenario, mode).stream())
-            .distinct()
-            .map(source::locate)
-            .toList();
-    if (!refused.isEmpty()) {
-      throw new OperatorError(ExitCode.USAGE, refused);
-    }
-    return scenario;
+    return ScenarioReader.read(
+        source.name(), source.text(), names(), modes, ChaosCatalog::refusals);
   }
 
   /** Returns the modes that can run a scenario. */
@@ -141,6 +131,11 @@ public record ChaosCatalog(
 
   Checker checker(Scenario scenario, SignatureVerifier verifier) {
     return new Checker(scenario, verifier, newProperties());
+  }
+
+  /** Returns the simulator with these behaviours and properties. */
+  public SimulatedRunner simulator() {
+    return SimulatedRunner.of(behaviors, this::newProperties);
   }
 
   private List<Property> newProperties() {

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -10,15 +11,15 @@ import java.util.function.Consumer;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.report.Report;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
-import org.alphadelta.chaos.sim.Engines;
-import org.alphadelta.chaos.sim.Simulator;
+import org.alphadelta.chaos.search.Failure;
+import org.alphadelta.chaos.search.Shrinker;
+import org.alphadelta.chaos.search.SimulatedRunner;
 import org.alphadelta.chaos.sim.VerificationCache;
 
 /**
@@ -43,11 +44,15 @@ public record ScenarioRunner(
     Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
     Result result;
     try (HistoryFile.Writer file = HistoryFile.writer(directory.history())) {
+      Consumer<Entry> reader = entry -> file.andThen(watcher).accept(withTrueCause(entry));
       result =
           switch (mode) {
-            case SIM -> simulate(scenario, file.andThen(watcher), interrupted);
+            case SIM -> catalog.simulator().run(scenario, reader, interrupted);
             case REAL -> throw new IllegalStateException("refused before");
           };
+    }
+    if (interrupted.getAsBoolean()) {
+      result = check(scenario, directory.history());
     }
     return new Outcome(
         scenario, mode, result, Optional.of(directory), directory.replay(catalog.jars()));
@@ -63,40 +68,45 @@ public record ScenarioRunner(
     return run;
   }
 
-  /** Simulates and checks a scenario without writing a file. Several threads may call it. */
-  public Result simulate(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled) {
-    VerificationCache cache = new VerificationCache(true);
-    Checker checker = catalog.checker(scenario, cache);
-    BooleanSupplier stop = () -> checker.violated() || cancelled.getAsBoolean();
-    Simulator.run(
-        scenario,
-        catalog.behaviors(),
-        history(checker, reader),
-        new Simulator.Options(cache, Engines.REAL, stop));
-    return checker.result();
+  /** An engine takes every request to stop for a violation. Only this class knows the cause. */
+  private Entry withTrueCause(Entry entry) {
+    return entry.event() instanceof Event.RunEnded(Event.EndCause cause)
+            && cause == Event.EndCause.VIOLATION
+            && interrupted.getAsBoolean()
+        ? new Entry(entry.index(), entry.millis(), new Event.RunEnded(Event.EndCause.INTERRUPTED))
+        : entry;
   }
 
-  /** An engine takes every request to stop for a violation. Only this class knows the cause. */
-  private static History history(Checker checker, Consumer<Entry> reader) {
-    Event stopped = new Event.RunEnded(Event.EndCause.VIOLATION);
-    Event interrupted = new Event.RunEnded(Event.EndCause.INTERRUPTED);
-    History history = new History();
-    history.subscribe(
-        entry -> {
-          Entry told =
-              stopped.equals(entry.event()) && !checker.violated()
-                  ? new Entry(entry.index(), entry.millis(), interrupted)
-                  : entry;
-          reader.accept(told);
-          checker.accept(told);
-        });
-    return history;
+  /**
+   * Searches for the smallest scenario that fails like a simulated run, and writes it into the
+   * run's directory.
+   *
+   * @return empty if the run was not invalid
+   */
+  public Optional<Shrinker.Shrunk> shrink(Outcome run, Duration limit) throws IOException {
+    SimulatedRunner simulator = catalog.simulator();
+    BooleanSupplier timeUp = Shrinker.after(limit);
+    Optional<Shrinker.Shrunk> shrunk =
+        Failure.of(run.scenario(), simulator, property -> true, interrupted)
+            .map(
+                failure ->
+                    Shrinker.shrink(
+                        failure,
+                        simulator,
+                        () -> timeUp.getAsBoolean() || interrupted.getAsBoolean()));
+    if (shrunk.isPresent()) {
+      RunDirectory directory = run.directory().orElseThrow();
+      Files.writeString(
+          directory.smallest(), ScenarioWriter.write(shrunk.get().smallest().scenario()));
+      Files.writeString(directory.result(), run.json().toPrettyString() + "\n");
+    }
+    return shrunk;
   }
 
   /** Checks a history as it is on disk. Nothing runs, and nothing is written. */
   public Result check(Scenario scenario, Path history) {
     Checker checker = catalog.checker(scenario, new VerificationCache(true));
-    HistoryFile.read(history, checker.andThen(watcher));
+    HistoryFile.read(history, checker);
     return checker.result();
   }
 }

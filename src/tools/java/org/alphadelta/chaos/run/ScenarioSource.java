@@ -8,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.alphadelta.chaos.scenario.Limits;
 import org.alphadelta.config.NearestKey;
 import org.alphadelta.core.OperatorError;
@@ -23,7 +21,6 @@ public record ScenarioSource(String name, String text) {
   /** The scenarios in {@code chaos/scenarios}, from the simplest to the most involved. */
   public static final List<String> SHIPPED = List.of("one-equivocator");
 
-  private static final Pattern QUOTED = Pattern.compile("'([^']+)'");
   private static final int MOST_BYTES_PER_CHARACTER = 4;
 
   /**
@@ -84,24 +81,5 @@ public record ScenarioSource(String name, String text) {
     } catch (IOException e) {
       throw OperatorError.usage("Cannot read " + file + ". Check its permissions.");
     }
-  }
-
-  /**
-   * Puts the file's name in front of an engine's refusal, and the first line that has a key or name
-   * which the refusal quotes.
-   */
-  String locate(String refusal) {
-    List<String> lines = text.lines().map(line -> line.replaceFirst("#.*|^about.*", "")).toList();
-    return QUOTED
-            .matcher(refusal)
-            .results()
-            .map(quoted -> quoted.group(1).replaceFirst(".*[./]", ""))
-            .flatMapToInt(
-                word -> IntStream.range(0, lines.size()).filter(i -> lines.get(i).contains(word)))
-            .mapToObj(index -> name + ":" + (index + 1))
-            .findFirst()
-            .orElse(name)
-        + ": "
-        + refusal;
   }
 }

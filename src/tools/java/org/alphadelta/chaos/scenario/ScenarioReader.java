@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.core.OperatorError;
 
@@ -26,11 +28,13 @@ public final class ScenarioReader {
           "calm",
           "end",
           "expect");
+  private static final Pattern ABOUT_UPGRADE = Pattern.compile("upgrade|activation|Yes");
   private static final Duration MILLISECOND = Duration.ofMillis(1);
 
   private final Field root;
   private final Catalog catalog;
   private final Set<Mode> modes;
+  private final Map<Rule, Field> rules = new LinkedHashMap<>();
 
   private ScenarioReader(Field root, Catalog catalog, Set<Mode> modes) {
     this.root = root;
@@ -51,14 +55,53 @@ public final class ScenarioReader {
 
   /** Reads a scenario, and also reports each rule that one of these modes cannot run. */
   public static Scenario read(String name, String text, Catalog catalog, Set<Mode> modes) {
+    return read(name, text, catalog, modes, (scenario, mode) -> List.of());
+  }
+
+  /**
+   * Reads a scenario for the engines of these modes.
+   *
+   * @param refusals returns what an engine cannot run. A sentence about a rule begins with the
+   *     rule's id and a colon.
+   */
+  public static Scenario read(
+      String name,
+      String text,
+      Catalog catalog,
+      Set<Mode> modes,
+      BiFunction<Scenario, Mode, List<String>> refusals) {
     Problems problems = new Problems(name);
     String base = name.substring(name.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
-    Scenario scenario =
-        new ScenarioReader(ScenarioText.parse(text, problems), catalog, modes).scenario(base);
+    ScenarioReader reader = new ScenarioReader(ScenarioText.parse(text, problems), catalog, modes);
+    Scenario scenario = reader.scenario(base);
+    if (problems.isEmpty()) {
+      for (Mode mode : modes.stream().sorted().toList()) {
+        refusals.apply(scenario, mode).forEach(refusal -> reader.refuse(mode, refusal));
+      }
+    }
     if (!problems.isEmpty()) {
       throw problems.error();
     }
     return scenario;
+  }
+
+  /** Reports an engine's refusal at the rule that it names, or at the block that it is about. */
+  private void refuse(Mode mode, String refusal) {
+    Field block =
+        refusal.contains("cluster")
+            ? root.get("network").get("clustered")
+            : root.get(ABOUT_UPGRADE.matcher(refusal).find() ? "upgrade" : "network");
+    rules.entrySet().stream()
+        .filter(rule -> refusal.startsWith(rule.getKey().id() + ":"))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse(block)
+        .refuse(
+            "Cannot run with --on "
+                + mode.label()
+                + ": "
+                + refusal
+                + (refusal.endsWith(".") ? "" : "."));
   }
 
   private Scenario scenario(String name) {
@@ -70,7 +113,7 @@ public final class ScenarioReader {
         joiners(nodes, new Cast(network, List.of(), upgrade, true));
     nodes.attackers(root.get("byzantine"), network);
     Cast cast = new Cast(network, nodes.nodes(), upgrade, !joiners.isEmpty());
-    Map<Rule, Field> rules = rules(cast);
+    rules.putAll(rules(cast));
     Defaults defaults =
         new Defaults(network, List.copyOf(rules.keySet()), upgrade, List.copyOf(joiners.keySet()));
     Scenario.End end = end(defaults);
