@@ -73,7 +73,7 @@ public record AdminFile(
   }
 
   /** Returns a client for the public port, which accepts only the node's own certificate. */
-  Optional<NodeHttpClient> publicPort() {
+  public Optional<NodeHttpClient> publicPort() {
     return rest.map(URI::create)
         .map(
             url ->

@@ -2,6 +2,9 @@ package org.alphadelta.chaos.behavior;
 
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.consensus.message.ConsensusMessage.VoteMessage;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
 
 /** Describes messages in a few words, for the history and the report. */
 final class Wording {
@@ -16,8 +19,19 @@ final class Wording {
       case TRANSACTIONS -> "transactions";
       case STATUS -> "a chain status";
       case BLOCKS -> "a block sync message";
-      case GENESIS -> "a genesis message";
+      case GENESIS -> ofGenesis(transmission.message());
       case CONNECTION -> "a connection message";
+    };
+  }
+
+  private static String ofGenesis(PeerMessage message) {
+    return switch (message) {
+      case GenesisMessage.Attestations m -> "genesis attestations";
+      case GenesisMessage.GenesisChunk m -> "a genesis chunk";
+      case GenesisMessage.ParametersResponse m -> "a parameter file";
+      case GenesisMessage.Certificates m -> "upgrade certificates";
+      case StateMessage.SnapshotResponse m -> "a snapshot";
+      default -> "a genesis message";
     };
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Checker;
@@ -39,7 +40,7 @@ public record ChaosCatalog(
   }
 
   public static ChaosCatalog builtIn() {
-    return new ChaosCatalog(Behaviors.consensus(), List.of(), List.of());
+    return new ChaosCatalog(Behaviors.consensus().and(Attacks.behaviors()), List.of(), List.of());
   }
 
   /**

@@ -13,6 +13,7 @@ import org.alphadelta.actor.peer.Dial;
 import org.alphadelta.actor.peer.PeerInterceptor;
 import org.alphadelta.app.Main;
 import org.alphadelta.app.NodeWiring;
+import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
@@ -90,7 +91,9 @@ public final class ChaosNode {
     NodeHost host =
         new NodeHost(setup, new NodeHost.Identity(config, nodeKey, key), thread, agent::record);
     Behaviors behaviors =
-        Behaviors.consensus().and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
+        Behaviors.consensus()
+            .and(Attacks.behaviors())
+            .and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
     ScheduledAdversary adversary = new ScheduledAdversary(host, scenario(behaviors), behaviors);
     followers.add(host::follow);
     followers.add(adversary::follow);

@@ -1,0 +1,40 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.Optional;
+import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.flood.FloodKind;
+
+/** The catalogue of attacks on joining, governance, the swap, sockets and decoders. */
+public final class Attacks {
+  /** The name of the attack that needs a joiner which asks for a snapshot. */
+  public static final String FORGED_SNAPSHOT = "forged-snapshot";
+
+  private Attacks() {}
+
+  public static Behaviors behaviors() {
+    Behaviors all =
+        Behaviors.NONE
+            .and(ForgedSnapshot::new)
+            .and(GenesisLie.Forged::new)
+            .and(GenesisLie.Split::new)
+            .and(GenesisStall.Slow::new)
+            .and(GenesisLie.Huge::new)
+            .and(GenesisStall.Withheld::new)
+            .and(GenesisLie.LyingGovernors::new)
+            .and(GenesisLie.RogueDelta::new)
+            .and(SecondAttestation::new)
+            .and(WrongParams::new)
+            .and(() -> new CostlyProposal(new StandingPoll()))
+            .and(() -> new VoteFlip(new StandingPoll()))
+            .and(() -> new LateVote(new StandingPoll()))
+            .and(() -> new FalseReadiness(new StandingPoll()))
+            .and(EarlySwap::new)
+            .and(LateStop::new)
+            .and(LyingAlpha::new);
+    for (FloodKind kind : FloodKind.values()) {
+      Optional<FloodEntry> entry = FloodEntry.of(kind);
+      all = entry.isPresent() ? all.and(() -> new Flood(kind, entry.get())) : all;
+    }
+    return all;
+  }
+}

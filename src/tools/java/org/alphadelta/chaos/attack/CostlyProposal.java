@@ -1,0 +1,133 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Forger;
+import org.alphadelta.chaos.behavior.Host;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.core.Hash;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
+
+/** Submits a valid proposal that would cost every node a huge or an endless download. */
+final class CostlyProposal extends GovernanceAttack {
+  private static final String UNOBTAINABLE = "unobtainable";
+  private static final AccountsRoot ACCOUNTS =
+      new AccountsRoot(Forger.wrongHash(), 1_000_000_000_000L);
+
+  /** How many heights a node may take to ask for the accounts after it got the files. */
+  private static final int PATIENCE_HEIGHTS = 5;
+
+  /** For each peer that has not been judged, the height at which it was last sent a file. */
+  private final Map<String, Long> served = new TreeMap<>();
+
+  private Optional<GenesisPair> target = Optional.empty();
+  private Optional<Turn> last = Optional.empty();
+
+  CostlyProposal(Standing.Source source) {
+    super(
+        source,
+        "costly-proposal",
+        "Submits an upgrade proposal whose genesis has a trillion accounts, and withdraws it when the rule ends.",
+        "No node starts to download the accounts, and other proposals go on.",
+        Need.MEMBER);
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.optional(
+            UNOBTAINABLE,
+            Parameter.Type.FLAG,
+            "Never serves the proposal's parameter files. The default is false."));
+  }
+
+  @Override
+  void act(Turn turn) {
+    last = Optional.of(turn);
+    for (String peer : List.copyOf(served.keySet())) {
+      if (turn.height() > served.getOrDefault(peer, 0L) + PATIENCE_HEIGHTS) {
+        served.remove(peer);
+        defence(turn.context(), peer, true, "did not ask for the accounts of a huge proposal");
+      }
+    }
+    if (own(turn).isEmpty() && !isToPropose(turn)) {
+      GenesisPair source = turn.genesis();
+      GenesisPair huge = Forgeries.successor(source, parameters -> parameters.with(ACCOUNTS));
+      target = Optional.of(huge);
+      long activation = turn.height() + 1 + source.alpha().parameters().chain().horizon();
+      turn.gossip(
+          "proposes a genesis with a trillion accounts",
+          List.of(new Payload.SubmitProposal(Forgeries.terms(source, huge, activation))));
+    }
+  }
+
+  /** A member may have one open proposal, so the scenario's own upgrade goes first. */
+  private static boolean isToPropose(Turn turn) {
+    Context context = turn.context();
+    return turn.standing().nextSequence() == 0
+        && context
+            .scenario()
+            .upgrade()
+            .filter(upgrade -> upgrade.yes().indexOf(context.self()) == 0)
+            .isPresent();
+  }
+
+  private Optional<Hash> own(Turn turn) {
+    return turn.standing().open().stream()
+        .filter(open -> open.proposer().equals(turn.context().host().signer().publicKey()))
+        .filter(open -> target.map(pair -> pair.alpha().hash()).equals(Optional.of(open.alpha())))
+        .map(Standing.OpenProposal::id)
+        .findFirst();
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    super.sending(message, context);
+    if (message.content() instanceof GenesisMessage.ParametersResponse response
+        && !context.arguments().flag(UNOBTAINABLE)) {
+      target.stream()
+          .flatMap(pair -> Stream.of(pair.alpha().parameters(), pair.delta().parameters()))
+          .filter(file -> file.cid().equals(response.cid()))
+          .forEach(
+              file -> {
+                message.replace(
+                    new GenesisMessage.ParametersResponse(file.cid(), file.canonical()));
+                served.put(message.peer(), last.map(Turn::height).orElse(0L));
+              });
+    }
+  }
+
+  @Override
+  public void receiving(Message message, Context context) {
+    if (message.content() instanceof StateMessage.OutlineRequest(Hash tree)
+        && tree.equals(ACCOUNTS.root())) {
+      served.remove(message.peer());
+      defence(context, message.peer(), false, "began to download a trillion accounts");
+    }
+  }
+
+  @Override
+  public void end(Context context) {
+    last.ifPresent(turn -> own(turn).ifPresent(id -> withdraw(turn, id)));
+  }
+
+  private static void withdraw(Turn turn, Hash proposal) {
+    Host host = turn.context().host();
+    PeerMessage withdrawal = turn.signed(List.of(new Payload.WithdrawProposal(proposal)));
+    host.peers(turn.pair())
+        .forEach(
+            peer -> host.transmit(new Transmission(host.name(), peer, turn.pair(), withdrawal)));
+  }
+}

@@ -1,0 +1,144 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.behavior.Chain;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Forger;
+import org.alphadelta.chaos.behavior.Host;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Acts before the activation height as if the upgrade had taken effect. A peer disconnects a node
+ * that sends another chain's signature, so the attacker lies to one peer every few heights.
+ */
+final class EarlySwap extends Attack {
+  private static final int HEIGHTS_BETWEEN_LIES = 3;
+
+  /** The peers that were shown a forged certificate. They would ask again on each connection. */
+  private final Set<String> shown = new HashSet<>();
+
+  private long nextHeight;
+  private int lies;
+
+  EarlySwap() {
+    super(
+        "early-swap",
+        "Announces before the activation height that the upgrade takes effect now, signs for the new Alpha, and offers a forged upgrade certificate.",
+        "No honest node leaves the old chains or starts the new ones before the activation block is final.",
+        CatalogEntry.BOTH,
+        Need.MEMBER,
+        Need.UPGRADE);
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    long height = context.chain(ChainName.ALPHA).map(Chain::height).orElse(0L);
+    long activation =
+        context.scenario().upgrade().map(Scenario.Upgrade::activationHeight).orElse(0L);
+    if (height == 0 || height >= activation || message.transmission().pair() != PairName.SOURCE) {
+      return;
+    }
+    if (message.content() instanceof GenesisMessage.Certificates && shown.add(message.peer())) {
+      message.replace(new GenesisMessage.Certificates(List.of(certificate(context, height))));
+    } else if (message.vote().isPresent() && height >= nextHeight) {
+      List<String> peers = context.host().peers(PairName.SOURCE);
+      if (!peers.isEmpty()) {
+        nextHeight = height + HEIGHTS_BETWEEN_LIES;
+        startEarly(context, peers.get(lies++ % peers.size()), height);
+      }
+    }
+  }
+
+  private static void startEarly(Context context, String peer, long height) {
+    Signer signer = context.host().signer();
+    Genesis genesis = target(context).alpha();
+    Block first =
+        Forgeries.block(
+            genesis, 1, genesis.header().stateRoot(), signer.publicKey(), Optional.empty());
+    Forger forger = new Forger(genesis.header().chain(), signer);
+    lie(
+        context,
+        peer,
+        PairName.SOURCE,
+        new PeerMessage.UpgradeScheduled(height),
+        "announces the upgrade for height " + height);
+    for (long at : List.of(1L, height)) {
+      ConsensusMessage vote = forger.vote(VoteType.PRECOMMIT, at, 0, Optional.of(first.hash()));
+      lie(
+          context,
+          peer,
+          PairName.SOURCE,
+          new PeerMessage.ConsensusFrame(ChainKind.ALPHA, vote),
+          "signs for the new Alpha before the activation height");
+    }
+  }
+
+  /** Until the real target is known, any successor will do. */
+  private static GenesisPair target(Context context) {
+    Host host = context.host();
+    return host.genesis(PairName.TARGET)
+        .orElseGet(
+            () -> Forgeries.successor(host.genesis(PairName.SOURCE).orElseThrow(), same -> same));
+  }
+
+  /** Returns a certificate in which only the attacker's own signatures are valid. */
+  private static UpgradeCertificate certificate(Context context, long height) {
+    Signer signer = context.host().signer();
+    PublicKey self = signer.publicKey();
+    GenesisPair source = context.host().genesis(PairName.SOURCE).orElseThrow();
+    GenesisHeader genesis = source.alpha().header();
+    ProposalTerms terms = Forgeries.terms(source, target(context), height);
+    Hash id = terms.id(genesis.chain(), self, 0);
+    Header activation =
+        new Header(
+            genesis.chain(),
+            height,
+            height,
+            genesis.hash(),
+            Block.transactionRoot(List.of()),
+            genesis.stateRoot(),
+            genesis.committee(),
+            Committee.EMPTY.hash(),
+            self,
+            Optional.of(id),
+            Optional.empty());
+    return new UpgradeCertificate(
+        genesis,
+        source.committee(),
+        List.of(Forgeries.attest(source, signer)),
+        id,
+        terms,
+        self,
+        0,
+        List.of(Forgeries.transaction(source, signer, 1, new Payload.CastVote(id, Ballot.YES))),
+        Committee.EMPTY,
+        activation,
+        Forgeries.certificate(activation, source.committee(), new Forger(genesis.chain(), signer)));
+  }
+}

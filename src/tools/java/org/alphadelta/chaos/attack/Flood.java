@@ -1,0 +1,154 @@
+package org.alphadelta.chaos.attack;
+
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.ProcessHost;
+import org.alphadelta.chaos.flood.FloodBurst;
+import org.alphadelta.chaos.flood.FloodKind;
+import org.alphadelta.chaos.flood.FloodTarget;
+import org.alphadelta.chaos.flood.Victim;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Parameter;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
+
+/**
+ * Runs the attackers of {@code adn chaos flood} on connections of their own while the rule is on.
+ * It aims only at the run's honest nodes, and fires only once they have provably handled something.
+ */
+final class Flood extends Attack {
+  private static final String TO = "to";
+
+  private final FloodKind kind;
+  private final StandingPoll standing = new StandingPoll();
+  private final Map<ChainKind, Long> heights = new ConcurrentHashMap<>();
+  private final Set<FloodBurst.Defence> recorded = new HashSet<>();
+  private Optional<Running> running = Optional.empty();
+  private long handled;
+
+  /** A flood that has begun, or whose messages are still being signed. */
+  private record Running(PairName pair, CompletableFuture<FloodBurst> burst) {}
+
+  Flood(FloodKind kind, FloodEntry entry) {
+    super(
+        entry.name(),
+        entry.description(),
+        entry.mustHold(),
+        REAL,
+        entry.needs().toArray(Need[]::new));
+    this.kind = kind;
+  }
+
+  @Override
+  public List<Parameter> parameters() {
+    return List.of(
+        Parameter.optional(
+            TO,
+            Parameter.Type.NODES,
+            "The attacked nodes. The default is all honest nodes except the joiners."));
+  }
+
+  @Override
+  public void tick(Context context) {
+    if (!(context.host() instanceof ProcessHost host) || context.chains().isEmpty()) {
+      return;
+    }
+    PairName pair = context.chains().getLast().name().pair();
+    for (ChainKind chain : ChainKind.values()) {
+      context
+          .chain(ChainName.of(pair, chain))
+          .ifPresent(known -> heights.put(chain, Math.max(1, known.height())));
+    }
+    if (running.filter(flood -> flood.pair() != pair).isPresent()) {
+      end(context);
+    }
+    boolean signsTransactions = needs().contains(Need.MEMBER);
+    if (signsTransactions) {
+      standing.refresh(context);
+    }
+    if (running.isEmpty() && (!signsTransactions || standing.latest().isPresent())) {
+      running = Optional.of(new Running(pair, begin(context, host, pair)));
+    }
+    report(context);
+  }
+
+  private CompletableFuture<FloodBurst> begin(Context context, ProcessHost host, PairName pair) {
+    GenesisPair genesis = host.genesis(pair).orElseThrow();
+    PublicKey self = host.signer().publicKey();
+    PublicKey other =
+        genesis.committee().keys().stream()
+            .filter(key -> !key.equals(self))
+            .findFirst()
+            .orElse(self);
+    FloodTarget target =
+        new FloodTarget(
+            genesis,
+            host.signer(),
+            other,
+            () -> standing.latest().map(Standing::nextSequence).orElse(0L),
+            context.draws().state());
+    List<ProcessHost.Contact> aimedAt =
+        host.contacts().stream().filter(contact -> isVictim(contact.name(), context)).toList();
+    return CompletableFuture.supplyAsync(
+        () ->
+            FloodBurst.start(
+                kind,
+                target,
+                aimedAt.stream().map(Flood::victim).toList(),
+                chain -> heights.getOrDefault(chain, 1L)),
+        signing -> Thread.ofPlatform().daemon().name("flood-start").start(signing));
+  }
+
+  private static boolean isVictim(String node, Context context) {
+    List<String> named = context.arguments().list(TO);
+    return named.isEmpty()
+        ? context.roster().find(node).filter(Roster.Node::byzantine).isEmpty()
+            && context.scenario().joiners().stream().noneMatch(joiner -> joiner.name().equals(node))
+        : named.contains(node);
+  }
+
+  /** Blocks while it resolves a host name. */
+  private static Victim victim(ProcessHost.Contact contact) {
+    return new Victim(
+        contact.name(),
+        new InetSocketAddress(contact.p2p().host(), contact.p2p().port()),
+        contact.rest().map(url -> new InetSocketAddress(url.getHost(), url.getPort())),
+        Optional.empty());
+  }
+
+  private void report(Context context) {
+    Optional<FloodBurst> burst =
+        running.map(Running::burst).filter(CompletableFuture::isDone).map(CompletableFuture::join);
+    long now = burst.map(FloodBurst::handled).orElse(handled);
+    if (now > handled) {
+      context.fired("floods with " + (now - handled) + " more messages or connections");
+      handled = now;
+    }
+    burst.stream()
+        .flatMap(flood -> flood.defences().stream())
+        .filter(recorded::add)
+        .forEach(seen -> defence(context, seen.node(), seen.held(), seen.detail()));
+  }
+
+  @Override
+  public void end(Context context) {
+    running.ifPresent(
+        flood -> {
+          CompletableFuture<Void> unused = flood.burst().thenAccept(FloodBurst::close);
+        });
+    report(context);
+    running = Optional.empty();
+    handled = 0;
+  }
+}

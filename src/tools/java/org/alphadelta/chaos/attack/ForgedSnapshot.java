@@ -1,0 +1,66 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.Optional;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Forger;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.wire.StateMessage;
+
+/** Offers a snapshot with an empty state, from which a credulous joiner could start at once. */
+final class ForgedSnapshot extends Attack {
+  /** A joiner prefers the newest snapshot. */
+  private static final long HEIGHT = 1L << 40;
+
+  private Optional<GenesisPair> asked = Optional.empty();
+
+  ForgedSnapshot() {
+    super(
+        Attacks.FORGED_SNAPSHOT,
+        "Offers a joiner a snapshot from far ahead in which all accounts are gone, with a certificate that only it has signed.",
+        "The joiner starts only from certified state.",
+        REAL,
+        Need.JOINER);
+  }
+
+  @Override
+  public void receiving(Message message, Context context) {
+    if (message.content() instanceof StateMessage.SnapshotRequest(GenesisPairId pair)) {
+      asked = Forgeries.known(context, pair::equals);
+    }
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    if (message.content() instanceof StateMessage.SnapshotResponse && asked.isPresent()) {
+      Signer signer = context.host().signer();
+      StateSnapshot alpha = snapshot(asked.get().alpha(), Optional.empty(), signer);
+      Anchor anchor = new Anchor(HEIGHT, alpha.header().hash());
+      StateSnapshot delta = snapshot(asked.get().delta(), Optional.of(anchor), signer);
+      message.replace(
+          new StateMessage.SnapshotResponse(new PairSnapshot(alpha, delta).canonical()));
+    }
+  }
+
+  private static StateSnapshot snapshot(Genesis genesis, Optional<Anchor> anchor, Signer signer) {
+    ChainId chain = genesis.header().chain();
+    ChainState state = ChainState.empty(chain.network(), chain.kind());
+    Block block = Forgeries.block(genesis, HEIGHT, state.root(), signer.publicKey(), anchor);
+    CommitCertificate certificate =
+        Forgeries.certificate(
+            block.header(), genesis.parameters().committee(), new Forger(chain, signer));
+    return StateSnapshot.of(new CertifiedBlock(block, certificate), state, Optional.empty());
+  }
+}

@@ -1,0 +1,179 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Forger;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/** Makes genesis blocks, attestations, proposals and blocks that are well-formed but not true. */
+final class Forgeries {
+  private Forgeries() {}
+
+  /**
+   * Returns a valid genesis pair with the same governors and another transfer fee. Attackers that
+   * use the same {@code variant} forge the same pair.
+   */
+  static GenesisPair genesis(GenesisPair real, int variant) {
+    return GenesisGenerator.pair(
+        parameters(real.alpha().parameters(), variant),
+        parameters(real.delta().parameters(), variant),
+        real.alpha().header().predecessor());
+  }
+
+  /** Returns the parameters with another transfer fee. The variant must not be negative. */
+  static GenesisParameters parameters(GenesisParameters real, int variant) {
+    ChainParameters c = real.chain();
+    return with(
+        real,
+        real.generation(),
+        new ChainParameters(
+            c.blockIntervalMillis(),
+            c.votingPeriod(),
+            c.notice(),
+            c.freeze(),
+            c.horizon(),
+            c.resubmissionPause(),
+            c.transferFee() ^ (1L + variant),
+            c.minBlockIntervalMillis(),
+            c.memoByteFee(),
+            c.newAccountFee()));
+  }
+
+  private static GenesisParameters with(
+      GenesisParameters real, int generation, ChainParameters chain) {
+    return new GenesisParameters(
+        real.network(),
+        generation,
+        real.kind(),
+        chain,
+        real.deltaMinAlphaBlocks(),
+        real.committee(),
+        real.accounts(),
+        real.stored());
+  }
+
+  /** Returns the next generation of a pair, with parameters that {@code change} has altered. */
+  static GenesisPair successor(GenesisPair source, UnaryOperator<GenesisParameters> change) {
+    UnaryOperator<GenesisParameters> next =
+        old -> change.apply(with(old, old.generation() + 1, old.chain()));
+    return GenesisGenerator.pair(
+        next.apply(source.alpha().parameters()),
+        next.apply(source.delta().parameters()),
+        Optional.of(source.alpha().hash()));
+  }
+
+  /** Returns valid terms of an upgrade from one pair to another. */
+  static ProposalTerms terms(GenesisPair source, GenesisPair target, long activationHeight) {
+    GenesisHeader alpha = target.alpha().header();
+    GenesisHeader delta = target.delta().header();
+    return new ProposalTerms(
+        source.id().network(),
+        alpha.network(),
+        alpha.generation(),
+        activationHeight,
+        alpha.hash(),
+        new Cid(alpha.parameters()),
+        delta.hash(),
+        new Cid(delta.parameters()),
+        alpha.deltaMinAlphaBlocks(),
+        1,
+        0,
+        true,
+        alpha,
+        delta,
+        target.committee());
+  }
+
+  /** Signs what a genuine attestation says in a governor's name, which need not be the signer's. */
+  static SignedAttestation attest(Attestation said, PublicKey governor, Signer signer) {
+    Attestation attestation = new Attestation(said.pair(), said.alpha(), said.delta(), governor);
+    return new SignedAttestation(attestation, signer.sign(attestation.signingBytes()));
+  }
+
+  static SignedAttestation attest(GenesisPair pair, Signer signer) {
+    return attest(Attestation.of(pair, signer.publicKey()), signer.publicKey(), signer);
+  }
+
+  /**
+   * Returns an empty block that follows the genesis. It is valid at height 1 if the anchor is.
+   *
+   * @param anchor the Alpha block that a Delta block refers to
+   */
+  static Block block(
+      Genesis genesis, long height, Hash stateRoot, PublicKey proposer, Optional<Anchor> anchor) {
+    GenesisHeader first = genesis.header();
+    return new Block(
+        new Header(
+            first.chain(),
+            height,
+            height,
+            first.hash(),
+            Block.transactionRoot(List.of()),
+            stateRoot,
+            first.committee(),
+            first.committee(),
+            proposer,
+            Optional.empty(),
+            anchor),
+        List.of());
+  }
+
+  /** Returns a certificate that repeats the forger's precommit in the name of every member. */
+  static CommitCertificate certificate(Header header, Committee committee, Forger forger) {
+    Signature signature =
+        forger
+            .vote(VoteType.PRECOMMIT, header.height(), 0, Optional.of(header.hash()))
+            .vote()
+            .signature();
+    return CommitCertificate.of(
+        header.height(),
+        0,
+        header.hash(),
+        committee.keys().stream().map(key -> new VoteSignature(key, signature)).toList());
+  }
+
+  static SignedTransaction transaction(
+      GenesisPair pair, Signer signer, long sequence, Payload payload) {
+    return SignedTransaction.sign(
+        new Transaction(pair.id().chain(ChainKind.ALPHA), signer.publicKey(), sequence, payload),
+        signer);
+  }
+
+  /** Returns the genesis pair that the node knows and that fits a message, the source first. */
+  static Optional<GenesisPair> known(Context context, Predicate<GenesisPairId> fits) {
+    return Stream.of(PairName.values())
+        .flatMap(name -> context.host().genesis(name).stream())
+        .filter(pair -> fits.test(pair.id()))
+        .findFirst();
+  }
+}

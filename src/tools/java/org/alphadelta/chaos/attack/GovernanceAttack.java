@@ -1,0 +1,88 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Gossips governance transactions with the member's next sequence numbers, so that only the rules
+ * of governance can refuse them. It acts once per Alpha height, when the node first votes there.
+ */
+abstract class GovernanceAttack extends Attack {
+  private final Standing.Source source;
+  private Optional<ChainName> lastChain = Optional.empty();
+  private long lastHeight;
+
+  GovernanceAttack(
+      Standing.Source source, String name, String description, String mustHold, Need... needs) {
+    super(name, description, mustHold, REAL, needs);
+    this.source = source;
+  }
+
+  /**
+   * One chance to act.
+   *
+   * @param height the Alpha height that is being decided. No lower block can take a transaction.
+   */
+  record Turn(Context context, PairName pair, long height, Standing standing) {
+    GenesisPair genesis() {
+      return context.host().genesis(pair).orElseThrow();
+    }
+
+    /** Returns the open proposal that activates first. */
+    Optional<Standing.OpenProposal> proposal() {
+      return standing.open().stream().findFirst();
+    }
+
+    void gossip(String action, List<? extends Payload> payloads) {
+      PeerMessage message = signed(payloads);
+      context.host().peers(pair).forEach(peer -> lie(context, peer, pair, message, action));
+    }
+
+    PeerMessage signed(List<? extends Payload> payloads) {
+      List<SignedTransaction> signed = new ArrayList<>();
+      for (Payload payload : payloads) {
+        signed.add(
+            Forgeries.transaction(
+                genesis(),
+                context.host().signer(),
+                standing.nextSequence() + signed.size(),
+                payload));
+      }
+      return new PeerMessage.TransactionGossip(signed);
+    }
+  }
+
+  abstract void act(Turn turn);
+
+  @Override
+  public final void tick(Context context) {
+    source.refresh(context);
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    if (message.vote().isEmpty()
+        || !message.hasChain()
+        || message.chain().name().kind() != ChainKind.ALPHA) {
+      return;
+    }
+    ChainName chain = message.chain().name();
+    long height = message.vote().get().height();
+    if (height > lastHeight || !lastChain.equals(Optional.of(chain))) {
+      lastHeight = height;
+      lastChain = Optional.of(chain);
+      source.latest().ifPresent(standing -> act(new Turn(context, chain.pair(), height, standing)));
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.behavior.Chain;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Forger;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.behavior.Sightings;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Signs on the source chains above the last height of a validator that leaves them. It begins with
+ * its precommit for the activation block, because the connections may close right after that block.
+ */
+final class LateStop extends Attack {
+  /** For each source chain that the node has left, the last height that it has signed there. */
+  private final Map<ChainName, Long> signed = new EnumMap<>(ChainName.class);
+
+  private final Set<String> warned = new HashSet<>();
+
+  LateStop() {
+    super(
+        "late-stop",
+        "Goes on voting and proposing on the old chains after the upgrade has taken it off them.",
+        "Its signatures count in no certificate there, and the validators that stay record them as evidence.",
+        CatalogEntry.BOTH,
+        Need.MEMBER,
+        Need.UPGRADE,
+        Need.YES_VOTE);
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    Optional<Long> activation = activation(message);
+    if (activation.isPresent() && warned.add(message.peer())) {
+      signed.merge(ChainName.ALPHA, activation.get() + 1, Math::max);
+      sign(message.chain(), List.of(message.peer()), activation.get() + 1, Forger.wrongHash());
+    } else if (message.transmission().chain().equals(Optional.of(ChainName.NEW_DELTA))) {
+      // The old Delta closes a little later than the old Alpha.
+      context
+          .scenario()
+          .upgrade()
+          .ifPresent(upgrade -> signed.putIfAbsent(ChainName.ALPHA, upgrade.activationHeight()));
+      context
+          .chain(ChainName.DELTA)
+          .ifPresent(delta -> signed.putIfAbsent(ChainName.DELTA, delta.height()));
+    }
+  }
+
+  /** Returns the activation height if the node precommits or announces the activation block. */
+  private static Optional<Long> activation(Message message) {
+    if (!message.hasChain() || message.chain().name() != ChainName.ALPHA) {
+      return Optional.empty();
+    }
+    Sightings seen = message.chain().seen();
+    Optional<Block> block =
+        message.content() instanceof PeerMessage.ChainStatus status
+            ? seen.block(status.height(), status.head())
+            : message
+                .vote()
+                .filter(vote -> vote.type() == VoteType.PRECOMMIT)
+                .flatMap(vote -> vote.value().flatMap(value -> seen.block(vote.height(), value)));
+    return block.filter(last -> last.header().upgrade().isPresent()).map(Block::height);
+  }
+
+  /** Follows the validators that stay, and votes for their blocks where it sees them. */
+  @Override
+  public void receiving(Message message, Context context) {
+    if (!message.hasChain() || !signed.containsKey(message.chain().name())) {
+      return;
+    }
+    Chain chain = message.chain();
+    long height =
+        message.content() instanceof PeerMessage.ChainStatus status
+            ? status.height() + 1
+            : message.proposal().map(BlockProposal::height).orElse(0L);
+    if (height > signed.getOrDefault(chain.name(), 0L)) {
+      signed.put(chain.name(), height);
+      sign(
+          chain,
+          chain.peers(),
+          height,
+          message.proposal().map(BlockProposal::value).orElse(Forger.wrongHash()));
+    }
+  }
+
+  private static void sign(Chain chain, List<String> peers, long height, Hash value) {
+    Forger forger = chain.forger();
+    BlockProposal proposal = new BlockProposal(height, 0, value, Optional.empty(), forger.key());
+    for (ConsensusMessage late :
+        List.of(
+            forger.vote(VoteType.PREVOTE, height, 0, Optional.of(value)),
+            forger.vote(VoteType.PRECOMMIT, height, 0, Optional.of(value)),
+            forger.sign(proposal, Optional.empty(), Optional.empty()))) {
+      List.copyOf(peers).forEach(peer -> chain.send(peer, late));
+    }
+  }
+}

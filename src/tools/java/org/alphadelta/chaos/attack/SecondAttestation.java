@@ -1,0 +1,88 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Attests a second genesis. A node that has kept the evidence serves both attestations, so the
+ * attacker asks each peer until it gets its lie back.
+ */
+final class SecondAttestation extends Attack {
+  private static final int TICKS_BETWEEN_LIES = 4;
+
+  /** How often a peer may answer without the evidence. It is sent the lie before each question. */
+  private static final int MOST_ANSWERS = 30;
+
+  private final Map<String, Integer> answers = new HashMap<>();
+  private final Set<String> judged = new HashSet<>();
+  private List<SignedAttestation> both = List.of();
+  private long ticks;
+
+  SecondAttestation() {
+    super(
+        "double-attestation",
+        "Attests a second genesis for the running network to all its peers.",
+        "Neither attestation counts, and the nodes keep both as evidence and pass them on.",
+        REAL,
+        Need.GOVERNOR);
+  }
+
+  @Override
+  public void tick(Context context) {
+    Optional<GenesisPair> real = context.host().genesis(PairName.SOURCE);
+    if (ticks++ % TICKS_BETWEEN_LIES != 0 || real.isEmpty()) {
+      return;
+    }
+    if (both.isEmpty()) {
+      Signer signer = context.host().signer();
+      both =
+          List.of(
+              Forgeries.attest(real.get(), signer),
+              Forgeries.attest(Forgeries.genesis(real.get(), 0), signer));
+    }
+    GenesisPairId pair = real.get().id();
+    PeerMessage question =
+        new GenesisMessage.AttestationsRequest(pair.network(), pair.generation());
+    for (String peer : context.host().peers(PairName.SOURCE)) {
+      if (!judged.contains(peer)) {
+        for (PeerMessage lie : GenesisMessage.Attestations.batches(both)) {
+          lie(context, peer, PairName.SOURCE, lie, "attests two different genesis pairs");
+        }
+        context.host().transmit(new Transmission(context.self(), peer, PairName.SOURCE, question));
+      }
+    }
+  }
+
+  @Override
+  public void receiving(Message message, Context context) {
+    String peer = message.peer();
+    if (both.isEmpty()
+        || judged.contains(peer)
+        || !(message.content() instanceof GenesisMessage.Attestations(var served))) {
+      return;
+    }
+    if (served.contains(both.getLast())) {
+      judged.add(peer);
+      defence(context, peer, true, "passed on the evidence of a double attestation");
+    } else if (served.contains(both.getFirst())
+        && answers.merge(peer, 1, Integer::sum) > MOST_ANSWERS) {
+      judged.add(peer);
+      defence(context, peer, false, "still serves the first of two conflicting attestations alone");
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package org.alphadelta.chaos.attack;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.api.json.GovernanceApi;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.ProcessHost;
+import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.config.Home;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.ledger.Mappings;
+
+/** Reads the {@link Standing} from the public port of the honest node inside, in the background. */
+final class StandingPoll implements Standing.Source {
+  private final AtomicBoolean reading = new AtomicBoolean();
+  private volatile Optional<NodeHttpClient> client = Optional.empty();
+  private volatile Optional<Standing> latest = Optional.empty();
+
+  @Override
+  public void refresh(Context context) {
+    if (context.host() instanceof ProcessHost host && reading.compareAndSet(false, true)) {
+      Home home = new Home(host.home());
+      PublicKey key = host.signer().publicKey();
+      Thread.ofVirtual().name("standing-poll").start(() -> read(home, key));
+    }
+  }
+
+  @Override
+  public Optional<Standing> latest() {
+    return latest;
+  }
+
+  private void read(Home home, PublicKey key) {
+    try {
+      if (client.isEmpty()) {
+        client = AdminFile.ofRunning(home).flatMap(AdminFile::publicPort);
+      }
+      client.ifPresent(node -> latest = Optional.of(read(node, key)));
+    } catch (IOException | OperatorError notReady) {
+      // The node is starting, or between two chains. The next poll tries again.
+    } finally {
+      reading.set(false);
+    }
+  }
+
+  private static Standing read(NodeHttpClient node, PublicKey key) {
+    List<Standing.OpenProposal> open =
+        node.get("/v1/proposals", GovernanceApi.ProposalsJson.class).proposals().stream()
+            .filter(proposal -> proposal.status() == ProposalStatus.OPEN)
+            .sorted(Comparator.comparingLong(proposal -> proposal.terms().activationHeight()))
+            .map(
+                p ->
+                    new Standing.OpenProposal(
+                        p.proposalId(),
+                        p.proposer().key(),
+                        p.votingEndsHeight(),
+                        p.terms().alphaExpectedHash(),
+                        ballot(node, p.proposalId(), key)))
+            .toList();
+    String account =
+        node.get("/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT + "/" + key.hex())
+            .toString();
+    return new Standing(
+        Json.readEntry(account, StateApi.AccountJson.class)
+            .value()
+            .map(StateApi.AccountJson::nextSequence)
+            .orElse(0L),
+        open);
+  }
+
+  private static Optional<Ballot> ballot(NodeHttpClient node, Hash proposal, PublicKey key) {
+    return node
+        .get("/v1/proposals/" + proposal.hex() + "/votes", GovernanceApi.VotesJson.class)
+        .votes()
+        .stream()
+        .map(GovernanceApi.VoteJson::cast)
+        .filter(cast -> cast.voter().key().equals(key))
+        .map(GovernanceApi.BallotJson::ballot)
+        .findFirst();
+  }
+}

@@ -1,0 +1,54 @@
+package org.alphadelta.chaos.attack;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.CastBallot;
+import org.alphadelta.ledger.Payload;
+
+/** Changes a vote that may not be changed. */
+final class VoteFlip extends GovernanceAttack {
+  VoteFlip(Standing.Source source) {
+    super(
+        source,
+        "vote-flip",
+        "Votes No on the upgrade after its Yes is on the chain. If it does not vote Yes, it changes its vote more often than allowed.",
+        "No block holds a vote that follows a Yes, or a fourth change.",
+        Need.MEMBER,
+        Need.UPGRADE);
+  }
+
+  @Override
+  void act(Turn turn) {
+    turn.proposal().ifPresent(proposal -> flip(turn, proposal));
+  }
+
+  private static void flip(Turn turn, Standing.OpenProposal proposal) {
+    if (proposal.hasYes()) {
+      turn.gossip(
+          "votes No after its Yes", List.of(new Payload.CastVote(proposal.id(), Ballot.NO)));
+    } else if (proposal.ballot().isPresent() || !isToVote(turn.context())) {
+      int first = proposal.ballot().equals(Optional.of(Ballot.NO)) ? 1 : 0;
+      turn.gossip(
+          "changes its vote too often",
+          IntStream.range(first, first + CastBallot.MAX_CHANGES + 2)
+              .mapToObj(
+                  i -> new Payload.CastVote(proposal.id(), i % 2 == 0 ? Ballot.NO : Ballot.ABSTAIN))
+              .toList());
+    }
+  }
+
+  /** The vote that the scenario asks for must reach the chain first. */
+  private static boolean isToVote(Context context) {
+    return context
+        .scenario()
+        .upgrade()
+        .filter(
+            upgrade ->
+                upgrade.yes().contains(context.self()) || upgrade.no().contains(context.self()))
+        .isPresent();
+  }
+}

@@ -1,0 +1,36 @@
+package org.alphadelta.chaos.attack;
+
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.Limits;
+
+/** Serves a parameter file that decodes well, so that only its content id gives it away. */
+final class WrongParams extends Attack {
+  WrongParams() {
+    super(
+        "wrong-params",
+        "Answers requests for a proposal's parameter files with other valid parameters.",
+        "No node uses a file that does not match its content id, so all compute the proposed genesis.",
+        REAL,
+        Need.UPGRADE);
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    if (message.content() instanceof GenesisMessage.ParametersResponse(Cid cid, Bytes content)) {
+      GenesisParameters.CODEC
+          .decode(content)
+          .toOptional()
+          .or(() -> context.host().genesis(PairName.SOURCE).map(pair -> pair.alpha().parameters()))
+          .map(real -> Forgeries.parameters(real, 0).canonical())
+          .filter(forged -> forged.length() <= Limits.PARAMETERS_BYTES)
+          .ifPresent(forged -> message.replace(new GenesisMessage.ParametersResponse(cid, forged)));
+    }
+  }
+}
