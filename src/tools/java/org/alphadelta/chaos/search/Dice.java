@@ -19,6 +19,11 @@ final class Dice {
     return least + draws.of(count++).below(most - least + 1);
   }
 
+  /** Returns a number from 0 to just below 1. */
+  double fraction() {
+    return draws.of(count++).below(Integer.MAX_VALUE) / (double) Integer.MAX_VALUE;
+  }
+
   boolean oneIn(int cases) {
     return between(1, cases) == 1;
   }

@@ -20,16 +20,20 @@ import org.alphadelta.chaos.scenario.Scenario;
  */
 public record Failure(Scenario scenario, Result result, String property, boolean reachedCalm) {
   /** Runs a scenario, and returns its violation of the first property that {@code counts}. */
-  public static Optional<Failure> of(
-      Scenario scenario, Runner runner, Predicate<String> counts, BooleanSupplier cancelled) {
+  static Optional<Failure> of(
+      Scenario scenario,
+      Runner runner,
+      Consumer<Entry> reader,
+      Predicate<String> counts,
+      BooleanSupplier cancelled) {
     AtomicBoolean calm = new AtomicBoolean();
-    Consumer<Entry> reader =
+    Consumer<Entry> watch =
         entry -> {
           if (entry.event() instanceof Event.CalmStarted) {
             calm.set(true);
           }
         };
-    Result result = runner.run(scenario, reader, cancelled);
+    Result result = runner.run(scenario, watch.andThen(reader), cancelled);
     return result.violated().stream()
         .map(Result.PropertyResult::name)
         .filter(counts)

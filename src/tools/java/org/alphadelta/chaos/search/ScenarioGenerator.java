@@ -178,7 +178,8 @@ public final class ScenarioGenerator {
     int most = Tolerance.of(frame.network().members().size());
     List<CatalogEntry> kinds = dice.some(dice.oneIn(3) ? most : 1, usableIn(frame));
     for (int i = dice.oneIn(4) ? dice.between(0, most) : most; i > 0 && !kinds.isEmpty(); i--) {
-      scenario = withBehaviour(scenario, dice.among(kinds), dice);
+      CatalogEntry kind = dice.among(kinds);
+      scenario = withFaulty(scenario, dice, node -> behaviour(kind, node));
     }
     return isShort(frame) ? withOneStorm(scenario, dice) : withStorms(scenario, dice);
   }
@@ -196,16 +197,12 @@ public final class ScenarioGenerator {
         .toList();
   }
 
-  /** Makes one more validator Byzantine, if the committee tolerates that. */
-  static Scenario withBehaviour(Scenario scenario, CatalogEntry kind, Dice dice) {
-    return withFaulty(scenario, dice, node -> behaviour(kind, node));
-  }
-
   static Rule behaviour(CatalogEntry kind, String node) {
     return new RuleDraft(kind.name()).by(node).flag(Rule.THROUGH_CALM).build();
   }
 
-  private static Scenario withFaulty(Scenario scenario, Dice dice, Function<String, Rule> fault) {
+  /** Makes one more validator faulty, if the committee tolerates that. */
+  static Scenario withFaulty(Scenario scenario, Dice dice, Function<String, Rule> fault) {
     for (String node : dice.shuffled(honest(scenario))) {
       Scenario more =
           scenario.withRules(RuleDraft.join(scenario.rules(), List.of(fault.apply(node))));
@@ -296,6 +293,12 @@ public final class ScenarioGenerator {
         && (window.chain().isPresent()
             || (window.heights().first() <= height + 2 * QUIET_HEIGHTS
                 && window.heights().last() >= height - QUIET_HEIGHTS));
+  }
+
+  /** Prepares a user's scenario for other rules, which its own expectations may not fit. */
+  static Scenario calmed(Scenario scenario) {
+    return calmed(
+        scenario, scenario.calm().orElseGet(() -> Defaults.of(scenario).calm(scenario.end())));
   }
 
   /** Sets the calm period, and expects of it only what consensus promises. */

@@ -75,7 +75,7 @@ public final class Shrinker {
    * @param limit the time for shrinking, which begins after that first run
    */
   public static Optional<Shrunk> shrink(Scenario scenario, Runner runner, Duration limit) {
-    return Failure.of(scenario, runner, property -> true, () -> false)
+    return Failure.of(scenario, runner, entry -> {}, property -> true, () -> false)
         .map(failure -> shrink(failure, runner, after(limit)));
   }
 
@@ -170,7 +170,7 @@ public final class Shrinker {
 
   private Optional<Failure> attempt(Scenario candidate) {
     return isSensible(candidate)
-        ? Failure.of(candidate, runner, best.property()::equals, timeUp)
+        ? Failure.of(candidate, runner, entry -> {}, best.property()::equals, timeUp)
         : Optional.empty();
   }
 }

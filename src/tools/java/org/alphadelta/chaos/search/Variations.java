@@ -1,0 +1,110 @@
+package org.alphadelta.chaos.search;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.scenario.Window;
+
+/**
+ * Changes a scenario a little, in order to go on from a state that it has reached. Most changes
+ * take effect only at that state, so the run stays the same until then.
+ */
+final class Variations {
+  /** A scenario that has grown beyond this many rules loses one for each that it gains. */
+  private static final int MANY_RULES = 8;
+
+  private final ScenarioGenerator generator;
+  private final Dice dice;
+
+  Variations(ScenarioGenerator generator, Dice dice) {
+    this.generator = generator;
+    this.dice = dice;
+  }
+
+  Scenario vary(Scenario parent, ConsensusStates.Place place) {
+    return switch (dice.between(1, 10)) {
+      case 1, 2 -> parent.withSeed(dice.seed());
+      case 3 -> withoutRule(parent);
+      case 4 -> withFault(trimmed(parent), Window.EVERYWHERE).withSeed(dice.seed());
+      case 5, 6 -> withFault(trimmed(parent), from(place));
+      case 7 -> withBehaviour(parent, Optional.empty());
+      case 8 -> calmAt(withBehaviour(parent, Optional.of(place)), place);
+      case 9 -> withBehaviour(parent, Optional.of(place));
+      default -> calmAt(parent, place);
+    };
+  }
+
+  private Scenario trimmed(Scenario scenario) {
+    return scenario.rules().size() > MANY_RULES ? withoutRule(scenario) : scenario;
+  }
+
+  private Scenario withoutRule(Scenario scenario) {
+    return scenario.withRules(
+        dice.some(Math.max(0, scenario.rules().size() - 1), scenario.rules()));
+  }
+
+  private Window from(ConsensusStates.Place place) {
+    int first = place.round() + dice.between(0, 1);
+    return new Window(
+        Optional.of(place.chain()).filter(chain -> chain != ChainName.ALPHA),
+        new Span(place.height(), place.height()),
+        new Span(first, first + dice.between(0, 2)));
+  }
+
+  private Scenario withFault(Scenario scenario, Window window) {
+    Storm.Kind kind = dice.among(List.of(Storm.Kind.values()));
+    return ScenarioGenerator.withFault(scenario, kind, window, Optional.empty(), dice);
+  }
+
+  /** Makes one more validator Byzantine, or gives a Byzantine node another behaviour. */
+  private Scenario withBehaviour(Scenario scenario, Optional<ConsensusStates.Place> from) {
+    List<CatalogEntry> kinds = generator.usableIn(scenario);
+    if (kinds.isEmpty()) {
+      return scenario;
+    }
+    CatalogEntry kind = dice.among(kinds);
+    Function<String, Rule> behaviour =
+        node -> {
+          Rule rule = ScenarioGenerator.behaviour(kind, node);
+          return from.map(place -> startingAt(rule, place)).orElse(rule);
+        };
+    Scenario more = ScenarioGenerator.withFaulty(scenario, dice, behaviour);
+    if (!more.equals(scenario) || scenario.byzantine().isEmpty()) {
+      return more;
+    }
+    String node = dice.among(scenario.byzantine());
+    List<Rule> kept = new ArrayList<>(scenario.rules());
+    kept.removeAll(
+        dice.some(
+            from.isPresent() && scenario.rulesOf(node).size() == 1 ? 0 : 1,
+            scenario.rulesOf(node)));
+    return scenario.withRules(RuleDraft.join(kept, List.of(behaviour.apply(node))));
+  }
+
+  private static Rule startingAt(Rule rule, ConsensusStates.Place place) {
+    Trigger at =
+        new Trigger(
+            OptionalLong.of(place.height()),
+            OptionalInt.of(place.round() + 1),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return place.chain() == ChainName.ALPHA ? new RuleDraft(rule).at(at).build() : rule;
+  }
+
+  /** Begins the calm period right after the state, to test that the chain recovers from it. */
+  private Scenario calmAt(Scenario scenario, ConsensusStates.Place place) {
+    Duration time = Duration.ofMillis(place.millis()).plus(dice.millis(10, 500));
+    return ScenarioGenerator.calmed(scenario, new Scenario.Calm(scenario.end().height() + 1, time));
+  }
+}
