@@ -1,0 +1,85 @@
+package org.alphadelta.chaos.search;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.consensus.engine.EditedProduct;
+
+/** Looks for a seeded bug as {@code simulate} or {@code explore} does, and shrinks the failure. */
+public enum BugHunt implements Function<long[], List<Object>> {
+  /** Runs consecutive seeds of {@link #HEIGHTS} heights. */
+  SIMULATE,
+  EXPLORE;
+
+  public static final int HEIGHTS = 40;
+
+  /**
+   * A failure that a hunt has found.
+   *
+   * @param heights the heights that were simulated until then
+   * @param rules the size of the scenario, after shrinking if there was time for it
+   */
+  public record Catch(
+      long heights, String violation, int rules, Duration shrinking, String scenario) {}
+
+  /** Hunts in the edited code. Returns empty if nothing fails within {@code mostHeights}. */
+  public Optional<Catch> in(
+      EditedProduct product, long seed, long mostHeights, Duration shrinking) {
+    try {
+      @SuppressWarnings("unchecked") // The same enum, loaded again. Only JDK types can pass.
+      var there =
+          (Function<long[], List<Object>>)
+              product.loadClass(BugHunt.class.getName()).getEnumConstants()[ordinal()];
+      return Optional.of(there.apply(new long[] {seed, mostHeights, shrinking.toMillis()}))
+          .filter(parts -> !parts.isEmpty())
+          .map(
+              p ->
+                  new Catch(
+                      (Long) p.get(0),
+                      (String) p.get(1),
+                      (Integer) p.get(2),
+                      (Duration) p.get(3),
+                      (String) p.get(4)));
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Override
+  public List<Object> apply(long[] arguments) {
+    Runner runner = SimulatedRunner.of(Behaviors.consensus(), List::of);
+    ScenarioGenerator generator = new ScenarioGenerator(Behaviors.consensus().entries());
+    Optional<Failure> found = Optional.empty();
+    long heights = 0;
+    if (this == EXPLORE) {
+      Explorer explorer = new Explorer(runner, generator, Optional.empty(), arguments[0]);
+      found = explorer.explore(() -> false, progress -> progress.heights() < arguments[1]);
+      heights = explorer.progress().heights();
+    }
+    for (long seed = arguments[0];
+        this == SIMULATE && found.isEmpty() && heights < arguments[1];
+        seed++) {
+      ConsensusStates states = new ConsensusStates();
+      Scenario scenario = generator.scenario(seed, ScenarioGenerator.Shape.plain(HEIGHTS));
+      found = Failure.of(scenario, runner, states, property -> true, () -> false);
+      heights += states.heights();
+    }
+    if (found.isEmpty()) {
+      return List.of();
+    }
+    long start = System.nanoTime();
+    Failure smallest =
+        Shrinker.shrink(found.get(), runner, Shrinker.after(Duration.ofMillis(arguments[2])))
+            .smallest();
+    return List.of(
+        heights,
+        found.get().result().summary(),
+        smallest.scenario().rules().size(),
+        Duration.ofNanos(System.nanoTime() - start),
+        ScenarioWriter.write(smallest.scenario()));
+  }
+}

@@ -1,0 +1,76 @@
+package org.alphadelta.chaos.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.Quorum;
+import org.junit.jupiter.api.Test;
+
+class ScenarioGeneratorTest {
+  private static final ScenarioGenerator GENERATOR = new ScenarioGenerator(FakeRunner.behaviours());
+  private static final List<Scenario> PLAIN = scenarios(ScenarioGenerator.Shape.plain(15));
+  private static final List<Scenario> UPGRADES =
+      scenarios(new ScenarioGenerator.Shape(1, true, true, Duration.ZERO));
+
+  private static List<Scenario> scenarios(ScenarioGenerator.Shape shape) {
+    return LongStream.range(0, 90).mapToObj(seed -> GENERATOR.scenario(seed, shape)).toList();
+  }
+
+  @Test
+  void seedsCoverEverySizeBehaviourAndFault() {
+    assertThat(PLAIN)
+        .extracting(s -> s.network().members().size())
+        .contains(1, 2, 3, 4, 5, 6, 7, 10, 13);
+    Set<String> used =
+        PLAIN.stream().flatMap(s -> s.rules().stream()).map(Rule::does).collect(Collectors.toSet());
+    assertThat(used)
+        .containsAll(FakeRunner.behaviours().stream().map(CatalogEntry::name).toList())
+        .containsAll(Stream.of(NetworkFault.values()).map(Labeled::label).toList())
+        .containsAll(Stream.of(HostFault.values()).map(Labeled::label).toList());
+  }
+
+  @Test
+  void fewerThanAThirdAreFaultyAndTheCalmHasItsBound() {
+    for (Scenario scenario : Stream.concat(PLAIN.stream(), UPGRADES.stream()).toList()) {
+      int size = scenario.network().members().size();
+      assertThat(3 * Tolerance.faulty(scenario.rules()).size()).isLessThan(size);
+      assertThat(scenario.calm()).isPresent();
+      assertThat(scenario.expect().decidesWithinRounds()).hasValue(2 * ((size - 1) / 3) + 2);
+    }
+  }
+
+  @Test
+  void everyUpgradeCanBeApprovedAndLeavesTwoSoundCommittees() {
+    for (Scenario scenario : UPGRADES) {
+      List<String> governors = scenario.network().governors();
+      assertThat(
+              scenario.upgrade().orElseThrow().yes().stream().filter(governors::contains).count())
+          .isGreaterThanOrEqualTo(Quorum.governanceNeeded(governors.size()));
+      assertThat(Tolerance.holds(scenario)).isTrue();
+    }
+    assertThat(UPGRADES)
+        .extracting(s -> s.network().members().size() - s.upgrade().orElseThrow().yes().size())
+        .contains(0, 1, 2, 3);
+  }
+
+  @Test
+  void aGeneratedScenarioIsAnOrdinaryFile() {
+    for (Scenario scenario :
+        List.of(PLAIN.get(1), PLAIN.get(3), UPGRADES.get(2), GENERATOR.brief(new Dice(1)))) {
+      assertThat(FakeRunner.read(ScenarioWriter.write(scenario)))
+          .isEqualTo(Draft.of(scenario, d -> d.name = "test"));
+    }
+  }
+}

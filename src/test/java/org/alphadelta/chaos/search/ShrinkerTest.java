@@ -1,0 +1,112 @@
+package org.alphadelta.chaos.search;
+
+import static org.alphadelta.chaos.search.FakeRunner.failingIf;
+import static org.alphadelta.chaos.search.FakeRunner.has;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.junit.jupiter.api.Test;
+
+class ShrinkerTest {
+  private static final Scenario NOISY =
+      FakeRunner.read(
+          """
+          seed = 77
+          network.governors = 7
+          upgrade {}
+          joiners = [j1]
+          byzantine.v6 = [{ does = mute, heights = "10-30" }]
+          byzantine.v7 = [{ does = equivocate-votes }]
+          faults = [
+            { does = drop, chance = 0.1 }
+            { does = drop, kind = [prevote, precommit], to = [v1, v2], heights = "20-28" }
+            { does = partition, sides = [[v1], [v2, v3]], at.height = 20, for = 5s }
+            { does = kill, node = v3, at.height = 30, for = 2s }
+            { does = duplicate }
+          ]
+          expect { evidence-against = [v7], after-calm.decides-within-rounds = 6 }
+          """);
+
+  private static Scenario shrunk(Runner runner) {
+    return Shrinker.shrink(NOISY, runner, Duration.ofDays(1)).orElseThrow().smallest().scenario();
+  }
+
+  @Test
+  void removesEverythingThatTheFailureDoesNotNeed() {
+    Scenario small = shrunk(failingIf(s -> has(s, "kill") && has(s, "mute")));
+    assertThat(small.rules()).extracting(Rule::id).containsExactly("v6/mute", "kill");
+    assertThat(small.network().members()).hasSize(4);
+    assertThat(small.upgrade()).isEmpty();
+    assertThat(small.joiners()).isEmpty();
+    assertThat(small.transfersPerSecond()).isZero();
+    assertThat(small.expect()).isEqualTo(Scenario.Expectations.NONE);
+    assertThat(small.end().height()).isLessThanOrEqualTo(30);
+    assertThat(small.seed()).isEqualTo(77);
+  }
+
+  @Test
+  void narrowsHeightsAndLists() {
+    Predicate<Rule> hits =
+        rule ->
+            rule.window().heights().contains(23)
+                && rule.arguments().list("kind").contains("precommit")
+                && rule.arguments().list("to").contains("v2");
+    Scenario small =
+        shrunk(failingIf(s -> s.end().height() >= 23 && s.rules().stream().anyMatch(hits)));
+    assertThat(small.rules())
+        .singleElement()
+        .satisfies(
+            rule -> {
+              assertThat(rule.window().heights()).isEqualTo(new Span(23, 23));
+              assertThat(rule.arguments().list("kind")).containsExactly("precommit");
+              assertThat(rule.arguments().list("to")).containsExactly("v2");
+            });
+  }
+
+  @Test
+  void doesNotDriftToAnotherProperty() {
+    Runner runner =
+        new FakeRunner(s -> Optional.of(has(s, "partition") ? "agreement" : "no-crash"));
+    assertThat(shrunk(runner).rules()).extracting(Rule::does).containsExactly("partition");
+  }
+
+  @Test
+  void triesOtherSeedsForARuleThatWasNeededOnlyByLuck() {
+    Scenario small =
+        shrunk(failingIf(s -> has(s, "kill") && (has(s, "duplicate") || s.seed() == 5)));
+    assertThat(small.rules()).extracting(Rule::does).containsExactly("kill");
+    assertThat(small.seed()).isEqualTo(5);
+  }
+
+  @Test
+  void keepsTheCommitteeLargeEnoughForItsFaultyValidators() {
+    Scenario small = shrunk(failingIf(s -> s.byzantine().size() == 2));
+    assertThat(small.network().members()).hasSize(7);
+  }
+
+  @Test
+  void missingEvidenceIsNotExplainedByRemovingTheCulprit() {
+    Scenario small = shrunk(failingIf(s -> !s.expect().evidenceAgainst().isEmpty()));
+    assertThat(small.rules()).isEqualTo(NOISY.rulesOf("v7"));
+    assertThat(small.end()).isEqualTo(NOISY.end());
+    assertThat(small.calm()).isEqualTo(NOISY.calm());
+  }
+
+  @Test
+  void returnsTheBestSoFarWhenTheTimeIsUp() {
+    Shrinker.Shrunk shrunk =
+        Shrinker.shrink(NOISY, failingIf(s -> true), Duration.ZERO).orElseThrow();
+    assertThat(shrunk.smallest().scenario()).isEqualTo(NOISY);
+    assertThat(shrunk.complete()).isFalse();
+  }
+
+  @Test
+  void aScenarioThatDoesNotFailIsNotShrunk() {
+    assertThat(Shrinker.shrink(NOISY, failingIf(s -> false), Duration.ofDays(1))).isEmpty();
+  }
+}
