@@ -8,7 +8,9 @@ import org.alphadelta.chaos.cli.ShowCommand;
 import org.alphadelta.chaos.cluster.ClusterFaultsCommand;
 import org.alphadelta.chaos.flood.FloodCommand;
 import org.alphadelta.chaos.kill.KillCommand;
-import org.alphadelta.chaos.sim.SimulateCommand;
+import org.alphadelta.chaos.cli.SimulateCommand;
+import org.alphadelta.chaos.cli.ShrinkCommand;
+import org.alphadelta.chaos.cli.ExploreCommand;
 import org.alphadelta.chaos.twins.TwinsCommand;
 import org.alphadelta.chaos.upgrade.UpgradeMatrixCommand;
 import org.alphadelta.cli.CommandGroup;
@@ -33,7 +35,7 @@ import picocli.CommandLine.Command;
       ListCommand.class,
       ShowCommand.class,
       RunCommand.class,
-      ReplayCommand.class,
+      ReplayCommand.class, ShrinkCommand.class, ExploreCommand.class,
       SimulateCommand.class,
       TwinsCommand.class,
       KillCommand.class,

@@ -87,7 +87,7 @@ public record ScenarioRunner(
     SimulatedRunner simulator = catalog.simulator();
     BooleanSupplier timeUp = Shrinker.after(limit);
     Optional<Shrinker.Shrunk> shrunk =
-        Failure.of(run.scenario(), simulator, property -> true, interrupted)
+        Failure.of(run.scenario(), simulator, entry -> {}, property -> true, interrupted)
             .map(
                 failure ->
                     Shrinker.shrink(

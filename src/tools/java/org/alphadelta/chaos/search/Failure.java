@@ -20,7 +20,7 @@ import org.alphadelta.chaos.scenario.Scenario;
  */
 public record Failure(Scenario scenario, Result result, String property, boolean reachedCalm) {
   /** Runs a scenario, and returns its violation of the first property that {@code counts}. */
-  static Optional<Failure> of(
+  public static Optional<Failure> of(
       Scenario scenario,
       Runner runner,
       Consumer<Entry> reader,

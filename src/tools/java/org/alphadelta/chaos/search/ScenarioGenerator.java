@@ -87,8 +87,8 @@ public final class ScenarioGenerator {
             ? 1 + Math.floorMod(seed / TINY_EVERY, 3)
             : SIZES.get(Math.floorMod(seed, SIZES.size()));
     Scenario quiet = quiet("seed-" + seed, seed, size, shape);
-    Scenario scenario = attacked(shape.upgrade() ? upgraded(quiet, dice) : quiet, dice);
-    return shape.clustered() ? clustered(scenario) : scenario;
+    Scenario faulty = withFaultyValidators(shape.upgrade() ? upgraded(quiet, dice) : quiet, dice);
+    return stormy(shape.clustered() ? clustered(faulty) : faulty, dice);
   }
 
   /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
@@ -171,6 +171,10 @@ public final class ScenarioGenerator {
 
   /** Replaces the rules, the calm period and the expectations of a scenario with random ones. */
   Scenario attacked(Scenario frame, Dice dice) {
+    return stormy(withFaultyValidators(frame, dice), dice);
+  }
+
+  private Scenario withFaultyValidators(Scenario frame, Dice dice) {
     Scenario scenario = frame.withRules(List.of());
     if (dice.oneIn(isShort(frame) ? 12 : 5)) {
       scenario = withFaulty(scenario, dice, node -> damagedDisk(frame, node, dice));
@@ -181,7 +185,11 @@ public final class ScenarioGenerator {
       CatalogEntry kind = dice.among(kinds);
       scenario = withFaulty(scenario, dice, node -> behaviour(kind, node));
     }
-    return isShort(frame) ? withOneStorm(scenario, dice) : withStorms(scenario, dice);
+    return scenario;
+  }
+
+  private static Scenario stormy(Scenario scenario, Dice dice) {
+    return isShort(scenario) ? withOneStorm(scenario, dice) : withStorms(scenario, dice);
   }
 
   private static boolean isShort(Scenario scenario) {
@@ -218,7 +226,7 @@ public final class ScenarioGenerator {
     return new RuleDraft(dice.oneIn(4) ? HostFault.FLIPPED_BIT : HostFault.RESTORED_DISK)
         .on(node)
         .at(Trigger.atHeight(height))
-        .lasting(dice.millis(10, 600))
+        .lasting(dice.millis(10, 1_500))
         .build();
   }
 
@@ -230,18 +238,18 @@ public final class ScenarioGenerator {
 
   private static Scenario withOneStorm(Scenario scenario, Dice dice) {
     Scenario stormy = scenario;
-    for (Storm.Kind kind : dice.some(dice.between(2, 4), List.of(Storm.Kind.values()))) {
+    for (Storm.Kind kind : Storm.kinds(dice.between(2, 4), scenario, dice)) {
       stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
     }
-    return calmed(stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(300, 8_000)));
+    return calmed(stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(1_000, 25_000)));
   }
 
   private static Scenario withStorms(Scenario scenario, Dice dice) {
-    List<Storm.Kind> kinds = dice.some(dice.between(3, 8), List.of(Storm.Kind.values()));
+    List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), scenario, dice);
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
     for (Window window : stormWindows(scenario, dice)) {
-      Duration length = dice.millis(1_000, 6_000);
+      Duration length = dice.millis(3_000, 18_000);
       for (Storm.Kind kind : dice.some(dice.between(2, 4), kinds)) {
         stormy = withFault(stormy, kind, window, Optional.of(length), dice);
       }
@@ -282,7 +290,7 @@ public final class ScenarioGenerator {
     if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
       return scenario;
     }
-    Storm storm = new Storm(scenario.network().members(), honest, window, length, dice);
+    Storm storm = new Storm(scenario.network(), honest, window, length, dice);
     List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
     return rules.size() > Limits.RULES ? scenario : scenario.withRules(rules);
   }

@@ -1,5 +1,9 @@
 package org.alphadelta.chaos.search;
 
+import java.util.ArrayList;
+import java.util.EnumSet;
+import org.alphadelta.chaos.scenario.Scenario;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +25,11 @@ import org.alphadelta.core.Labeled;
  * A period with faults. It turns each {@link Kind} of trouble into rules with random settings. No
  * storm can outlast the start of the calm period.
  *
- * @param members the committee
+ 
  * @param honest the validators whose machines may fail
  * @param length how long the network faults last at most, or empty for the whole window
  */
-record Storm(
-    List<String> members,
+record Storm(Scenario.Network network,
     List<String> honest,
     Window window,
     Optional<Duration> length,
@@ -51,17 +54,28 @@ record Storm(
     CRASHES,
     BLACKOUT,
     DISK_ERRORS,
-    WRONG_CLOCKS
-  }
+    WRONG_CLOCKS,
+/** Faults of the database and the standby machines of clustered validators. */
+CLUSTER_FAULTS }
 
   private static final List<SigningStep> VOTES =
       List.of(SigningStep.PREVOTE, SigningStep.PRECOMMIT);
   private static final Duration HOUR = Duration.ofHours(1);
 
+  /** Draws this many kinds. Clustered validators get their own kind in addition. */
+  static List<Kind> kinds(int count, Scenario scenario, Dice dice) {
+    List<Kind> general = List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.CLUSTER_FAULTS)));
+    List<Kind> kinds = new ArrayList<>(dice.some(count, general));
+    if (!scenario.network().clustered().isEmpty()) {
+      kinds.add(Kind.CLUSTER_FAULTS);
+    }
+    return kinds;
+  }
+
   List<Rule> rules(Kind kind) {
     List<RuleDraft> rules =
         switch (kind) {
-          case LOSS -> List.of(network(NetworkFault.DROP).percent(5 * dice.between(1, 8)));
+          case LOSS -> List.of(ongoing(NetworkFault.DROP).percent(5 * dice.between(1, 8)));
           case LOST_PROPOSALS -> List.of(aimed(MessageKind.PROPOSAL));
           case HIDDEN_POLKAS ->
               List.of(
@@ -74,28 +88,29 @@ record Storm(
                   drop(MessageKind.POLKA, MessageKind.REPAIR, MessageKind.BLOCKS)
                       .percent(5 * dice.between(6, 17)));
           case LONE_DECISION -> loneDecision();
-          case HIDDEN_PROGRESS -> List.of(network(NetworkFault.DROP).flag("ahead"));
+          case HIDDEN_PROGRESS -> List.of(ongoing(NetworkFault.DROP).flag("ahead"));
           case JITTER ->
-              List.of(network(NetworkFault.REORDER).with("within", dice.millis(100, 1_000)));
+              List.of(ongoing(NetworkFault.REORDER).with("within", dice.millis(300, 3_000)));
           case DELAYS -> List.of(delay());
           case NOISE -> List.of(noise());
-          case PARTITION -> members.size() > 1 ? List.of(partition()) : List.of();
+          case PARTITION -> network.members().size() > 1 ? List.of(partition()) : List.of();
           case CRASHES -> dice.part(honest).stream().map(this::crash).toList();
           case BLACKOUT -> blackout();
           case DISK_ERRORS -> List.of(diskError(dice.among(honest)));
           case WRONG_CLOCKS -> wrongClocks();
+ case CLUSTER_FAULTS -> dice.some(dice.between(1, 4), network.clustered()).stream().map(this::clusterFault).toList();
         };
     return rules.stream().map(RuleDraft::build).toList();
   }
 
-  private RuleDraft network(Labeled fault) {
+  private RuleDraft ongoing(Labeled fault) {
     RuleDraft rule = new RuleDraft(fault).in(window);
     length.ifPresent(rule::lasting);
     return rule;
   }
 
   private RuleDraft drop(MessageKind... kinds) {
-    return network(NetworkFault.DROP)
+    return ongoing(NetworkFault.DROP)
         .with("kind", Stream.of(kinds).map(MessageKind::label).toList());
   }
 
@@ -106,64 +121,71 @@ record Storm(
       rule.rounds(new Span(0, dice.between(0, 3)));
     }
     return switch (dice.between(1, 4)) {
-      case 1 -> rule.with("to", dice.part(members)).percent(dice.oneIn(2) ? 100 : 75);
-      case 2 -> rule.with("from", dice.part(members)).percent(dice.oneIn(2) ? 100 : 75);
+      case 1 -> rule.with("to", dice.part(network.members())).percent(dice.oneIn(2) ? 100 : 75);
+      case 2 -> rule.with("from", dice.part(network.members())).percent(dice.oneIn(2) ? 100 : 75);
       default -> rule.percent(5 * dice.between(4, 14));
     };
   }
 
   private List<RuleDraft> loneDecision() {
-    List<String> others = dice.some(Math.max(1, members.size() - 1), members);
+    List<String> others = dice.some(Math.max(1, network.members().size() - 1), network.members());
     return List.of(
         drop(MessageKind.PRECOMMIT).with("to", others).rounds(new Span(0, 0)).percent(85),
-        network(NetworkFault.DROP).flag("ahead"));
+        ongoing(NetworkFault.DROP).flag("ahead"));
   }
 
   private RuleDraft delay() {
     if (dice.oneIn(3)) {
-      return network(NetworkFault.REORDER)
-          .with("within", Duration.ofSeconds(30))
+      return ongoing(NetworkFault.REORDER)
+          .with("within", Duration.ofSeconds(90))
           .percent(dice.between(1, 5));
     }
     MessageKind kind =
         dice.among(List.of(MessageKind.PROPOSAL, MessageKind.PREVOTE, MessageKind.PRECOMMIT));
-    return network(NetworkFault.DELAY)
+    return ongoing(NetworkFault.DELAY)
         .with("kind", List.of(kind.label()))
-        .with("by", dice.millis(100, 1_500))
+        .with("by", dice.millis(300, 4_000))
         .percent(10 * dice.between(3, 8));
   }
 
   private RuleDraft noise() {
     return switch (dice.between(1, 4)) {
-      case 1 -> network(NetworkFault.CORRUPT).percent(dice.between(1, 5));
+      case 1 -> ongoing(NetworkFault.CORRUPT).percent(dice.between(1, 5));
       case 2 ->
-          network(NetworkFault.LIMIT_BANDWIDTH)
+          ongoing(NetworkFault.LIMIT_BANDWIDTH)
               .with("per-second", new Arguments.Amount(1_024L * dice.between(2, 16)));
-      default -> network(NetworkFault.DUPLICATE).percent(5 * dice.between(1, 6));
+      default -> ongoing(NetworkFault.DUPLICATE).percent(5 * dice.between(1, 6));
     };
   }
 
   private RuleDraft partition() {
-    List<String> side = dice.oneIn(2) ? dice.some(1, members) : dice.part(members);
+    List<String> side = dice.oneIn(2) ? dice.some(1, network.members()) : dice.part(network.members());
     RuleDraft rule =
-        network(NetworkFault.PARTITION).with("sides", new Arguments.Sides(List.of(side)));
+        ongoing(NetworkFault.PARTITION).with("sides", new Arguments.Sides(List.of(side)));
     if (dice.oneIn(3)) {
       rule.flag("one-way");
     }
-    return dice.oneIn(3) ? rule : rule.with("flaps-every", dice.millis(200, 1_500));
+    return dice.oneIn(3) ? rule : rule.with("flaps-every", dice.millis(500, 5_000));
   }
 
   private RuleDraft crash(String node) {
-    if (dice.oneIn(6)) {
-      return network(HostFault.RESTART_STORM).on(node).with("every", dice.millis(200, 2_000));
-    }
-    List<HostFault> faults =
-        List.of(
-            HostFault.POWER_LOSS,
-            HostFault.POWER_LOSS,
-            HostFault.TORN_WRITE,
-            HostFault.KILL,
-            HostFault.PAUSE);
+    return switch (dice.between(1, 10)) {
+      case 1 -> ongoing(HostFault.RESTART_STORM).rounds(Span.ALL).on(node).with("every", dice.millis(200, 5_000));
+      case 2 -> afterVotes(HostFault.TORN_WRITE, node);
+      case 3 -> afterVotes(dice.oneIn(2) ? HostFault.KILL : HostFault.PAUSE, node);
+      // Without a signature in its trigger, the fault strikes at a random disk operation.
+      case 4, 5 -> afterVotes(HostFault.POWER_LOSS, node).at(inRound(dice.between(0, 2))).percent(100);
+      case 6, 7 -> afterVotes(HostFault.POWER_LOSS, node);
+      default -> afterVotes(HostFault.POWER_LOSS, node).flag("after-next-signature");
+    };
+  }
+
+  private Trigger inRound(int later) {
+    return new Trigger(OptionalLong.empty(), OptionalInt.of((int) window.rounds().first() + later), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  private RuleDraft clusterFault(String node) {
+    List<HostFault> faults = Stream.of(HostFault.values()).filter(fault -> fault.needsCluster() || fault == HostFault.PAUSE).toList();
     return afterVotes(dice.among(faults), node);
   }
 
@@ -180,7 +202,7 @@ record Storm(
         .in(new Window(window.chain(), window.heights(), Span.ALL))
         .on(node)
         .at(signature(OptionalLong.empty(), Optional.empty()))
-        .lasting(dice.millis(50, 1_000))
+        .lasting(dice.millis(100, 3_000))
         .percent(10 * dice.between(2, 6));
   }
 
@@ -198,7 +220,7 @@ record Storm(
                     .in(chain)
                     .on(node)
                     .at(moment)
-                    .lasting(dice.millis(50, 2_000)))
+                    .lasting(dice.millis(100, 5_000)))
         .toList();
   }
 
@@ -215,9 +237,9 @@ record Storm(
   /** Sets some clocks, or all, an hour wrong. They agree with each other. */
   private List<RuleDraft> wrongClocks() {
     Duration by = dice.oneIn(3) ? HOUR.negated() : HOUR;
-    return (dice.oneIn(2) ? members : dice.part(members))
+    return (dice.oneIn(2) ? network.members() : dice.part(network.members()))
         .stream()
-            .map(node -> network(HostFault.CLOCK_JUMP).rounds(Span.ALL).on(node).with("by", by))
+            .map(node -> ongoing(HostFault.CLOCK_JUMP).rounds(Span.ALL).on(node).with("by", by))
             .toList();
   }
 }

@@ -62,7 +62,7 @@ final class Variations {
   }
 
   private Scenario withFault(Scenario scenario, Window window) {
-    Storm.Kind kind = dice.among(List.of(Storm.Kind.values()));
+    Storm.Kind kind = dice.among(Storm.kinds(1, scenario, dice));
     return ScenarioGenerator.withFault(scenario, kind, window, Optional.empty(), dice);
   }
 
@@ -104,7 +104,7 @@ final class Variations {
 
   /** Begins the calm period right after the state, to test that the chain recovers from it. */
   private Scenario calmAt(Scenario scenario, ConsensusStates.Place place) {
-    Duration time = Duration.ofMillis(place.millis()).plus(dice.millis(10, 500));
+    Duration time = Duration.ofMillis(place.millis()).plus(dice.millis(10, 1_500));
     return ScenarioGenerator.calmed(scenario, new Scenario.Calm(scenario.end().height() + 1, time));
   }
 }

@@ -1,5 +1,8 @@
 package org.alphadelta.chaos.twins;
 
+import org.alphadelta.chaos.search.Campaign;
+import org.alphadelta.chaos.search.ScenarioGenerator;
+
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.sim.Engines;
@@ -18,8 +21,7 @@ public final class Trial {
    * violation, or else the first liveness failure, or empty if there is neither.
    */
   public static Optional<String> simulate(long seed, int heights, Engines engines) {
-    Simulation.Outcome outcome = Simulation.run(SimulationPlan.of(seed, heights), true, engines);
-    return first(outcome.violations()).or(() -> first(outcome.undecided()));
+    return new Campaign(ScenarioGenerator.Shape.plain(heights), engines).run(seed, entry -> {}).troubles().stream().findFirst();
   }
 
   /**
@@ -41,7 +43,5 @@ public final class Trial {
     return Optional.empty();
   }
 
-  private static Optional<String> first(List<String> troubles) {
-    return troubles.stream().findFirst();
-  }
+  
 }

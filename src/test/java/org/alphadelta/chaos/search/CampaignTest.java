@@ -1,0 +1,147 @@
+package org.alphadelta.chaos.search;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TimeZone;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.ChaosMain;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.sim.Engines;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.alphadelta.chaos.search.ScenarioGenerator.Shape;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Runs a sample of generated scenarios. {@code adn chaos simulate} runs more. */
+@Tag("campaign")
+@Isolated("sets the locale and the time zone of the JVM")
+class CampaignTest {
+  private static final int SEEDS = Integer.getInteger("chaos.seeds", 10);
+  private static final int HEIGHTS = Integer.getInteger("chaos.heights", 25);
+  private static final Shape UPGRADE = new Shape(1, true, false, Duration.ZERO);
+
+  private static Campaign.Totals survived(Shape shape, long firstSeed, int seeds) {
+    Campaign.Totals totals = new Campaign(shape).run(firstSeed, seeds);
+    assertThat(totals.failed()).isEmpty();
+    return totals;
+  }
+
+  private static String simulate(String... arguments) {
+    StringWriter out = new StringWriter();
+    CommandLine command = ChaosMain.commandLine().setOut(new PrintWriter(out));
+    assertThat(command.execute(Stream.concat(Stream.of("simulate"), Stream.of(arguments)).toArray(String[]::new))).isZero();
+    return out.toString().strip();
+  }
+
+  @Test
+  void consensusSurvivesNetworkFaultsCrashesAndByzantineValidators() {
+    assertThat(survived(Shape.plain(HEIGHTS), 1, SEEDS).sum(run -> run.tally().heights()))
+        .isEqualTo((long) SEEDS * HEIGHTS);
+  }
+
+  /** Seed 30 has a sole validator. */
+  @Test
+  void noFaultMakesABlockFinalWithinTheMinimumInterval() {
+    Shape paced = new Shape(12, false, false, Duration.ofMillis(1_800));
+    assertThat(survived(paced, 30, 4).sum(run -> run.tally().heights())).isEqualTo(4L * 12);
+  }
+
+  @Test
+  void upgradesSurviveFaults() {
+    assertThat(survived(UPGRADE, 6, SEEDS / 2).runs()).anyMatch(run -> run.tally().upgraded());
+  }
+
+  @Test
+  void noFaultOfMachinesOrDatabaseMakesAValidatorSignTwice() {
+    Shape clustered = new Shape(40, false, true, Duration.ZERO);
+    assertThat(survived(clustered, 132, 2).sum(run -> run.tally().takeovers())).isPositive();
+  }
+
+  @Test
+  void aClusteredUpgradeIsDeterministic() {
+    Shape both = new Shape(1, true, true, Duration.ZERO);
+    assertThat(survived(both, 6, 1).traceHash()).isEqualTo(survived(both, 6, 1).traceHash());
+  }
+
+  @Test
+  void aNodeRestoredFromABackupNeverDoubleSigns() {
+    for (Shape shape : List.of(Shape.plain(10), UPGRADE)) {
+      Campaign campaign = new Campaign(shape);
+      List<SeedRun> runs =
+          LongStream.rangeClosed(1, 1_000)
+              .filter(seed -> campaign.scenario(seed).network().members().size() <= 6)
+              .filter(seed -> FakeRunner.has(campaign.scenario(seed), "restored-disk"))
+              .limit(shape.upgrade() ? 3 : 8)
+              .mapToObj(seed -> campaign.run(seed, entry -> {}))
+              .toList();
+      assertThat(runs).isNotEmpty().allMatch(run -> run.troubles().isEmpty()).anyMatch(run -> run.tally().oldDisks() == 1);
+    }
+  }
+
+  @Test
+  void onlyTheSeedsDecideTheTrace() {
+    Locale locale = Locale.getDefault();
+    TimeZone zone = TimeZone.getDefault();
+    String here = survived(Shape.plain(8), 6, 3).traceHash();
+    String upgrade = survived(UPGRADE, 6, 1).traceHash();
+    assertThat(survived(Shape.plain(8), 7, 3).traceHash()).isNotEqualTo(here);
+    try {
+      Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
+      TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Apia"));
+      assertThat(survived(Shape.plain(8), 6, 3).traceHash()).isEqualTo(here);
+      assertThat(survived(UPGRADE, 6, 1).traceHash()).isEqualTo(upgrade);
+    } finally {
+      Locale.setDefault(locale);
+      TimeZone.setDefault(zone);
+    }
+  }
+
+  @Test
+  void theVerificationCacheDoesNotAffectTheTrace() {
+    SeedRun run = survived(Shape.plain(10), 100, 1).runs().getFirst();
+    assertThat(run.uncachedHash()).contains(run.tally().traceHash());
+  }
+
+  @Test
+  void simulatePrintsOneLineOfJson() {
+    assertThat(simulate("--seeds", "2", "--heights", "3", "-o", "json"))
+        .matches(
+            "\\{\"seeds\":2,\"heights\":3,\"violations\":0,\"undecided\":0,\"double_signatures\":0,"
+                + "\"trace_hash\":\"[0-9a-f]{64}\",\"seconds\":[0-9.]+,.*}");
+  }
+
+  @Test
+  void splitPrintsTheHeightsThatWereDecided() {
+    assertThat(simulate("--split", "--seed", "6", "-o", "json"))
+        .containsPattern("\"heights\":(\\d+),.*\"decided_heights\":\\1,");
+  }
+
+  @Test
+  void theLogOfASeedIsItsHistory(@TempDir Path directory) {
+    Path log = directory.resolve("seed.jsonl");
+    String json = simulate("--seed", "6", "--heights", "3", "--log", log.toString(), "-o", "json");
+    List<Entry> entries = new ArrayList<>();
+    HistoryFile.read(log, entries::add);
+    assertThat(json).contains("\"events\":" + entries.size() + ",");
+  }
+
+  @Test
+  void nodesThatRejectEverySignatureAreNoticed() {
+    Engines deaf =
+        (config, storage, verifier, names, signer) ->
+            Engines.REAL.create(config, storage, (key, message, signature) -> false, names, signer);
+    assertThat(new Campaign(Shape.plain(2), deaf).run(6, 1).failed()).isNotEmpty();
+  }
+}

@@ -1,0 +1,106 @@
+package org.alphadelta.chaos.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.alphadelta.chaos.search.Explorer;
+import org.alphadelta.chaos.search.Failure;
+import org.alphadelta.chaos.search.ScenarioGenerator;
+import org.alphadelta.chaos.search.Shrinker;
+import org.alphadelta.core.ExitCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** {@code adn chaos explore}: searches the simulator for a scenario that violates a property. */
+@Command(
+    name = "explore",
+    description = {
+      "Search for a failing scenario in the simulator, and shrink it.",
+      "Runs that reach a new state of consensus are kept and varied. Fewer than a third of the "
+          + "validators are faulty, unless FILE has more. Exits with 0 if nothing fails, and with 3 "
+          + "after writing the smallest failing scenario and its report."
+    },
+    footer = {"  adn chaos explore --for 10m", "  adn chaos explore my-scenario.conf --for 2m --with my-behaviours.jar"})
+public final class ExploreCommand extends SearchCommand {
+  private static final Duration NOTE_EVERY = Duration.ofSeconds(10);
+
+  @Parameters(paramLabel = "FILE", arity = "0..1",
+      description = "A scenario file or shipped scenario. It runs first; then its network stays and its rules vary. "
+              + "Without it, runs are short and have four to seven validators.")
+  private Optional<String> name = Optional.empty();
+
+  @Option(names = "--for", paramLabel = "TIME", converter = TimeLimit.class,
+      description = "How long to search (default: 1m). Shrinking a failure may take another minute.")
+  private Duration limit = Duration.ofMinutes(1);
+
+  @Option(names = "--seed", paramLabel = "S", description = "The same seed tries the same scenarios in the same order (default: 1).")
+  private long seed = 1;
+
+  private BooleanSupplier noteDue = Shrinker.after(NOTE_EVERY);
+
+  @Override
+  public Integer call() throws IOException {
+    ChaosCatalog catalog = catalog();
+    Optional<Scenario> given = name.map(file -> catalog.read(ScenarioSource.find(file), Set.of(Mode.SIM)));
+    checkOut();
+    Explorer explorer = new Explorer(catalog.simulator(), new ScenarioGenerator(catalog.behaviors().entries()), given, seed);
+    try (Interruption interruption = new Interruption()) {
+      say("Exploring for " + ScenarioWriter.text(limit) + " with seed " + seed + ". Ctrl-C ends the search.");
+      BooleanSupplier timeUp = Shrinker.after(limit);
+      Optional<Failure> found = explorer.explore(() -> interruption.getAsBoolean() || timeUp.getAsBoolean(), this::note);
+      if (found.isEmpty()) {
+        return nothingFound(explorer.progress());
+      }
+      say("Found a violation of " + found.get().property() + " after " + text(explorer.progress()) + ".");
+      BooleanSupplier shrunkLongEnough = Shrinker.after(Shrinker.TIME_LIMIT);
+      ObjectNode json = shrinkAndRecord(found.get(), catalog, () -> interruption.getAsBoolean() || shrunkLongEnough.getAsBoolean());
+      print(lines(json), withProgress(json, explorer.progress()));
+      return ExitCode.NO;
+    }
+  }
+
+  private boolean note(Explorer.Progress progress) {
+    if (noteDue.getAsBoolean()) {
+      say(text(progress) + " so far");
+      noteDue = Shrinker.after(NOTE_EVERY);
+    }
+    return true;
+  }
+
+  private int nothingFound(Explorer.Progress progress) {
+    boolean tested = progress.runs() > 0;
+    Verdict verdict = tested ? Verdict.VALID : Verdict.UNKNOWN;
+    String summary = tested ? "No property was violated in " + text(progress) + "." : "No run has ended in time. Allow more time with --for.";
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("verdict", verdict.label()).put("summary", summary).putNull("scenario").put("mode", Mode.SIM.label()).putNull("seed");
+    List.of("culprits", "properties", "rules").forEach(json::putArray);
+    json.putObject("fired");
+    List.of("directory", "report", "smallest", "replay", "smallest_text").forEach(json::putNull);
+    print(List.of(summary, "Next: search longer, or with another --seed."), withProgress(json, progress));
+    return Outcome.exitCode(verdict);
+  }
+
+  private ObjectNode withProgress(ObjectNode json, Explorer.Progress progress) {
+    json.putObject("explored").put("seed", seed).put("runs", progress.runs()).put("heights", progress.heights()).put("states", progress.states());
+    return json;
+  }
+
+  private static String text(Explorer.Progress progress) {
+    return String.format(Locale.ROOT, "%,d runs, %,d heights and %,d states of consensus", progress.runs(), progress.heights(), progress.states());
+  }
+}
