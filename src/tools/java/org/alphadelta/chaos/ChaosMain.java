@@ -1,16 +1,16 @@
 package org.alphadelta.chaos;
 
 import org.alphadelta.app.Main;
+import org.alphadelta.chaos.cli.ExploreCommand;
 import org.alphadelta.chaos.cli.ListCommand;
 import org.alphadelta.chaos.cli.ReplayCommand;
 import org.alphadelta.chaos.cli.RunCommand;
 import org.alphadelta.chaos.cli.ShowCommand;
+import org.alphadelta.chaos.cli.ShrinkCommand;
+import org.alphadelta.chaos.cli.SimulateCommand;
 import org.alphadelta.chaos.cluster.ClusterFaultsCommand;
 import org.alphadelta.chaos.flood.FloodCommand;
 import org.alphadelta.chaos.kill.KillCommand;
-import org.alphadelta.chaos.cli.SimulateCommand;
-import org.alphadelta.chaos.cli.ShrinkCommand;
-import org.alphadelta.chaos.cli.ExploreCommand;
 import org.alphadelta.chaos.twins.TwinsCommand;
 import org.alphadelta.chaos.upgrade.UpgradeMatrixCommand;
 import org.alphadelta.cli.CommandGroup;
@@ -35,7 +35,9 @@ import picocli.CommandLine.Command;
       ListCommand.class,
       ShowCommand.class,
       RunCommand.class,
-      ReplayCommand.class, ShrinkCommand.class, ExploreCommand.class,
+      ReplayCommand.class,
+      ShrinkCommand.class,
+      ExploreCommand.class,
       SimulateCommand.class,
       TwinsCommand.class,
       KillCommand.class,

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.search;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -13,16 +15,14 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.ChaosMain;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.search.ScenarioGenerator.Shape;
 import org.alphadelta.chaos.sim.Engines;
+import org.alphadelta.core.ExitCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import org.alphadelta.chaos.search.ScenarioGenerator.Shape;
 import org.junit.jupiter.api.parallel.Isolated;
+import picocli.CommandLine;
 
 /** Runs a sample of generated scenarios. {@code adn chaos simulate} runs more. */
 @Tag("campaign")
@@ -41,7 +41,10 @@ class CampaignTest {
   private static String simulate(String... arguments) {
     StringWriter out = new StringWriter();
     CommandLine command = ChaosMain.commandLine().setOut(new PrintWriter(out));
-    assertThat(command.execute(Stream.concat(Stream.of("simulate"), Stream.of(arguments)).toArray(String[]::new))).isZero();
+    assertThat(
+            command.execute(
+                Stream.concat(Stream.of("simulate"), Stream.of(arguments)).toArray(String[]::new)))
+        .isZero();
     return out.toString().strip();
   }
 
@@ -86,7 +89,10 @@ class CampaignTest {
               .limit(shape.upgrade() ? 3 : 8)
               .mapToObj(seed -> campaign.run(seed, entry -> {}))
               .toList();
-      assertThat(runs).isNotEmpty().allMatch(run -> run.troubles().isEmpty()).anyMatch(run -> run.tally().oldDisks() == 1);
+      assertThat(runs)
+          .isNotEmpty()
+          .allMatch(run -> run.troubles().isEmpty())
+          .anyMatch(run -> run.tally().oldDisks() == 1);
     }
   }
 
@@ -135,6 +141,14 @@ class CampaignTest {
     List<Entry> entries = new ArrayList<>();
     HistoryFile.read(log, entries::add);
     assertThat(json).contains("\"events\":" + entries.size() + ",");
+  }
+
+  @Test
+  void aLogNeedsOneSeedAndAWritableFile(@TempDir Path directory) {
+    CommandLine command = ChaosMain.commandLine().setErr(new PrintWriter(new StringWriter()));
+    assertThat(command.execute("simulate", "--log", directory + "/log")).isEqualTo(ExitCode.USAGE);
+    assertThat(command.execute("simulate", "--seed", "6", "--log", directory + "/missing/log"))
+        .isEqualTo(ExitCode.USAGE);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.cli;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,9 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 /** {@code adn chaos explore}: searches the simulator for a scenario that violates a property. */
 @Command(
     name = "explore",
@@ -35,20 +34,33 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
           + "validators are faulty, unless FILE has more. Exits with 0 if nothing fails, and with 3 "
           + "after writing the smallest failing scenario and its report."
     },
-    footer = {"  adn chaos explore --for 10m", "  adn chaos explore my-scenario.conf --for 2m --with my-behaviours.jar"})
+    footer = {
+      "  adn chaos explore --for 10m",
+      "  adn chaos explore my-scenario.conf --for 2m --with my-behaviours.jar"
+    })
 public final class ExploreCommand extends SearchCommand {
   private static final Duration NOTE_EVERY = Duration.ofSeconds(10);
 
-  @Parameters(paramLabel = "FILE", arity = "0..1",
-      description = "A scenario file or shipped scenario. It runs first; then its network stays and its rules vary. "
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "0..1",
+      description =
+          "A scenario file or shipped scenario. It runs first; then its network stays and its rules vary. "
               + "Without it, runs are short and have four to seven validators.")
   private Optional<String> name = Optional.empty();
 
-  @Option(names = "--for", paramLabel = "TIME", converter = TimeLimit.class,
-      description = "How long to search (default: 1m). Shrinking a failure may take another minute.")
+  @Option(
+      names = "--for",
+      paramLabel = "TIME",
+      converter = TimeLimit.class,
+      description =
+          "How long to search (default: 1m). Shrinking a failure may take another minute.")
   private Duration limit = Duration.ofMinutes(1);
 
-  @Option(names = "--seed", paramLabel = "S", description = "The same seed tries the same scenarios in the same order (default: 1).")
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "The same seed tries the same scenarios in the same order (default: 1).")
   private long seed = 1;
 
   private BooleanSupplier noteDue = Shrinker.after(NOTE_EVERY);
@@ -56,19 +68,37 @@ public final class ExploreCommand extends SearchCommand {
   @Override
   public Integer call() throws IOException {
     ChaosCatalog catalog = catalog();
-    Optional<Scenario> given = name.map(file -> catalog.read(ScenarioSource.find(file), Set.of(Mode.SIM)));
+    Optional<Scenario> given =
+        name.map(file -> catalog.read(ScenarioSource.find(file), Set.of(Mode.SIM)));
     checkOut();
-    Explorer explorer = new Explorer(catalog.simulator(), new ScenarioGenerator(catalog.behaviors().entries()), given, seed);
+    Explorer explorer =
+        new Explorer(
+            catalog.simulator(), new ScenarioGenerator(catalog.behaviors().entries()), given, seed);
     try (Interruption interruption = new Interruption()) {
-      say("Exploring for " + ScenarioWriter.text(limit) + " with seed " + seed + ". Ctrl-C ends the search.");
+      say(
+          "Exploring for "
+              + ScenarioWriter.text(limit)
+              + " with seed "
+              + seed
+              + ". Ctrl-C ends the search.");
       BooleanSupplier timeUp = Shrinker.after(limit);
-      Optional<Failure> found = explorer.explore(() -> interruption.getAsBoolean() || timeUp.getAsBoolean(), this::note);
+      Optional<Failure> found =
+          explorer.explore(() -> interruption.getAsBoolean() || timeUp.getAsBoolean(), this::note);
       if (found.isEmpty()) {
         return nothingFound(explorer.progress());
       }
-      say("Found a violation of " + found.get().property() + " after " + text(explorer.progress()) + ".");
+      say(
+          "Found a violation of "
+              + found.get().property()
+              + " after "
+              + text(explorer.progress())
+              + ".");
       BooleanSupplier shrunkLongEnough = Shrinker.after(Shrinker.TIME_LIMIT);
-      ObjectNode json = shrinkAndRecord(found.get(), catalog, () -> interruption.getAsBoolean() || shrunkLongEnough.getAsBoolean());
+      ObjectNode json =
+          shrinkAndRecord(
+              found.get(),
+              catalog,
+              () -> interruption.getAsBoolean() || shrunkLongEnough.getAsBoolean());
       print(lines(json), withProgress(json, explorer.progress()));
       return ExitCode.NO;
     }
@@ -85,22 +115,40 @@ public final class ExploreCommand extends SearchCommand {
   private int nothingFound(Explorer.Progress progress) {
     boolean tested = progress.runs() > 0;
     Verdict verdict = tested ? Verdict.VALID : Verdict.UNKNOWN;
-    String summary = tested ? "No property was violated in " + text(progress) + "." : "No run has ended in time. Allow more time with --for.";
+    String summary =
+        tested
+            ? "No property was violated in " + text(progress) + "."
+            : "No run has ended in time. Allow more time with --for.";
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("verdict", verdict.label()).put("summary", summary).putNull("scenario").put("mode", Mode.SIM.label()).putNull("seed");
+    json.put("verdict", verdict.label())
+        .put("summary", summary)
+        .putNull("scenario")
+        .put("mode", Mode.SIM.label())
+        .putNull("seed");
     List.of("culprits", "properties", "rules").forEach(json::putArray);
     json.putObject("fired");
     List.of("directory", "report", "smallest", "replay", "smallest_text").forEach(json::putNull);
-    print(List.of(summary, "Next: search longer, or with another --seed."), withProgress(json, progress));
+    print(
+        List.of(summary, "Next: search longer, or with another --seed."),
+        withProgress(json, progress));
     return Outcome.exitCode(verdict);
   }
 
   private ObjectNode withProgress(ObjectNode json, Explorer.Progress progress) {
-    json.putObject("explored").put("seed", seed).put("runs", progress.runs()).put("heights", progress.heights()).put("states", progress.states());
+    json.putObject("explored")
+        .put("seed", seed)
+        .put("runs", progress.runs())
+        .put("heights", progress.heights())
+        .put("states", progress.states());
     return json;
   }
 
   private static String text(Explorer.Progress progress) {
-    return String.format(Locale.ROOT, "%,d runs, %,d heights and %,d states of consensus", progress.runs(), progress.heights(), progress.states());
+    return String.format(
+        Locale.ROOT,
+        "%,d runs, %,d heights and %,d states of consensus",
+        progress.runs(),
+        progress.heights(),
+        progress.states());
   }
 }

@@ -1,5 +1,8 @@
 package org.alphadelta.chaos.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigValueFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,10 +24,6 @@ import org.alphadelta.cli.ProgressLine;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigValueFactory;
-
 /** Base class of the commands that end with the smallest failing scenario and its report. */
 abstract class SearchCommand extends ChaosCommand {
   /** Reads a time as a scenario file has it, such as "90s" or "10m". */
@@ -43,14 +42,16 @@ abstract class SearchCommand extends ChaosCommand {
     }
 
     private static CommandLine.TypeConversionException refusal(String text) {
-      return new CommandLine.TypeConversionException("'" + text + "' is not a time such as 30s, 10m or 2h");
+      return new CommandLine.TypeConversionException(
+          "'" + text + "' is not a time such as 30s, 10m or 2h");
     }
   }
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "New or empty directory for the smallest scenario and its report (default: adn-chaos/NAME-NUMBER).")
+      description =
+          "New or empty directory for the smallest scenario and its report (default: adn-chaos/NAME-NUMBER).")
   private Optional<Path> out = Optional.empty();
 
   /** Refuses an unusable {@code --out} now, rather than after a long search. */
@@ -61,7 +62,8 @@ abstract class SearchCommand extends ChaosCommand {
   }
 
   /** Shrinks a failure, and writes a run of the result. Returns that run's JSON, with more keys. */
-  final ObjectNode shrinkAndRecord(Failure found, ChaosCatalog catalog, BooleanSupplier timeUp) throws IOException {
+  final ObjectNode shrinkAndRecord(Failure found, ChaosCatalog catalog, BooleanSupplier timeUp)
+      throws IOException {
     say("Shrinking " + size(found.scenario()) + ". Ctrl-C keeps the smallest scenario so far.");
     Shrinker.Shrunk shrunk;
     try (ProgressLine progress = progressLine()) {
@@ -69,18 +71,36 @@ abstract class SearchCommand extends ChaosCommand {
       shrunk = Shrinker.shrink(found, catalog.simulator(), timeUp);
     }
     Scenario smallest = shrunk.smallest().scenario();
-    say("Shrunk to " + size(smallest) + " in " + shrunk.runs() + " runs." + (shrunk.complete() ? "" : " The search was cut short, so 'adn chaos shrink' may get further."));
-    RunDirectory directory = out.isPresent() ? RunDirectory.create(out.get()) : RunDirectory.createNumbered(smallest.name());
+    say(
+        "Shrunk to "
+            + size(smallest)
+            + " in "
+            + shrunk.runs()
+            + " runs."
+            + (shrunk.complete()
+                ? ""
+                : " The search was cut short, so 'adn chaos shrink' may get further."));
+    RunDirectory directory =
+        out.isPresent()
+            ? RunDirectory.create(out.get())
+            : RunDirectory.createNumbered(smallest.name());
     String text = ScenarioWriter.write(smallest);
     Files.writeString(directory.smallest(), text);
-    Files.writeString(directory.path().resolve("unshrunk.conf"), ScenarioWriter.write(found.scenario()));
-    return ScenarioRunner.of(catalog).run(smallest, Mode.SIM, directory).json().put("smallest_text", text);
+    Files.writeString(
+        directory.path().resolve("unshrunk.conf"), ScenarioWriter.write(found.scenario()));
+    return ScenarioRunner.of(catalog)
+        .run(smallest, Mode.SIM, directory)
+        .json()
+        .put("smallest_text", text);
   }
 
   private static String size(Scenario scenario) {
-    return scenario.rules().size() + (scenario.rules().size() == 1 ? " rule, " : " rules, ")
-        + scenario.network().members().size() + " validators and "
-        + scenario.end().height() + (scenario.end().height() == 1 ? " height" : " heights");
+    return scenario.rules().size()
+        + (scenario.rules().size() == 1 ? " rule, " : " rules, ")
+        + scenario.network().members().size()
+        + " validators and "
+        + scenario.end().height()
+        + (scenario.end().height() == 1 ? " height" : " heights");
   }
 
   /** Returns the text for the JSON of {@link #shrinkAndRecord}. */

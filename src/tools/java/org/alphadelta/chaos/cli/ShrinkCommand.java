@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 /** {@code adn chaos shrink}: finds the smallest scenario that violates the same property. */
 @Command(
     name = "shrink",
@@ -34,24 +33,36 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
       "A run on real processes can be shrunk if it also fails in the simulator. Exits with 0 "
           + "after writing the smallest scenario, and with 4 if the scenario does not fail."
     },
-    footer = {"  adn chaos shrink adn-chaos/two-equivocators-1", "  adn chaos shrink my-scenario.conf --for 5m --out smallest"})
+    footer = {
+      "  adn chaos shrink adn-chaos/two-equivocators-1",
+      "  adn chaos shrink my-scenario.conf --for 5m --out smallest"
+    })
 public final class ShrinkCommand extends SearchCommand {
   /** How many seeds are tried for a scenario that does not fail with its own. */
   private static final int SEEDS = 20;
 
-  @Parameters(paramLabel = "RUN|FILE", description = "The directory of a run, a scenario file or a shipped scenario.")
+  @Parameters(
+      paramLabel = "RUN|FILE",
+      description = "The directory of a run, a scenario file or a shipped scenario.")
   private String name = "";
 
-  @Option(names = "--for", paramLabel = "TIME", converter = TimeLimit.class, description = "The longest time to search (default: 1m).")
+  @Option(
+      names = "--for",
+      paramLabel = "TIME",
+      converter = TimeLimit.class,
+      description = "The longest time to search (default: 1m).")
   private Duration limit = Shrinker.TIME_LIMIT;
 
   @Override
   public Integer call() throws IOException {
     ChaosCatalog catalog = catalog();
     Optional<StoredRun> stored =
-        Files.isDirectory(Path.of(name)) ? Optional.of(StoredRun.at(Path.of(name)).complete()) : Optional.empty();
+        Files.isDirectory(Path.of(name))
+            ? Optional.of(StoredRun.at(Path.of(name)).complete())
+            : Optional.empty();
     Scenario scenario =
-        stored.map(run -> run.scenario(catalog, Set.of(Mode.SIM)))
+        stored
+            .map(run -> run.scenario(catalog, Set.of(Mode.SIM)))
             .orElseGet(() -> catalog.read(ScenarioSource.find(name), Set.of(Mode.SIM)));
     List<String> violated = stored.map(ShrinkCommand::violated).orElse(List.of());
     checkOut();
@@ -67,20 +78,28 @@ public final class ShrinkCommand extends SearchCommand {
 
   private static List<String> violated(StoredRun run) {
     List<String> names = new ArrayList<>();
-    run.result().path("properties").forEach(property -> {
-      if (property.path("verdict").asText().equals(Verdict.INVALID.label())) {
-        names.add(property.path("name").asText());
-      }
-    });
+    run.result()
+        .path("properties")
+        .forEach(
+            property -> {
+              if (property.path("verdict").asText().equals(Verdict.INVALID.label())) {
+                names.add(property.path("name").asText());
+              }
+            });
     return names;
   }
 
-  /** Makes the scenario fail in the simulator, with one of the wanted properties if any is given. */
-  private Failure reproduce(Scenario scenario, Runner runner, List<String> wanted, BooleanSupplier cancelled) {
+  /**
+   * Makes the scenario fail in the simulator, with one of the wanted properties if any is given.
+   */
+  private Failure reproduce(
+      Scenario scenario, Runner runner, List<String> wanted, BooleanSupplier cancelled) {
     Predicate<String> counts = property -> wanted.isEmpty() || wanted.contains(property);
     int tried = 0;
     for (; tried < SEEDS && !cancelled.getAsBoolean(); tried++) {
-      Optional<Failure> found = Failure.of(scenario.withSeed(scenario.seed() + tried), runner, entry -> {}, counts, cancelled);
+      Optional<Failure> found =
+          Failure.of(
+              scenario.withSeed(scenario.seed() + tried), runner, entry -> {}, counts, cancelled);
       if (found.isPresent()) {
         return found.get();
       }
@@ -90,8 +109,15 @@ public final class ShrinkCommand extends SearchCommand {
     }
     throw new OperatorError(
         ExitCode.CANNOT_TELL,
-        List.of(name + " has not violated " + (wanted.isEmpty() ? "a property" : String.join(" or ", wanted))
-            + " in " + tried + " simulated runs, so there is nothing to shrink. "
-            + (tried < SEEDS ? "Allow more time with --for." : "'adn chaos explore FILE' searches for a failure.")));
+        List.of(
+            name
+                + " has not violated "
+                + (wanted.isEmpty() ? "a property" : String.join(" or ", wanted))
+                + " in "
+                + tried
+                + " simulated runs, so there is nothing to shrink. "
+                + (tried < SEEDS
+                    ? "Allow more time with --for."
+                    : "'adn chaos explore FILE' searches for a failure.")));
   }
 }

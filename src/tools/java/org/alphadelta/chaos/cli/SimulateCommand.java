@@ -1,8 +1,16 @@
 package org.alphadelta.chaos.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.common.base.Strings;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.run.ChaosCatalog;
@@ -15,17 +23,6 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.search.Campaign;
 import org.alphadelta.chaos.search.ScenarioGenerator;
 import org.alphadelta.chaos.search.SeedRun;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.google.common.base.Strings;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -115,7 +112,10 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
       throw OperatorError.usage(
           "--log needs --seed, because the events of several seeds would be mixed.");
     }
-    Campaign campaign = new Campaign(new ScenarioGenerator.Shape(heights, split, cluster, Duration.ofMillis(minBlockInterval)));
+    Campaign campaign =
+        new Campaign(
+            new ScenarioGenerator.Shape(
+                heights, split, cluster, Duration.ofMillis(minBlockInterval)));
     long start = System.nanoTime();
     Campaign.Totals totals = run(campaign);
     double seconds = (System.nanoTime() - start) / 1e9;
@@ -124,7 +124,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
       report(failed.get(i), campaign, i < MOST_RUN_DIRECTORIES);
     }
     JsonNode json = json(totals, seconds);
- spec.commandLine().getOut().println(output.json() ? json.toString() : text(json));
+    spec.commandLine().getOut().println(output.json() ? json.toString() : text(json));
     return failed.isEmpty() ? ExitCode.DONE : ExitCode.NO;
   }
 
@@ -135,7 +135,8 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
     try (HistoryFile.Writer history = HistoryFile.writer(log.get())) {
       return new Campaign.Totals(List.of(campaign.run(seed.orElseThrow(), history)));
     } catch (UncheckedIOException e) {
-      throw OperatorError.usage("--log: cannot write " + log.get() + ". Check the path and the free space.");
+      throw OperatorError.usage(
+          "--log: cannot write " + log.get() + ". Check the path and the free space.");
     }
   }
 
@@ -148,10 +149,13 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
       Outcome run = ScenarioRunner.of(ChaosCatalog.builtIn()).run(scenario, Mode.SIM, directory);
       err.println("report: " + directory.report());
       err.println("replay: " + run.replay());
-      err.println("shrink: " + ShellLine.chaos(List.of("shrink", directory.path().toString()), List.of()));
+      err.println(
+          "shrink: " + ShellLine.chaos(List.of("shrink", directory.path().toString()), List.of()));
     } else {
       err.println(
-          "repeat: " + ShellLine.chaos(List.of("simulate", "--seed", String.valueOf(failed.seed())), List.of())
+          "repeat: "
+              + ShellLine.chaos(
+                  List.of("simulate", "--seed", String.valueOf(failed.seed())), List.of())
               + (split ? " --split" : " --heights " + heights)
               + (cluster ? " --cluster" : "")
               + (minBlockInterval > 0 ? " --min-block-interval-ms " + minBlockInterval : ""));
@@ -184,7 +188,20 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
         "%s seeds, %s heights, %s events in %s s: %s violations, %s undecided, %s "
             + "double signatures\ntrace hash %s (%s seeds repeated without the cache), %s "
             + "upgrades, %s restored backups (%s stopped their node), %s seat takeovers",
-        Stream.of("seeds", "decided_heights", "events", "seconds", "violations", "undecided", "double_signatures", "trace_hash", "without_memo", "splits", "old_disks", "old_disks_refused", "takeovers")
+        Stream.of(
+                "seeds",
+                "decided_heights",
+                "events",
+                "seconds",
+                "violations",
+                "undecided",
+                "double_signatures",
+                "trace_hash",
+                "without_memo",
+                "splits",
+                "old_disks",
+                "old_disks_refused",
+                "takeovers")
             .map(key -> json.path(key).asText())
             .toArray());
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.search;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -10,9 +12,6 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.chaos.sim.Parallel;
-
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 
 /**
  * Simulates the generated scenarios of many seeds, in parallel. The result does not depend on the

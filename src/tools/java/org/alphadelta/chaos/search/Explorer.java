@@ -105,7 +105,9 @@ public final class Explorer {
     }
     ConsensusStates states = new ConsensusStates();
     Optional<Failure> failure = Failure.of(scenario, runner, states, property -> true, cancelled);
-    return failure.isEmpty() && cancelled.getAsBoolean() ? Optional.empty() : Optional.of(new Run(scenario, states, failure));
+    return failure.isEmpty() && cancelled.getAsBoolean()
+        ? Optional.empty()
+        : Optional.of(new Run(scenario, states, failure));
   }
 
   private void learn(Run run) {

@@ -241,7 +241,8 @@ public final class ScenarioGenerator {
     for (Storm.Kind kind : Storm.kinds(dice.between(2, 4), scenario, dice)) {
       stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
     }
-    return calmed(stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(1_000, 25_000)));
+    return calmed(
+        stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(1_000, 25_000)));
   }
 
   private static Scenario withStorms(Scenario scenario, Dice dice) {

@@ -8,12 +8,16 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Result;
 
 /**
- * The outcome of one seed of a {@link Campaign}. A rule that never fires is no failure here, because
- * nobody chose it.
+ * The outcome of one seed of a {@link Campaign}. A rule that never fires is no failure here,
+ * because nobody chose it.
  *
  * @param uncachedHash the trace hash of a second run without the verification cache, if it had one
  */
-public record SeedRun(long seed, List<Result.PropertyResult> violated, Tally.Counts tally, Optional<String> uncachedHash) {
+public record SeedRun(
+    long seed,
+    List<Result.PropertyResult> violated,
+    Tally.Counts tally,
+    Optional<String> uncachedHash) {
   private static final String DOUBLE_SIGNATURE = "no-double-signature";
   private static final Set<String> LIVENESS = Set.of("decides-within-rounds");
 

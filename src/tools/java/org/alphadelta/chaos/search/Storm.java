@@ -1,10 +1,8 @@
 package org.alphadelta.chaos.search;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import org.alphadelta.chaos.scenario.Scenario;
-
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,6 +13,7 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
@@ -25,11 +24,11 @@ import org.alphadelta.core.Labeled;
  * A period with faults. It turns each {@link Kind} of trouble into rules with random settings. No
  * storm can outlast the start of the calm period.
  *
- 
  * @param honest the validators whose machines may fail
  * @param length how long the network faults last at most, or empty for the whole window
  */
-record Storm(Scenario.Network network,
+record Storm(
+    Scenario.Network network,
     List<String> honest,
     Window window,
     Optional<Duration> length,
@@ -55,8 +54,9 @@ record Storm(Scenario.Network network,
     BLACKOUT,
     DISK_ERRORS,
     WRONG_CLOCKS,
-/** Faults of the database and the standby machines of clustered validators. */
-CLUSTER_FAULTS }
+    /** Faults of the database and the standby machines of clustered validators. */
+    CLUSTER_FAULTS
+  }
 
   private static final List<SigningStep> VOTES =
       List.of(SigningStep.PREVOTE, SigningStep.PRECOMMIT);
@@ -98,7 +98,10 @@ CLUSTER_FAULTS }
           case BLACKOUT -> blackout();
           case DISK_ERRORS -> List.of(diskError(dice.among(honest)));
           case WRONG_CLOCKS -> wrongClocks();
- case CLUSTER_FAULTS -> dice.some(dice.between(1, 4), network.clustered()).stream().map(this::clusterFault).toList();
+          case CLUSTER_FAULTS ->
+              dice.some(dice.between(1, 4), network.clustered()).stream()
+                  .map(this::clusterFault)
+                  .toList();
         };
     return rules.stream().map(RuleDraft::build).toList();
   }
@@ -159,7 +162,8 @@ CLUSTER_FAULTS }
   }
 
   private RuleDraft partition() {
-    List<String> side = dice.oneIn(2) ? dice.some(1, network.members()) : dice.part(network.members());
+    List<String> side =
+        dice.oneIn(2) ? dice.some(1, network.members()) : dice.part(network.members());
     RuleDraft rule =
         ongoing(NetworkFault.PARTITION).with("sides", new Arguments.Sides(List.of(side)));
     if (dice.oneIn(3)) {
@@ -170,22 +174,35 @@ CLUSTER_FAULTS }
 
   private RuleDraft crash(String node) {
     return switch (dice.between(1, 10)) {
-      case 1 -> ongoing(HostFault.RESTART_STORM).rounds(Span.ALL).on(node).with("every", dice.millis(200, 5_000));
+      case 1 ->
+          ongoing(HostFault.RESTART_STORM)
+              .rounds(Span.ALL)
+              .on(node)
+              .with("every", dice.millis(200, 5_000));
       case 2 -> afterVotes(HostFault.TORN_WRITE, node);
       case 3 -> afterVotes(dice.oneIn(2) ? HostFault.KILL : HostFault.PAUSE, node);
       // Without a signature in its trigger, the fault strikes at a random disk operation.
-      case 4, 5 -> afterVotes(HostFault.POWER_LOSS, node).at(inRound(dice.between(0, 2))).percent(100);
+      case 4, 5 ->
+          afterVotes(HostFault.POWER_LOSS, node).at(inRound(dice.between(0, 2))).percent(100);
       case 6, 7 -> afterVotes(HostFault.POWER_LOSS, node);
       default -> afterVotes(HostFault.POWER_LOSS, node).flag("after-next-signature");
     };
   }
 
   private Trigger inRound(int later) {
-    return new Trigger(OptionalLong.empty(), OptionalInt.of((int) window.rounds().first() + later), Optional.empty(), Optional.empty(), Optional.empty());
+    return new Trigger(
+        OptionalLong.empty(),
+        OptionalInt.of((int) window.rounds().first() + later),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private RuleDraft clusterFault(String node) {
-    List<HostFault> faults = Stream.of(HostFault.values()).filter(fault -> fault.needsCluster() || fault == HostFault.PAUSE).toList();
+    List<HostFault> faults =
+        Stream.of(HostFault.values())
+            .filter(fault -> fault.needsCluster() || fault == HostFault.PAUSE)
+            .toList();
     return afterVotes(dice.among(faults), node);
   }
 

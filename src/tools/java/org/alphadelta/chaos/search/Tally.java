@@ -1,5 +1,9 @@
 package org.alphadelta.chaos.search;
 
+import com.google.common.collect.Sets;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -8,12 +12,6 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Scenario;
-
-import com.google.common.collect.Sets;
-import java.util.EnumMap;
-
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 
 /** Counts what happened in one history. */
 public final class Tally implements Consumer<Entry> {
@@ -27,7 +25,15 @@ public final class Tally implements Consumer<Entry> {
    * @param takeovers how often a machine of a clustered validator has taken over the signing
    * @param traceHash a hash over the order and times of all events, and over all blocks
    */
-  public record Counts(long heights, long events, boolean finished, boolean upgraded, int oldDisks, int oldDisksRefused, long takeovers, String traceHash) {}
+  public record Counts(
+      long heights,
+      long events,
+      boolean finished,
+      boolean upgraded,
+      int oldDisks,
+      int oldDisksRefused,
+      long takeovers,
+      String traceHash) {}
 
   private final Scenario scenario;
   private final Hasher trace = Hashing.sha256().newHasher();
@@ -68,9 +74,16 @@ public final class Tally implements Consumer<Entry> {
 
   /** Returns the counts. Call it once, after the last entry. */
   Counts counts() {
-    heights.computeIfPresent(ChainName.ALPHA, (chain, height) -> Math.min(height, scenario.end().height()));
+    heights.computeIfPresent(
+        ChainName.ALPHA, (chain, height) -> Math.min(height, scenario.end().height()));
     return new Counts(
         heights.values().stream().mapToLong(Long::longValue).sum(),
-        events, finished, upgraded, damaged.size(), Sets.intersection(damaged, stopped).size(), takeovers, trace.hash().toString());
+        events,
+        finished,
+        upgraded,
+        damaged.size(),
+        Sets.intersection(damaged, stopped).size(),
+        takeovers,
+        trace.hash().toString());
   }
 }

@@ -1,13 +1,9 @@
 package org.alphadelta.chaos.twins;
 
+import java.util.Optional;
 import org.alphadelta.chaos.search.Campaign;
 import org.alphadelta.chaos.search.ScenarioGenerator;
-
-import java.util.List;
-import java.util.Optional;
 import org.alphadelta.chaos.sim.Engines;
-import org.alphadelta.chaos.sim.Simulation;
-import org.alphadelta.chaos.sim.SimulationPlan;
 
 /**
  * Lets a unit test run the simulator or the Twins test with a consensus engine of its own, and
@@ -21,7 +17,8 @@ public final class Trial {
    * violation, or else the first liveness failure, or empty if there is neither.
    */
   public static Optional<String> simulate(long seed, int heights, Engines engines) {
-    return new Campaign(ScenarioGenerator.Shape.plain(heights), engines).run(seed, entry -> {}).troubles().stream().findFirst();
+    return new Campaign(ScenarioGenerator.Shape.plain(heights), engines)
+        .run(seed, entry -> {}).troubles().stream().findFirst();
   }
 
   /**
@@ -42,6 +39,4 @@ public final class Trial {
     }
     return Optional.empty();
   }
-
-  
 }
