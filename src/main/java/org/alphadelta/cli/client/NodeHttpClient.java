@@ -113,6 +113,12 @@ public final class NodeHttpClient {
     return response.status() == 404 ? Optional.empty() : Optional.of(json(checked(response)));
   }
 
+  /** Like {@link #find(String)}, for a response that is not JSON. */
+  public Optional<Bytes> findBytes(String path) {
+    Response response = send(request(path).setHeader("Accept", "*/*").GET().build());
+    return response.status() == 404 ? Optional.empty() : Optional.of(checked(response).body());
+  }
+
   /**
    * Sends a GET request and reads the response. Fails with exit code 3 if it is not a {@code type}.
    */

@@ -20,9 +20,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Labeled;
-import org.alphadelta.core.PublicKey;
 
 /**
  * Runs the faults of one scenario. It follows the history to learn where the network is, records
@@ -80,7 +78,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   private void follow(Event event) {
     if (event instanceof Event.MessageSent(long id, Transmission sent)) {
       sent.position()
-          .filter(position -> isOwn(sent))
+          .filter(position -> roster.isSigner(sent))
           .ifPresent(
               position -> schedule.signed(sent.from(), sent.chain().orElseThrow(), position));
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
@@ -109,17 +107,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return storedHeights.computeIfAbsent(chain, first -> new HashMap<>());
   }
 
-  /** Returns whether the sender has signed this proposal or vote itself, rather than relayed it. */
-  private boolean isOwn(Transmission sent) {
-    ConsensusMessage message = sent.consensus().orElseThrow();
-    PublicKey signer =
-        message instanceof ConsensusMessage.VoteMessage vote
-            ? vote.vote().vote().validator()
-            : ((ConsensusMessage.ProposalMessage) message).proposal().proposal().proposer();
-    return roster.find(sent.from()).filter(node -> node.key().equals(signer)).isPresent();
-  }
-
-  private void reached(ChainName chain, long height) {
+  /** Reports that a chain is deciding this height, if that is known before its blocks show it. */
+  public void reached(ChainName chain, long height) {
     if (chain == ChainName.ALPHA
         && scenario.calm().filter(calm -> height >= calm.height()).isPresent()) {
       calm();

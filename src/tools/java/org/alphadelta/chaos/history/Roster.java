@@ -2,6 +2,7 @@ package org.alphadelta.chaos.history;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 
@@ -48,6 +49,16 @@ public record Roster(List<Node> nodes) {
         .map(Node::name)
         .findFirst()
         .orElseGet(key::brief);
+  }
+
+  /** Returns whether the sender has signed this proposal or vote itself, rather than relayed it. */
+  public boolean isSigner(Transmission sent) {
+    ConsensusMessage message = sent.consensus().orElseThrow();
+    PublicKey signer =
+        message instanceof ConsensusMessage.VoteMessage vote
+            ? vote.vote().vote().validator()
+            : ((ConsensusMessage.ProposalMessage) message).proposal().proposal().proposer();
+    return find(sent.from()).filter(node -> node.key().equals(signer)).isPresent();
   }
 
   public boolean isHonest(String name) {

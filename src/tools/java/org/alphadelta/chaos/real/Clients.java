@@ -1,0 +1,157 @@
+package org.alphadelta.chaos.real;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Sends transfers to the honest validators, round-robin over accounts and nodes. A transfer is
+ * answered when the node that took it serves a block that holds it.
+ *
+ * <p>An account sends the same transfer again until a block holds it. A lost transfer therefore
+ * leaves no gap in the account's sequence numbers.
+ */
+final class Clients implements AutoCloseable {
+  private static final long TICK_MILLIS = 20;
+  private static final int MOST_IN_FLIGHT = 64;
+
+  /** One transfer in this many goes to Delta, which makes a block for each one. */
+  private static final int DELTA_EVERY = 7;
+
+  private record Account(ChainName chain, PublicKey key) {}
+
+  private record Request(String node, Hash transaction) {}
+
+  private final RunContext run;
+  private final Nodes nodes;
+  private final Set<PublicKey> keys;
+  private final Map<Account, Long> nextSequences = new HashMap<>();
+  private final Map<Request, Long> unanswered = new HashMap<>();
+  private final ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();
+  private long turns;
+  private int inFlight;
+
+  Clients(RunContext run, Nodes nodes) {
+    this.run = run;
+    this.nodes = nodes;
+    this.keys = run.homes().clients().stream().map(KeyPair::publicKey).collect(Collectors.toSet());
+    run.subscribe(this::follow);
+  }
+
+  void begin() {
+    if (senders.isShutdown() || keys.isEmpty()) {
+      return;
+    }
+    long due = run.loop().nowMillis() * run.scenario().transfersPerSecond() / 1_000;
+    turns = Math.max(turns, due - MOST_IN_FLIGHT);
+    List<NodeProcess> servers =
+        nodes.all().stream()
+            .filter(node -> node.isUp() && !node.isFrozen())
+            .filter(node -> node.home().node().isMember() && !node.home().node().byzantine())
+            .toList();
+    for (; turns < due; turns++) {
+      if (!servers.isEmpty() && inFlight < MOST_IN_FLIGHT) {
+        send(turns, servers.get((int) (turns % servers.size())));
+      }
+    }
+    run.loop().after(TICK_MILLIS, this::begin);
+  }
+
+  private void send(long id, NodeProcess node) {
+    List<KeyPair> clients = run.homes().clients();
+    KeyPair sender = clients.get((int) (id % clients.size()));
+    PublicKey recipient = clients.get((int) ((id + 1) % clients.size())).publicKey();
+    ChainName chain = chain(id, node.record().heights());
+    long sequence = nextSequences.getOrDefault(new Account(chain, sender.publicKey()), 0L);
+    SignedTransaction transfer =
+        SignedTransaction.sign(
+            new Transaction(
+                run.homes().id(chain),
+                sender.publicKey(),
+                sequence,
+                new Payload.TransferPublic(recipient, 1)),
+            sender);
+    Request request = new Request(node.home().name(), transfer.id());
+    if (unanswered.putIfAbsent(request, id) == null) {
+      run.record(new Event.ClientRequested(id, request.node(), chain, transfer));
+      inFlight++;
+      senders.execute(
+          () -> {
+            Optional<OperatorError> error = post(node.home(), transfer);
+            run.loop().execute(() -> posted(id, request, error));
+          });
+    }
+  }
+
+  private static ChainName chain(long id, Map<ChainName, Long> heights) {
+    PairName pair = heights.containsKey(ChainName.NEW_ALPHA) ? PairName.TARGET : PairName.SOURCE;
+    ChainName delta = ChainName.of(pair, ChainKind.DELTA);
+    return id % DELTA_EVERY == 0 && heights.getOrDefault(delta, 0L) > 0
+        ? delta
+        : ChainName.of(pair, ChainKind.ALPHA);
+  }
+
+  private static Optional<OperatorError> post(NodeHome node, SignedTransaction transfer) {
+    try {
+      node.member()
+          .node()
+          .post("/network/transaction/broadcast", "application/octet-stream", transfer.canonical());
+      return Optional.empty();
+    } catch (OperatorError error) {
+      return Optional.of(error);
+    }
+  }
+
+  private void posted(long id, Request request, Optional<OperatorError> error) {
+    inFlight--;
+    if (error.isPresent()
+        && unanswered.remove(request, id)
+        && error.get().exitCode() != ExitCode.UNREACHABLE) {
+      run.record(
+          new Event.ClientAnswered(
+              id, OptionalLong.empty(), String.join(" ", error.get().lines())));
+    }
+  }
+
+  private void follow(Event event) {
+    if (!(event instanceof Event.BlockStored stored)) {
+      return;
+    }
+    Block block = stored.block().block();
+    for (SignedTransaction included : block.transactions()) {
+      Transaction transfer = included.transaction();
+      if (keys.contains(transfer.sender())) {
+        nextSequences.merge(
+            new Account(stored.chain(), transfer.sender()), transfer.sequence() + 1, Math::max);
+        Long id = unanswered.remove(new Request(stored.node(), included.id()));
+        if (id != null && nodes.get(stored.node()).isUp()) {
+          run.record(new Event.ClientAnswered(id, OptionalLong.of(block.height()), "included"));
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    senders.shutdownNow();
+  }
+}

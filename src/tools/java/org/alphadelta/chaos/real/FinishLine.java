@@ -1,0 +1,86 @@
+package org.alphadelta.chaos.real;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+
+/** Decides whether every honest node that should run has reached its last height. */
+final class FinishLine {
+  private record YesVote(Hash proposal, PublicKey voter) {}
+
+  private final RunContext run;
+  private final Nodes nodes;
+  private final Roster roster;
+  private final Set<YesVote> votes = new HashSet<>();
+  private Optional<Hash> approved = Optional.empty();
+
+  FinishLine(RunContext run, Nodes nodes) {
+    this.run = run;
+    this.nodes = nodes;
+    this.roster = run.homes().roster();
+    run.subscribe(this::follow);
+  }
+
+  private void follow(Event event) {
+    if (event instanceof Event.BlockStored stored
+        && stored.chain() == ChainName.ALPHA
+        && roster.isHonest(stored.node())) {
+      Block block = stored.block().block();
+      approved = approved.or(block.header()::upgrade);
+      for (SignedTransaction signed : block.transactions()) {
+        if (signed.transaction().payload() instanceof Payload.CastVote vote
+            && vote.ballot() == Ballot.YES) {
+          votes.add(new YesVote(vote.proposal(), signed.transaction().sender()));
+        }
+      }
+    }
+  }
+
+  boolean isReached() {
+    List<NodeProcess> awaited = nodes.all().stream().filter(this::isAwaited).toList();
+    return !awaited.isEmpty() && awaited.stream().allMatch(this::hasFinished);
+  }
+
+  /** A node is not awaited while it has a fault whose end the scenario leaves open. */
+  private boolean isAwaited(NodeProcess node) {
+    return !node.home().node().byzantine()
+        && !nodes.isGone(node)
+        && nodes.faultsOf(node).stream()
+            .noneMatch(
+                rule ->
+                    rule.duration().isEmpty() && rule.window().heights().last() == Long.MAX_VALUE);
+  }
+
+  private boolean hasFinished(NodeProcess node) {
+    Scenario.End end = run.scenario().end();
+    Map<ChainName, Long> heights = node.record().heights();
+    if (!node.isUp()) {
+      return false;
+    }
+    if (!moves(node.home().node())) {
+      return heights.getOrDefault(ChainName.ALPHA, -1L) >= end.height();
+    }
+    return Stream.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA)
+        .allMatch(chain -> heights.getOrDefault(chain, -1L) >= end.heightAfterUpgrade());
+  }
+
+  private boolean moves(Roster.Node node) {
+    return approved
+        .filter(
+            id -> node.part() == Roster.Part.JOINER || votes.contains(new YesVote(id, node.key())))
+        .isPresent();
+  }
+}

@@ -1,0 +1,158 @@
+package org.alphadelta.chaos.real;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.Generation;
+import org.alphadelta.harness.HomeSetup;
+
+/** Creates the genesis that a scenario describes, and the genesis of its upgrade. */
+record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
+  /** The last blocks before an activation, which accept no readiness. */
+  private static final long FREEZE = 2;
+
+  /** The blocks in which the proposal must be included, after the first that may hold it. */
+  static final long INCLUSION_BLOCKS = 6;
+
+  /** A Delta gate that no run reaches. */
+  private static final long NEVER = 1_000_000_000;
+
+  private static final long CREDITS = 1_000_000_000_000L;
+  private static final int MOST_CLIENTS = 2_000;
+
+  /** An account sends again after this many seconds, when its last transfer should be final. */
+  private static final int SECONDS_BETWEEN_TRANSFERS = 5;
+
+  static Path folder(Path directory, PairName pair) {
+    return directory.resolve("genesis." + pair.label());
+  }
+
+  /** Returns the number of blocks between the end of voting and the activation. */
+  static long notice(Scenario scenario) {
+    return FREEZE + scenario.network().members().size();
+  }
+
+  /** Returns the keys of the clients' accounts. Anybody can derive them. */
+  List<KeyPair> clients() {
+    long count =
+        Math.min(MOST_CLIENTS, (long) scenario.transfersPerSecond() * SECONDS_BETWEEN_TRANSFERS);
+    return LongStream.range(0, count)
+        .mapToObj(i -> KeyPair.ofSeed(Sha256.plain(Bytes.utf8("chaos client " + i)).bytes()))
+        .toList();
+  }
+
+  Map<PairName, GenesisPair> create(NetworkId network) {
+    Scenario.Network source = scenario.network();
+    long gate = source.deltaGate().orElse(NEVER);
+    Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
+    GenesisPair first =
+        create(
+            PairName.SOURCE, new Generation(network, 0), Optional.empty(), source.members(), gate);
+    pairs.put(PairName.SOURCE, first);
+    scenario
+        .upgrade()
+        .ifPresent(
+            upgrade -> {
+              NetworkId target = upgrade.target().orElse(network);
+              Generation next = new Generation(target, target == network ? 1 : 0);
+              pairs.put(
+                  PairName.TARGET,
+                  create(
+                      PairName.TARGET,
+                      next,
+                      Optional.of(first.id()),
+                      upgrade.yes(),
+                      upgrade.deltaGate()));
+            });
+    return pairs;
+  }
+
+  private GenesisPair create(
+      PairName pair,
+      Generation generation,
+      Optional<GenesisPairId> predecessor,
+      List<String> committee,
+      long gate) {
+    List<String> options = new ArrayList<>(parameters(gate));
+    options.addAll(members(generation.network(), committee));
+    for (KeyPair client : clients()) {
+      options.addAll(account(generation.network(), client.publicKey()));
+    }
+    Path out = folder(directory, pair);
+    HomeSetup.QUIET.genesis(out, generation, predecessor, options);
+    try {
+      return GenesisPair.CODEC
+          .decode(Bytes.of(Files.readAllBytes(out.resolve("genesis.pair"))))
+          .orThrow();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Members keep their roles. If that leaves a committee without a governor, all become one. */
+  private List<String> members(NetworkId network, List<String> committee) {
+    List<String> governors = scenario.network().governors();
+    boolean governed = committee.stream().anyMatch(governors::contains);
+    List<String> options = new ArrayList<>();
+    for (NodeHome node : nodes) {
+      if (committee.contains(node.name())) {
+        options.add(!governed || governors.contains(node.name()) ? "--governor" : "--public");
+        options.add(new Address(network, node.node().key()).toString());
+        options.addAll(account(network, node.node().key()));
+      }
+    }
+    return options;
+  }
+
+  private static List<String> account(NetworkId network, PublicKey key) {
+    return List.of("--account", new Address(network, key) + "=" + CREDITS);
+  }
+
+  private List<String> parameters(long gate) {
+    Scenario.Network network = scenario.network();
+    long lastInclusion = network.deltaGate().orElse(0) + 1 + INCLUSION_BLOCKS;
+    long activation =
+        scenario
+            .upgrade()
+            .map(Scenario.Upgrade::activationHeight)
+            .orElse(Defaults.activation(network));
+    return Stream.of(
+            "--block-interval-ms",
+            network.blockInterval().toMillis(),
+            "--min-block-interval-ms",
+            network.minBlockInterval().toMillis(),
+            "--delta-min-alpha-blocks",
+            gate,
+            "--voting-period",
+            Math.max(1, activation - notice(scenario) - lastInclusion),
+            "--notice",
+            notice(scenario),
+            "--freeze",
+            FREEZE,
+            "--horizon",
+            activation + NEVER,
+            "--resubmission-pause",
+            0)
+        .map(String::valueOf)
+        .toList();
+  }
+}

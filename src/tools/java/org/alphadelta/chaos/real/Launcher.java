@@ -1,0 +1,126 @@
+package org.alphadelta.chaos.real;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.behavior.ProcessHost;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.real.node.NodeAgent;
+import org.alphadelta.chaos.real.node.NodeSetup;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.OperatorCommands;
+
+/**
+ * Starts the processes of nodes. An honest node is the unchanged jar. A Byzantine node, and a node
+ * with a fault that acts inside the process, start through a {@link NodeAgent}.
+ */
+final class Launcher implements AutoCloseable {
+  private static final int LAST_WORDS_BYTES = 8 * 1024;
+
+  private final Launch launch = Launch.ofBuiltJar();
+  private final Signals signals = new Signals();
+  private final Map<String, NodeAgent> agents = new HashMap<>();
+  private final Set<Process> processes = new HashSet<>();
+  private final Path logs;
+
+  /** The node that writes the class-data archive when it exits, which speeds up later runs. */
+  private final Optional<NodeHome> archivist;
+
+  Launcher(RunContext run, Path logs, List<Path> jars) throws IOException {
+    this.logs = Files.createDirectories(logs);
+    List<NodeHome> nodes = run.homes().nodes();
+    List<ProcessHost.Contact> contacts = nodes.stream().map(NodeHome::contact).toList();
+    for (NodeHome node : nodes) {
+      if (node.node().byzantine() || hasFaultInside(run.scenario(), node.name())) {
+        NodeAgent agent =
+            NodeAgent.open(
+                new NodeSetup(node.name(), node.member().home(), run.scenario(), contacts, jars),
+                event -> run.loop().execute(() -> run.record(event)));
+        agents.put(node.name(), agent);
+        run.subscribe(agent::follow);
+      }
+    }
+    archivist = nodes.stream().filter(node -> !agents.containsKey(node.name())).findFirst();
+  }
+
+  private static boolean hasFaultInside(Scenario scenario, String node) {
+    return scenario.faults().stream()
+        .filter(rule -> rule.node().equals(Optional.of(node)))
+        .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())
+        .anyMatch(NodeAgent.FAULTS::contains);
+  }
+
+  Optional<NodeAgent> agent(String node) {
+    return Optional.ofNullable(agents.get(node));
+  }
+
+  Process start(NodeHome node) {
+    List<String> command =
+        agent(node.name())
+            .map(agent -> agent.command(launch))
+            .orElseGet(
+                () -> launch.node(node.member().home(), archivist.equals(Optional.of(node))));
+    Process process =
+        Launch.start(command, OperatorCommands.environment(System.getenv()), log(node));
+    processes.add(process);
+    signals.started(process);
+    return process;
+  }
+
+  void exited(Process process) {
+    processes.remove(process);
+    signals.exited(process);
+  }
+
+  void freeze(Process process, boolean frozen) {
+    signals.freeze(process, frozen);
+  }
+
+  Path log(NodeHome node) {
+    return logs.resolve(node.name() + ".log");
+  }
+
+  /** Returns the node's reason for stopping, or else the last line of its log. */
+  String lastWords(NodeHome node) {
+    try (InputStream in = Files.newInputStream(log(node))) {
+      in.skipNBytes(Math.max(0, Files.size(log(node)) - LAST_WORDS_BYTES));
+      List<String> lines =
+          new String(in.readAllBytes(), StandardCharsets.UTF_8)
+              .lines()
+              .filter(line -> !line.isBlank())
+              .toList()
+              .reversed();
+      return Stream.concat(
+              lines.stream()
+                  .takeWhile(line -> !line.contains("node.starting"))
+                  .filter(line -> line.contains("node.failed")),
+              lines.stream())
+          .findFirst()
+          .orElse("its log is empty");
+    } catch (IOException e) {
+      return "see " + log(node);
+    }
+  }
+
+  /** Kills the processes that still run, and waits until they are gone. */
+  @Override
+  public void close() throws IOException {
+    processes.forEach(Process::destroyForcibly);
+    for (Process process : List.copyOf(processes)) {
+      exited(process.onExit().join());
+    }
+    agents.values().forEach(NodeAgent::close);
+    signals.close();
+  }
+}

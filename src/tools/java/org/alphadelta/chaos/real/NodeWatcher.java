@@ -1,0 +1,173 @@
+package org.alphadelta.chaos.real;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.alphadelta.api.json.JournalApi.EventJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.cli.client.EventReader;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.CertifiedBlock;
+
+/**
+ * Follows one process of a node through its public HTTP port: its chains, its blocks and its
+ * journal. The results are recorded on the loop's thread, unless the watcher is closed by then.
+ */
+final class NodeWatcher implements AutoCloseable {
+  private static final long STATUS_MILLIS = 300;
+
+  /** The time that a node usually needs to store a block after its precommit. */
+  private static final long STORE_MILLIS = 30;
+
+  private final RunContext run;
+  private final NodeHome node;
+  private final NodeRecord record;
+  private final Runnable responds;
+  private final Map<ChainName, Long> fetched;
+  private final Set<ChainName> listed = EnumSet.noneOf(ChainName.class);
+  private final Map<ChainName, Long> expected = new ConcurrentHashMap<>();
+  private final Semaphore news = new Semaphore(0);
+  private final List<Thread> threads = new ArrayList<>();
+  private volatile boolean closed;
+
+  /** {@code responds} is called at each status that the node sends after it has started. */
+  NodeWatcher(RunContext run, NodeHome node, NodeRecord record, Runnable responds) {
+    this.run = run;
+    this.node = node;
+    this.record = record;
+    this.responds = responds;
+    this.fetched = record.heights();
+  }
+
+  /** Starts to follow the node. {@code onDisk} are the chains that it has at its start. */
+  void start(List<StoredChain> onDisk) {
+    onDisk.forEach(stored -> fetched.put(stored.chain(), stored.height()));
+    threads.add(run.loop().inBackground("blocks of " + node.name(), this::followBlocks));
+    threads.add(run.loop().inBackground("journal of " + node.name(), this::followJournal));
+  }
+
+  /** Reports that the node has this block, or will have it in a moment. */
+  void expect(ChainName chain, long height) {
+    Long before = expected.put(chain, height);
+    news.release(before == null || height >= before ? 1 : 0);
+  }
+
+  private void followBlocks() {
+    try {
+      for (long statusDue = System.nanoTime(); !closed; ) {
+        if (System.nanoTime() - statusDue >= 0) {
+          node.member().status().ifPresent(this::read);
+          statusDue = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STATUS_MILLIS);
+        }
+        if (news.tryAcquire(statusDue - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+          Thread.sleep(STORE_MILLIS);
+          news.drainPermits();
+          listed.forEach(chain -> fetch(chain, expected.getOrDefault(chain, 0L), false));
+        }
+      }
+    } catch (InterruptedException closing) {
+      // The process has ended.
+    }
+  }
+
+  private void read(StatusJson status) {
+    if (!status.chains().isEmpty() || node.node().part() == Roster.Part.JOINER) {
+      post(responds);
+    }
+    for (ChainStatusJson json : status.chains()) {
+      run.homes()
+          .chain(json.genesisHash())
+          .ifPresent(
+              chain -> {
+                if (listed.add(chain)) {
+                  post(() -> record.listed(chain));
+                }
+                fetch(chain, json.height(), true);
+              });
+    }
+  }
+
+  /** Fetches blocks up to a height. {@code certain} says that the node has reached that height. */
+  private void fetch(ChainName chain, long last, boolean certain) {
+    ChainId id = run.homes().id(chain);
+    try {
+      for (long height = fetched.getOrDefault(chain, 0L) + 1; height <= last; height++) {
+        Optional<Bytes> bytes =
+            node.member()
+                .node()
+                .findBytes(
+                    "/"
+                        + id.network()
+                        + "/"
+                        + id.kind().label()
+                        + "/block/"
+                        + height
+                        + "?canonical=true&generation="
+                        + id.generation());
+        if (bytes.isPresent()) {
+          CertifiedBlock block = CertifiedBlock.CODEC.decode(bytes.get()).orThrow();
+          fetched.put(chain, height);
+          post(() -> record.stored(chain, block));
+        } else if (!certain || !mayLackFirstBlocks(chain)) {
+          return;
+        }
+      }
+    } catch (OperatorError unreachable) {
+      // The next status shows whether the node is still there.
+    }
+  }
+
+  private boolean mayLackFirstBlocks(ChainName chain) {
+    return node.node().part() == Roster.Part.JOINER && fetched.getOrDefault(chain, 0L) == 0;
+  }
+
+  private void followJournal() {
+    JournalFacts facts = new JournalFacts(run.homes(), node);
+    String cursor = "0";
+    while (!closed) {
+      try (EventReader events = node.member().node().events("/v1/events?topics=journal", cursor)) {
+        while (!closed) {
+          EventReader.Message message = events.next();
+          cursor = message.id().isEmpty() ? cursor : message.id();
+          if (message.type().equals("journal")) {
+            facts
+                .event(Json.read(message.data(), EventJson.class))
+                .ifPresent(event -> post(() -> record.journaled(event)));
+          }
+        }
+      } catch (IOException | OperatorError unreachable) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(STATUS_MILLIS));
+      }
+    }
+  }
+
+  private void post(Runnable action) {
+    run.loop()
+        .execute(
+            () -> {
+              if (!closed) {
+                action.run();
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    threads.forEach(Thread::interrupt);
+  }
+}

@@ -1,0 +1,264 @@
+package org.alphadelta.chaos.real;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.Machines;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.StopCause;
+import org.alphadelta.chaos.real.node.NodeAgent;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
+
+/**
+ * All nodes of a real run, and the faults of their machines. It also does what a service manager
+ * and an operator would do when a node stops.
+ */
+final class Nodes implements Machines {
+  /** The hold on a node that has not had its first start yet. */
+  static final String UNBORN = "(unborn)";
+
+  /** The hold on a node that will not start again. */
+  private static final String GONE = "(gone)";
+
+  /** Higher exit codes come from signals. Ctrl-C in a terminal also reaches the nodes. */
+  private static final int SIGNALLED = 128;
+
+  private static final String REPAIR = "(repair)";
+  private static final Duration STORM_EVERY = Duration.ofSeconds(2);
+
+  /** A Byzantine node is started again after this many exits that nothing explains. */
+  private static final int MOST_BYZANTINE_CRASHES = 3;
+
+  private static final Set<HostFault> STOPPING =
+      Set.of(HostFault.FULL_DISK, HostFault.IO_ERROR, HostFault.FAILED_FSYNC, HostFault.TORN_WRITE);
+
+  private final RunContext run;
+  private final Launcher launcher;
+  private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
+  private final Map<Rule, HostFault> active = new LinkedHashMap<>();
+  private final Map<Rule, CompletableFuture<Path>> images = new HashMap<>();
+  private final Map<String, Integer> crashes = new HashMap<>();
+
+  /** For each node, the number of the last start during which its disk has refused a call. */
+  private final Map<String, Integer> troubledStart = new HashMap<>();
+
+  /** The nodes whose disk is damaged or rolled back, and has not been repaired. */
+  private final Set<String> damaged = new HashSet<>();
+
+  private boolean over;
+
+  Nodes(RunContext run, Launcher launcher) {
+    this.run = run;
+    this.launcher = launcher;
+    for (NodeHome home : run.homes().nodes()) {
+      NodeProcess node = new NodeProcess(run, home, launcher, this::explain);
+      node.holdDown(UNBORN);
+      nodes.put(home.name(), node);
+    }
+    run.subscribe(this::follow);
+  }
+
+  NodeProcess get(String name) {
+    return Optional.ofNullable(nodes.get(name)).orElseThrow();
+  }
+
+  List<NodeProcess> all() {
+    return List.copyOf(nodes.values());
+  }
+
+  /** Returns the host faults that are on for a node. */
+  List<Rule> faultsOf(NodeProcess node) {
+    return active.keySet().stream()
+        .filter(rule -> rule.node().equals(Optional.of(node.home().name())))
+        .toList();
+  }
+
+  boolean isGone(NodeProcess node) {
+    return node.isHeldDownBy(GONE);
+  }
+
+  /** Keeps all nodes from starting again, and ignores the faults that start or end from now on. */
+  void endFaults() {
+    over = true;
+    all().forEach(node -> node.holdDown(GONE));
+  }
+
+  private void follow(Event event) {
+    if (event instanceof Event.RuleFired fired
+        && run.scenario().faults().stream()
+            .anyMatch(rule -> rule.id().equals(fired.rule()) && stops(rule))) {
+      troubledStart.put(fired.node(), get(fired.node()).starts());
+    }
+  }
+
+  private static boolean stops(Rule rule) {
+    return Labeled.of(HostFault.class, rule.does()).filter(STOPPING::contains).isPresent();
+  }
+
+  @Override
+  public void inject(HostFault fault, Rule rule, Draws draws) {
+    if (over) {
+      return;
+    }
+    NodeProcess node = get(rule.node().orElseThrow());
+    active.put(rule, fault);
+    switch (fault) {
+      case KILL, POWER_LOSS -> {
+        node.holdDown(rule.id());
+        node.kill();
+        fired(rule, "kills the process");
+      }
+      case PAUSE -> {
+        node.freeze(rule.id());
+        fired(rule, "freezes the process");
+      }
+      case RESTART_STORM -> storm(rule, node);
+      case FLIPPED_BIT -> flipBit(rule, node, draws);
+      case RESTORED_DISK -> copyDisk(rule, node);
+      case CLOCK_JUMP, FULL_DISK, IO_ERROR, FAILED_FSYNC, SLOW_FSYNC, TORN_WRITE ->
+          launcher.agent(node.home().name()).orElseThrow().inject(fault, rule);
+    }
+  }
+
+  @Override
+  public void lift(HostFault fault, Rule rule) {
+    if (over) {
+      return;
+    }
+    NodeProcess node = get(rule.node().orElseThrow());
+    active.remove(rule);
+    if (NodeAgent.FAULTS.contains(fault)) {
+      launcher.agent(node.home().name()).orElseThrow().lift(fault, rule);
+    } else if (fault == HostFault.RESTORED_DISK) {
+      restoreDisk(rule, node);
+    }
+    node.thaw(rule.id());
+    node.release(rule.id());
+  }
+
+  private void fired(Rule rule, String action) {
+    run.record(new Event.RuleFired(rule.id(), rule.node().orElseThrow(), action, Optional.empty()));
+  }
+
+  private void storm(Rule rule, NodeProcess node) {
+    if (active.containsKey(rule) && !isGone(node)) {
+      if (node.isRunning()) {
+        node.kill();
+        fired(rule, "kills the process");
+      }
+      Duration every = rule.arguments().duration("every").orElse(STORM_EVERY);
+      run.loop().after(Math.max(1, every.toMillis()), () -> storm(rule, node));
+    }
+  }
+
+  private void flipBit(Rule rule, NodeProcess node, Draws draws) {
+    ChainName chain =
+        node.record().heights().containsKey(ChainName.NEW_ALPHA)
+            ? ChainName.NEW_ALPHA
+            : ChainName.ALPHA;
+    node.holdDown(rule.id());
+    node.kill();
+    node.whenDown(
+        () -> {
+          if (disk(node).flipBit(rule.window().chain().orElse(chain), draws)) {
+            run.loop().execute(() -> damaged(rule, "flips a bit in the signing state"));
+          }
+        });
+  }
+
+  private void copyDisk(Rule rule, NodeProcess node) {
+    String copying = "copying for " + rule.id();
+    Path folder = run.homes().scratch("image " + run.loop().nowMillis() + " " + images.size());
+    CompletableFuture<Path> image = new CompletableFuture<>();
+    images.put(rule, image);
+    node.freeze(copying);
+    run.loop()
+        .inBackground(
+            "image of " + node.home().name(),
+            () -> {
+              disk(node).copyTo(folder);
+              image.complete(folder);
+              run.loop().execute(() -> node.thaw(copying));
+            });
+  }
+
+  private void restoreDisk(Rule rule, NodeProcess node) {
+    CompletableFuture<Path> image = Optional.ofNullable(images.remove(rule)).orElseThrow();
+    node.kill();
+    node.whenDown(
+        () -> {
+          disk(node).restoreFrom(image.join());
+          run.loop().execute(() -> damaged(rule, "restores an old copy of the disk"));
+        });
+  }
+
+  private void damaged(Rule rule, String action) {
+    String name = rule.node().orElseThrow();
+    damaged.add(name);
+    fired(rule, action);
+    run.record(new Event.DiskDamaged(name));
+  }
+
+  private StopCause explain(NodeProcess node, int exitCode) {
+    if (over && exitCode > SIGNALLED) {
+      return StopCause.PLANNED;
+    }
+    String name = node.home().name();
+    List<Rule> faults = faultsOf(node).stream().filter(Nodes::stops).toList();
+    if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.starts()) {
+      faults.forEach(rule -> node.holdDown(rule.id()));
+      return StopCause.DISK_FAULT;
+    }
+    if (exitCode == ExitCode.SAFETY_STOP && damaged.contains(name)) {
+      repair(node);
+      return StopCause.DISK_FAULT;
+    }
+    if (!node.home().node().byzantine()
+        || crashes.merge(name, 1, Integer::sum) > MOST_BYZANTINE_CRASHES) {
+      node.holdDown(GONE);
+    }
+    return StopCause.CRASHED;
+  }
+
+  /** Follows the runbook after a safety stop. The node stays down if the runbook cannot help. */
+  private void repair(NodeProcess node) {
+    String name = node.home().name();
+    List<NodeHome> others =
+        all().stream()
+            .filter(other -> other.isUp() && !other.home().node().byzantine())
+            .map(NodeProcess::home)
+            .toList();
+    damaged.remove(name);
+    node.holdDown(REPAIR);
+    node.whenDown(
+        () -> {
+          Optional<String> refusal = disk(node).raiseWatermarks(others);
+          run.loop()
+              .execute(
+                  () -> {
+                    refusal.ifPresent(why -> node.holdDown(GONE));
+                    node.release(REPAIR);
+                    run.say(
+                        refusal
+                            .map(why -> name + " stays down: " + why)
+                            .orElse("the operator of " + name + " has raised its watermarks"));
+                  });
+        });
+  }
+
+  private DiskDamage disk(NodeProcess node) {
+    return new DiskDamage(run.homes(), node.home());
+  }
+}

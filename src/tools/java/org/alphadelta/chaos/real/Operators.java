@@ -1,0 +1,208 @@
+package org.alphadelta.chaos.real;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.chaos.fault.RuleSchedule;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.journal.Streams;
+
+/**
+ * Proposes the scenario's upgrade and votes on it with the commands that operators use. The chain
+ * is held while an operator of a running node is still busy, so that no deadline is missed only
+ * because this machine is slow.
+ */
+final class Operators {
+  private static final String HOLD = "operators";
+  private static final long TICK_MILLIS = 250;
+
+  /** The longest time for which the chain is held for one step. A fault may prevent the step. */
+  private static final long PATIENCE_MILLIS = 30_000;
+
+  private enum Step {
+    PROPOSE,
+    VOTE,
+    GET_READY,
+    DONE
+  }
+
+  private final RunContext run;
+  private final Scenario.Upgrade upgrade;
+  private final Nodes nodes;
+  private final Brake brake;
+  private final RuleSchedule schedule;
+  private final Set<String> busy = new HashSet<>();
+  private final Map<Step, Set<String>> done = new EnumMap<>(Step.class);
+  private final Map<Step, Long> heldSinceMillis = new EnumMap<>(Step.class);
+  private final Set<String> complaints = new HashSet<>();
+  private Optional<ProposalJson> proposal = Optional.empty();
+
+  Operators(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule) {
+    this.run = run;
+    this.upgrade = run.scenario().upgrade().orElseThrow();
+    this.nodes = nodes;
+    this.brake = brake;
+    this.schedule = schedule;
+  }
+
+  /** Acts now, and again and again until the activation height. */
+  void begin() {
+    long height = schedule.height(ChainName.ALPHA);
+    if (height > upgrade.activationHeight()) {
+      brake.release(HOLD);
+      return;
+    }
+    Step first = Step.DONE;
+    for (Step step : List.of(Step.GET_READY, Step.VOTE, Step.PROPOSE)) {
+      List<NodeProcess> due = due(step);
+      due.forEach(node -> attempt(step, node));
+      first = due.isEmpty() || hasWaitedEnough(step, height) ? first : step;
+    }
+    brake.hold(HOLD, ChainName.ALPHA, lastHeight(first));
+    run.loop().after(TICK_MILLIS, this::begin);
+  }
+
+  /** Returns the running nodes whose operators have not completed a step. */
+  private List<NodeProcess> due(Step step) {
+    List<String> names =
+        switch (step) {
+          case PROPOSE -> proposal.isEmpty() ? upgrade.yes().subList(0, 1) : List.<String>of();
+          case VOTE -> Stream.concat(upgrade.yes().stream(), upgrade.no().stream()).toList();
+          case GET_READY -> upgrade.yes();
+          case DONE -> List.<String>of();
+        };
+    return names.stream()
+        .filter(name -> !doneWith(step).contains(name))
+        .map(nodes::get)
+        .filter(node -> (node.isUp() || node.isStarting()) && !node.isFrozen())
+        .toList();
+  }
+
+  private Set<String> doneWith(Step step) {
+    return done.computeIfAbsent(step, first -> new HashSet<>());
+  }
+
+  /** Returns the last block that may be decided before a step is complete. */
+  private long lastHeight(Step step) {
+    return switch (step) {
+      case PROPOSE -> gate() + 1;
+      case VOTE ->
+          proposal
+              .map(ProposalJson::createdAtHeight)
+              .orElse(gate() + 1 + GenesisFiles.INCLUSION_BLOCKS);
+      case GET_READY -> upgrade.activationHeight() - GenesisFiles.notice(run.scenario()) - 1;
+      case DONE -> Long.MAX_VALUE;
+    };
+  }
+
+  private long gate() {
+    return run.scenario().network().deltaGate().orElse(0);
+  }
+
+  private boolean hasWaitedEnough(Step step, long height) {
+    long now = run.loop().nowMillis();
+    return height > lastHeight(step)
+        && now - heldSinceMillis.computeIfAbsent(step, first -> now) > PATIENCE_MILLIS;
+  }
+
+  private void attempt(Step step, NodeProcess node) {
+    String name = node.home().name();
+    boolean possible =
+        node.isUp()
+            && node.record().heights().getOrDefault(ChainName.ALPHA, 0L) > gate()
+            && (step != Step.GET_READY || doneWith(Step.VOTE).contains(name));
+    if (possible && busy.add(name)) {
+      Optional<ProposalJson> known = proposal;
+      run.loop().inBackground("operator of " + name, () -> work(step, node.home(), known));
+    }
+  }
+
+  private void work(Step step, NodeHome node, Optional<ProposalJson> known) {
+    Runnable outcome;
+    try {
+      Optional<ProposalJson> found = known.or(() -> find(node));
+      boolean complete =
+          switch (step) {
+            case PROPOSE -> found.isPresent() || propose(node);
+            case VOTE -> found.isPresent() && vote(node, found.get().proposalId());
+            case GET_READY, DONE -> node.member().has(Streams.GOVERNOR, "readiness-attested");
+          };
+      outcome = () -> worked(step, node.name(), found, complete);
+    } catch (IllegalStateException refused) {
+      outcome = () -> refused(node.name(), String.valueOf(refused.getMessage()));
+    }
+    run.loop().execute(outcome);
+  }
+
+  private void worked(Step step, String name, Optional<ProposalJson> found, boolean complete) {
+    busy.remove(name);
+    proposal = proposal.or(() -> found);
+    if (complete && doneWith(step).add(name) && step != Step.GET_READY) {
+      run.say(name + (step == Step.PROPOSE ? " proposes the upgrade" : " votes " + ballot(name)));
+    }
+  }
+
+  private void refused(String name, String why) {
+    busy.remove(name);
+    if (complaints.add(name)) {
+      run.say("the operator of " + name + " will try again: " + why.strip());
+    }
+  }
+
+  private Optional<ProposalJson> find(NodeHome node) {
+    PublicKey proposer = run.homes().node(upgrade.yes().getFirst()).node().key();
+    Hash target = run.homes().pair(PairName.TARGET).alpha();
+    return node.member().ask("/v1/proposals", ProposalsJson.class).stream()
+        .flatMap(json -> json.proposals().stream())
+        .filter(json -> json.proposer().key().equals(proposer))
+        .filter(json -> json.terms().alphaExpectedHash().equals(target))
+        .findFirst();
+  }
+
+  private boolean propose(NodeHome node) {
+    Path parameters = GenesisFiles.folder(run.homes().directory(), PairName.TARGET);
+    Path terms = parameters.resolve("upgrade.terms");
+    Path home = node.member().home();
+    if (!Files.exists(terms)) {
+      ProposedUpgrade.adn(
+          "proposal",
+          "draft",
+          terms,
+          "--params",
+          parameters,
+          "--home",
+          home,
+          "--activation-height",
+          upgrade.activationHeight(),
+          "--readiness-required");
+    }
+    ProposedUpgrade.adn("proposal", "submit", terms, "--params", parameters, "--home", home);
+    return true;
+  }
+
+  private boolean vote(NodeHome node, Hash id) {
+    if (node.member().ask("/v1/proposals/" + id.hex()).isEmpty()) {
+      return false;
+    }
+    ProposedUpgrade.adn(
+        "proposal", "vote", id.hex(), ballot(node.name()), "--home", node.member().home(), "--yes");
+    return true;
+  }
+
+  private String ballot(String name) {
+    return upgrade.yes().contains(name) ? "yes" : "no";
+  }
+}

@@ -1,0 +1,122 @@
+package org.alphadelta.chaos.real;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.EndCause;
+import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+
+/**
+ * Runs a scenario on real node processes and records its history. Honest nodes are the unchanged
+ * jar. They reach each other only through {@link Relays}, and are observed from outside: through
+ * their messages, their public HTTP port and their disks.
+ *
+ * <p>The history's clock starts when the nodes are up. No process outlives the run.
+ */
+public final class RealRun {
+  /**
+   * How to run.
+   *
+   * @param directory receives {@code homes/} and {@code logs/}, which must not exist yet
+   * @param jars the users' jars with further behaviours
+   * @param stop ends the run early when it becomes true, such as after a violation
+   * @param progress receives lines for the user
+   */
+  public record Options(
+      Path directory, List<Path> jars, BooleanSupplier stop, Consumer<String> progress) {
+    public Options {
+      jars = List.copyOf(jars);
+    }
+  }
+
+  private RealRun() {}
+
+  /** Returns one sentence for each part of the scenario that real processes cannot run. */
+  public static List<String> refusals(Scenario scenario) {
+    List<String> refusals = new ArrayList<>();
+    if (!scenario.network().clustered().isEmpty()) {
+      refusals.add(
+          "'network.clustered' runs only in the simulator. 'adn chaos cluster' tests a clustered"
+              + " validator on real processes.");
+    }
+    scenario.faults().stream()
+        .filter(rule -> rule.does().equals(HostFault.POWER_LOSS.label()))
+        .forEach(
+            rule ->
+                refusals.add(
+                    "'"
+                        + rule.id()
+                        + "' runs only in the simulator, because the kernel keeps what a"
+                        + " killed process has written. Use 'kill' or 'torn-write'."));
+    BuildInfo.Kind build = BuildInfo.ofJar(List.of()).kind();
+    scenario
+        .upgrade()
+        .flatMap(Scenario.Upgrade::target)
+        .filter(target -> !build.runs(target))
+        .ifPresent(
+            target ->
+                refusals.add(
+                    "This build cannot run an upgrade to "
+                        + target
+                        + " on real processes. Remove"
+                        + " 'upgrade.target', or rehearse the handover with 'adn testnet run'."));
+    return List.copyOf(refusals);
+  }
+
+  /**
+   * Runs the scenario on the calling thread, which also calls the history's readers.
+   *
+   * @param behaviors the behaviours that the rules may name. A Byzantine node is another process,
+   *     and loads the same ones from the tools jar and {@link Options#jars}.
+   * @throws OperatorError if the scenario has {@link #refusals}, or a node does not start
+   */
+  public static void run(Scenario scenario, Behaviors behaviors, History history, Options options) {
+    if (!refusals(scenario).isEmpty()) {
+      throw new OperatorError(ExitCode.USAGE, refusals(scenario));
+    }
+    try {
+      supervise(scenario, history, options);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      history.record(new Event.RunEnded(EndCause.INTERRUPTED));
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void supervise(
+      Scenario scenario, History history, Options options)
+      throws IOException, InterruptedException {
+    Path directory = options.directory().toAbsolutePath();
+    EventLoop loop = new EventLoop();
+    history.timeBy(loop);
+    try (Relays relays = new Relays(Homes.names(scenario))) {
+      Homes homes =
+          Homes.create(
+              scenario, Files.createDirectories(directory.resolve("homes")), relays.addresses());
+      RunContext run = new RunContext(scenario, homes, loop, history, options.progress());
+      try (Launcher launcher = new Launcher(run, directory.resolve("logs"), options.jars());
+          Supervisor supervisor = new Supervisor(run, launcher)) {
+        relays.serve(homes.nodes().stream().map(NodeHome::backend).toList(), supervisor.traffic());
+        supervisor.run(options.stop());
+      }
+    }
+  }
+}

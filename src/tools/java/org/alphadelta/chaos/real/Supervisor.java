@@ -1,0 +1,169 @@
+package org.alphadelta.chaos.real;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.FaultPlan;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Event.EndCause;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.Directories;
+
+/** Takes a real network through one run: the start, the scenario, the stop and the audit. */
+final class Supervisor implements AutoCloseable {
+  private static final Duration START_PATIENCE = Duration.ofMinutes(5);
+  private static final Duration STOP_PATIENCE = Duration.ofSeconds(45);
+  private static final long TICK_MILLIS = 25;
+  private static final long PROGRESS_MILLIS = 5_000;
+
+  /** The time in which a node sends the newest records of its journal. */
+  private static final Duration JOURNAL_LAG = Duration.ofMillis(500);
+
+  private final RunContext run;
+  private final EventLoop loop;
+  private final Nodes nodes;
+  private final FaultPlan plan;
+  private final Brake brake = new Brake();
+  private final Traffic traffic;
+  private final Arrivals arrivals;
+  private final FinishLine finishLine;
+
+  /**
+   * The time in which the chain was held, or a node was starting. It does not count as run time.
+   */
+  private long waitedMillis;
+
+  private long tickedMillis;
+  private Optional<EndCause> end = Optional.empty();
+
+  Supervisor(RunContext run, Launcher launcher) {
+    this.run = run;
+    this.loop = run.loop();
+    this.nodes = new Nodes(run, launcher);
+    this.plan = new FaultPlan(run.scenario(), loop, run.history(), nodes);
+    this.traffic = new Traffic(run, plan, brake, nodes);
+    this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
+    this.finishLine = new FinishLine(run, nodes);
+  }
+
+  Link.Listener traffic() {
+    return traffic;
+  }
+
+  /** Runs the scenario to its end, or until {@code stop} becomes true. */
+  void run(BooleanSupplier stop) throws InterruptedException {
+    run.record(new Event.RunStarted(Mode.REAL, run.homes().roster()));
+    run.homes()
+        .pairs()
+        .forEach((pair, genesis) -> run.record(new Event.GenesisCreated(pair, genesis)));
+    startNodes(stop);
+    try (Clients clients = new Clients(run, nodes)) {
+      loop.startClock();
+      plan.begin();
+      if (run.scenario().upgrade().isPresent()) {
+        new Operators(run, nodes, brake, plan.schedule()).begin();
+      }
+      traffic.begin();
+      clients.begin();
+      tick();
+      loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
+    }
+    EndCause cause = end.orElse(EndCause.VIOLATION);
+    end = Optional.of(cause);
+    traffic.end();
+    nodes.endFaults();
+loop.runUntil(JOURNAL_LAG, () -> false);
+stopNodes();
+audit();
+    run.record(new Event.RunEnded(cause));
+  }
+
+  private void startNodes(BooleanSupplier cancelled) throws InterruptedException {
+    List<NodeProcess> first =
+        nodes.all().stream()
+            .filter(node -> node.home().node().part() != Roster.Part.JOINER)
+            .toList();
+    run.progress().accept("starting " + first.size() + " nodes");
+    first.forEach(node -> node.release(Nodes.UNBORN));
+    loop.runUntil(
+        START_PATIENCE,
+        () ->
+            cancelled.getAsBoolean()
+                || first.stream().anyMatch(nodes::isGone)
+                || first.stream().allMatch(Supervisor::isReady));
+    for (NodeProcess node : first) {
+      if (!isReady(node)
+          && !cancelled.getAsBoolean()
+          && (nodes.isGone(node) || first.stream().noneMatch(nodes::isGone))) {
+        throw new OperatorError(
+            ExitCode.CANNOT_TELL, node.home().name() + " did not start: " + node.lastWords());
+      }
+    }
+  }
+
+  private static boolean isReady(NodeProcess node) {
+    return node.isUp() && node.record().heights().containsKey(ChainName.ALPHA);
+  }
+
+  private void tick() {
+    if (end.isPresent()) {
+      return;
+    }
+    long now = loop.nowMillis();
+    if (now / PROGRESS_MILLIS > tickedMillis / PROGRESS_MILLIS) {
+      run.say(heights());
+    }
+    boolean starting =
+        nodes.all().stream().anyMatch(node -> node.isStarting() && nodes.faultsOf(node).isEmpty());
+    waitedMillis += starting || brake.isHolding() ? now - tickedMillis : 0;
+    tickedMillis = now;
+    arrivals.update();
+    if (finishLine.isReached()) {
+      end = Optional.of(EndCause.FINISHED);
+    } else if (now - waitedMillis >= run.scenario().end().atMost().toMillis()) {
+      end = Optional.of(EndCause.TIME_LIMIT);
+    }
+    loop.after(TICK_MILLIS, this::tick);
+  }
+
+  private String heights() {
+    return Stream.of(ChainName.values())
+        .filter(chain -> plan.schedule().height(chain) > 1 || chain == ChainName.ALPHA)
+        .map(chain -> chain.label() + " is at height " + plan.schedule().height(chain))
+        .collect(Collectors.joining(", "));
+  }
+
+  private void stopNodes() throws InterruptedException {
+    BooleanSupplier allDown = () -> nodes.all().stream().allMatch(NodeProcess::isDown);
+    nodes.all().forEach(NodeProcess::stop);
+    if (!loop.runUntil(STOP_PATIENCE, allDown)) {
+      nodes.all().forEach(NodeProcess::kill);
+      loop.runUntil(STOP_PATIENCE, allDown);
+    }
+  }
+
+  /** Reads all blocks and signing states from the disks of the honest nodes. */
+  private void audit() throws InterruptedException {
+    nodes.all().stream()
+        .filter(node -> node.isDown() && !node.home().node().byzantine())
+        .forEach(NodeProcess::audit);
+    AtomicBoolean recorded = new AtomicBoolean();
+    loop.execute(() -> recorded.set(true));
+    loop.runUntil(recorded::get);
+    Directories.delete(run.homes().scratch(""));
+  }
+
+  @Override
+  public void close() {
+    nodes.all().forEach(NodeProcess::abandon);
+  }
+}

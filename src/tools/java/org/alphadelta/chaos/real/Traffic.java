@@ -1,0 +1,177 @@
+package org.alphadelta.chaos.real;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.alphadelta.chaos.fault.FaultPlan;
+import org.alphadelta.chaos.fault.MessageKeys;
+import org.alphadelta.chaos.fault.Route;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.Hello;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.Wanted;
+import org.alphadelta.wire.WireMessage;
+
+/**
+ * Records the messages that the relays read, and applies the network faults to them. Handshakes and
+ * bytes that are not a valid frame pass undisturbed and unrecorded.
+ */
+final class Traffic implements Link.Listener {
+  /** How long a joiner hears only Byzantine peers, so that their lies come before the truth. */
+  private static final long HEAD_START_MILLIS = 2_000;
+
+  private static final Set<GoodbyeReason> COMPLAINTS =
+      Set.of(GoodbyeReason.MALFORMED, GoodbyeReason.OUT_OF_SCOPE, GoodbyeReason.MISBEHAVED);
+
+  private record Search(String joiner, Wanted wanted) {}
+
+  private final RunContext run;
+  private final FaultPlan plan;
+  private final Brake brake;
+  private final Nodes nodes;
+  private final Roster roster;
+  private final Optional<GenesisPairId> target;
+  private final MessageKeys keys = new MessageKeys();
+  private final List<Runnable> early = new ArrayList<>();
+  private final Map<Search, Long> headStartEndsMillis = new HashMap<>();
+  private boolean flowing;
+  private boolean over;
+  private long count;
+
+  Traffic(RunContext run, FaultPlan plan, Brake brake, Nodes nodes) {
+    this.run = run;
+    this.plan = plan;
+    this.brake = brake;
+    this.nodes = nodes;
+    this.roster = run.homes().roster();
+    this.target = run.scenario().upgrade().map(upgrade -> run.homes().pair(PairName.TARGET));
+  }
+
+  /** Lets messages flow. Until now, the nodes could only connect. */
+  void begin() {
+    flowing = true;
+    early.forEach(Runnable::run);
+    early.clear();
+  }
+
+  /** Drops all further frames without a record. */
+  void end() {
+    over = true;
+  }
+
+  @Override
+  public Executor executor() {
+    return run.loop();
+  }
+
+  @Override
+  public void read(Link link, Link.Frame frame) {
+    WireMessage message = frame.message().orElse(null);
+    if (over) {
+      link.release(frame);
+    } else if (message instanceof PeerMessage && !flowing) {
+      early.add(() -> read(link, frame));
+    } else if (message instanceof PeerMessage content) {
+      PairName pair =
+          target.isPresent() && target.equals(link.pair()) ? PairName.TARGET : PairName.SOURCE;
+      send(new Transmission(link.from(), link.to(), pair, content), link, frame);
+    } else if (message instanceof Hello hello) {
+      nodes.get(link.from()).greets();
+      after(headStartMillis(link, hello), () -> pass(link, frame));
+    } else {
+      pass(link, frame);
+    }
+  }
+
+  private static void pass(Link link, Link.Frame frame) {
+    link.write(frame);
+    link.release(frame);
+  }
+
+  private long headStartMillis(Link link, Hello hello) {
+    if (run.scenario().byzantine().isEmpty()
+        || run.homes().node(link.from()).node().part() != Roster.Part.JOINER) {
+      return 0;
+    }
+    long now = run.loop().nowMillis();
+    long end =
+        headStartEndsMillis.computeIfAbsent(
+            new Search(link.from(), hello.wanted()), first -> now + HEAD_START_MILLIS);
+    return roster.isHonest(link.to()) ? end - now : 0;
+  }
+
+  private void send(Transmission message, Link link, Link.Frame frame) {
+    observe(message);
+    Event.MessageSent sent = new Event.MessageSent(count++, message);
+    run.record(sent);
+    if (message.message() instanceof PeerMessage.Goodbye goodbye
+        && COMPLAINTS.contains(goodbye.reason())) {
+      run.record(
+          new Event.PeerDisconnected(
+              message.from(), message.to(), goodbye.reason() + ": " + goodbye.text()));
+    }
+    Route route = plan.route(message, keys.next(message));
+    if (route.lostTo().isPresent()) {
+      run.record(new Event.MessageLost(sent, route.lostTo()));
+      if (route.corrupted()) {
+        link.corrupt();
+      }
+      link.release(frame);
+      return;
+    }
+    AtomicInteger copies = new AtomicInteger(route.delaysMillis().size());
+    Runnable delivery =
+        () -> {
+          deliver(sent, link, frame);
+          if (copies.decrementAndGet() == 0) {
+            link.release(frame);
+          }
+        };
+    route.delaysMillis().forEach(delay -> after(delay, () -> brake.pass(message, delivery)));
+  }
+
+  /** Learns from a node's own proposals and votes where it is, sooner than its blocks can tell. */
+  private void observe(Transmission message) {
+    Optional<Position> position = message.position().filter(at -> roster.isSigner(message));
+    if (position.isPresent()) {
+      ChainName chain = message.chain().orElseThrow();
+      nodes.get(message.from()).signs(chain, position.get());
+      if (roster.isHonest(message.from())) {
+        plan.reached(chain, position.get().height());
+      }
+    }
+  }
+
+  /** The receiver's response reaches the loop later, so its record follows that of the delivery. */
+  private void deliver(Event.MessageSent sent, Link link, Link.Frame frame) {
+    if (over) {
+      return;
+    }
+    if (link.isOpen() && nodes.get(link.to()).isRunning()) {
+      link.write(frame);
+      run.record(new Event.MessageDelivered(sent));
+    } else {
+      run.record(new Event.MessageLost(sent, Optional.empty()));
+    }
+  }
+
+  private void after(long millis, Runnable action) {
+    if (millis <= 0) {
+      action.run();
+    } else {
+      run.loop().after(millis, action);
+    }
+  }
+}
