@@ -104,7 +104,8 @@ public final class ReplayCommand extends ChaosCommand {
         RunProgress progress = new RunProgress(progressLine())) {
       progress.begin(scenario);
       Outcome run =
-          new ScenarioRunner(catalog, progress, interruption).run(scenario, mode, directory);
+          new ScenarioRunner(catalog, progress, interruption, progress.before(this::say))
+              .run(scenario, mode, directory);
       progress.erase();
       ObjectNode json = run.json().putNull(IDENTICAL);
       boolean differs =

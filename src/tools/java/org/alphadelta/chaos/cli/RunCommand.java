@@ -115,7 +115,8 @@ public final class RunCommand extends ChaosCommand {
             : RunDirectory.createNumbered(jobs.getFirst().scenario().name());
     try (Interruption interruption = new Interruption();
         RunProgress progress = new RunProgress(progressLine())) {
-      ScenarioRunner runner = new ScenarioRunner(catalog, progress, interruption);
+      ScenarioRunner runner =
+          new ScenarioRunner(catalog, progress, interruption, progress.before(this::say));
       Batch batch = new Batch(runner, directory, jobs.size() == 1);
       for (Job job : jobs) {
         Outcome run = run(job, batch, progress);

@@ -73,6 +73,14 @@ final class RunProgress implements Consumer<Entry>, AutoCloseable {
         + " s";
   }
 
+  /** Returns a printer of notes that erases the line first. */
+  Consumer<String> before(Consumer<String> printer) {
+    return note -> {
+      erase();
+      printer.accept(note);
+    };
+  }
+
   /** Erases the line, so that a note or the result can be printed. */
   void erase() {
     line.erase();

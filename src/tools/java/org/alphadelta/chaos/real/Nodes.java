@@ -212,7 +212,7 @@ final class Nodes implements Machines {
   }
 
   private StopCause explain(NodeProcess node, int exitCode) {
-    if (over && exitCode > SIGNALLED) {
+    if (over && (exitCode == ExitCode.DONE || exitCode > SIGNALLED)) {
       return StopCause.PLANNED;
     }
     String name = node.home().name();

@@ -1,19 +1,13 @@
 package org.alphadelta.chaos.real;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
@@ -35,7 +29,7 @@ public final class RealRun {
    * How to run.
    *
    * @param directory receives {@code homes/} and {@code logs/}, which must not exist yet
-   * @param jars the users' jars with further behaviours
+   * @param jars the users' jars with further behaviours, which each Byzantine process loads
    * @param stop ends the run early when it becomes true, such as after a violation
    * @param progress receives lines for the user
    */
@@ -83,11 +77,9 @@ public final class RealRun {
   /**
    * Runs the scenario on the calling thread, which also calls the history's readers.
    *
-   * @param behaviors the behaviours that the rules may name. A Byzantine node is another process,
-   *     and loads the same ones from the tools jar and {@link Options#jars}.
    * @throws OperatorError if the scenario has {@link #refusals}, or a node does not start
    */
-  public static void run(Scenario scenario, Behaviors behaviors, History history, Options options) {
+  public static void run(Scenario scenario, History history, Options options) {
     if (!refusals(scenario).isEmpty()) {
       throw new OperatorError(ExitCode.USAGE, refusals(scenario));
     }
@@ -101,8 +93,7 @@ public final class RealRun {
     }
   }
 
-  private static void supervise(
-      Scenario scenario, History history, Options options)
+  private static void supervise(Scenario scenario, History history, Options options)
       throws IOException, InterruptedException {
     Path directory = options.directory().toAbsolutePath();
     EventLoop loop = new EventLoop();

@@ -5,9 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.FaultPlan;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
@@ -23,7 +20,6 @@ final class Supervisor implements AutoCloseable {
   private static final Duration START_PATIENCE = Duration.ofMinutes(5);
   private static final Duration STOP_PATIENCE = Duration.ofSeconds(45);
   private static final long TICK_MILLIS = 25;
-  private static final long PROGRESS_MILLIS = 5_000;
 
   /** The time in which a node sends the newest records of its journal. */
   private static final Duration JOURNAL_LAG = Duration.ofMillis(500);
@@ -81,9 +77,9 @@ final class Supervisor implements AutoCloseable {
     end = Optional.of(cause);
     traffic.end();
     nodes.endFaults();
-loop.runUntil(JOURNAL_LAG, () -> false);
-stopNodes();
-audit();
+    loop.runUntil(JOURNAL_LAG, () -> false);
+    stopNodes();
+    audit();
     run.record(new Event.RunEnded(cause));
   }
 
@@ -92,7 +88,7 @@ audit();
         nodes.all().stream()
             .filter(node -> node.home().node().part() != Roster.Part.JOINER)
             .toList();
-    run.progress().accept("starting " + first.size() + " nodes");
+
     first.forEach(node -> node.release(Nodes.UNBORN));
     loop.runUntil(
         START_PATIENCE,
@@ -119,9 +115,6 @@ audit();
       return;
     }
     long now = loop.nowMillis();
-    if (now / PROGRESS_MILLIS > tickedMillis / PROGRESS_MILLIS) {
-      run.say(heights());
-    }
     boolean starting =
         nodes.all().stream().anyMatch(node -> node.isStarting() && nodes.faultsOf(node).isEmpty());
     waitedMillis += starting || brake.isHolding() ? now - tickedMillis : 0;
@@ -133,13 +126,6 @@ audit();
       end = Optional.of(EndCause.TIME_LIMIT);
     }
     loop.after(TICK_MILLIS, this::tick);
-  }
-
-  private String heights() {
-    return Stream.of(ChainName.values())
-        .filter(chain -> plan.schedule().height(chain) > 1 || chain == ChainName.ALPHA)
-        .map(chain -> chain.label() + " is at height " + plan.schedule().height(chain))
-        .collect(Collectors.joining(", "));
   }
 
   private void stopNodes() throws InterruptedException {

@@ -15,6 +15,7 @@ import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Extensions;
@@ -126,7 +127,7 @@ public record ChaosCatalog(
   private static List<String> refusals(Scenario scenario, Mode mode) {
     return switch (mode) {
       case SIM -> Simulator.refusals(scenario);
-      case REAL -> List.of("Real processes cannot run scenarios yet. Use --on sim.");
+      case REAL -> RealRun.refusals(scenario);
     };
   }
 

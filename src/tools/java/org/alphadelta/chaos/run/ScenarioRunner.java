@@ -11,8 +11,10 @@ import java.util.function.Consumer;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.real.RealRun;
 import org.alphadelta.chaos.report.Report;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -27,11 +29,15 @@ import org.alphadelta.chaos.sim.VerificationCache;
  *
  * @param watcher receives the history of each run, for example to show progress
  * @param interrupted ends a run early. Its history is still closed and checked.
+ * @param notes receives a line for each thing that an operator of real processes would notice
  */
 public record ScenarioRunner(
-    ChaosCatalog catalog, Consumer<Entry> watcher, BooleanSupplier interrupted) {
+    ChaosCatalog catalog,
+    Consumer<Entry> watcher,
+    BooleanSupplier interrupted,
+    Consumer<String> notes) {
   public static ScenarioRunner of(ChaosCatalog catalog) {
-    return new ScenarioRunner(catalog, entry -> {}, () -> false);
+    return new ScenarioRunner(catalog, entry -> {}, () -> false, line -> {});
   }
 
   /** Runs a scenario, and writes all files of its directory. */
@@ -48,7 +54,7 @@ public record ScenarioRunner(
       result =
           switch (mode) {
             case SIM -> catalog.simulator().run(scenario, reader, interrupted);
-            case REAL -> throw new IllegalStateException("refused before");
+            case REAL -> launch(scenario, reader, directory);
           };
     }
     if (interrupted.getAsBoolean()) {
@@ -66,6 +72,16 @@ public record ScenarioRunner(
     Report.write(directory.path(), subject, directory.history());
     Files.writeString(directory.result(), run.json().toPrettyString() + "\n");
     return run;
+  }
+
+  private Result launch(Scenario scenario, Consumer<Entry> reader, RunDirectory directory) {
+    Checker checker = catalog.checker(scenario, new VerificationCache(true));
+    BooleanSupplier stop = () -> checker.violated() || interrupted.getAsBoolean();
+    History history = new History();
+    history.subscribe(reader.andThen(checker));
+    RealRun.run(
+        scenario, history, new RealRun.Options(directory.path(), catalog.jars(), stop, notes));
+    return checker.result();
   }
 
   /** An engine takes every request to stop for a violation. Only this class knows the cause. */
