@@ -1,8 +1,8 @@
 package org.alphadelta.chaos.check;
 
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -14,50 +14,168 @@ import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.SignatureVerifier;
 
-/** Checks a history while it is written or read. */
+/**
+ * Checks a history while it is written or read. The result depends on the scenario and the entries
+ * alone, so checking the history file again gives the same result. Not thread-safe.
+ */
 public final class Checker implements Consumer<Entry> {
-  private final Scenario scenario;
-  private final Map<String, Long> fired = new HashMap<>();
+  /** A property with its findings. */
+  private static final class Watch {
+    private final Property property;
+    private final Findings findings;
+    private boolean active = true;
 
+    Watch(Property property, Findings findings) {
+      this.property = property;
+      this.findings = findings;
+    }
+
+    void giveUp(String sentence) {
+      active = false;
+      findings.unknown(sentence);
+    }
+  }
+
+  private final RunFacts run;
+  private final HistoryIntact intact = new HistoryIntact();
+  private final List<Watch> watches = new ArrayList<>();
+  private boolean violated;
+  private boolean gapSeen;
+
+  /**
+   * Creates the checker for one run.
+   *
+   * @param verifier verifies signatures. It may remember its answers.
+   * @param more further properties, which must not have seen another run
+   */
   public Checker(Scenario scenario, SignatureVerifier verifier, List<Property> more) {
-    this.scenario = scenario;
+    run = new RunFacts(scenario, verifier);
+    Stream.of(
+            List.<Property>of(intact),
+            always(),
+            more,
+            expectations(scenario.expect()),
+            List.<Property>of(new RulesFired()),
+            scenario.expect().sometimes().stream().distinct().map(Situations::named).toList())
+        .flatMap(List::stream)
+        .forEach(property -> watches.add(new Watch(property, new Findings(run))));
+  }
+
+  /** Returns the properties of every run, the most serious first. */
+  private static List<Property> always() {
+    return List.of(
+        new Agreement(),
+        new FaultTolerance(),
+        new ValidBlocks(),
+        new NoDoubleSignature(),
+        new FinalIsKept(),
+        new CreditsConserved(),
+        new RightGenesis(),
+        new OneDecisionPerProposal(),
+        new DepartedKeysSilent(),
+        new DeltaGated(),
+        new SplitRules(),
+        new SuccessorRules(),
+        new NoFalseAccusation(),
+        new NoCrash(),
+        new DefencesHold(),
+        new HonestConduct(),
+        new MinBlockInterval(),
+        new Progress());
+  }
+
+  private static List<Property> expectations(Scenario.Expectations expect) {
+    List<Property> properties = new ArrayList<>();
+    if (!expect.evidenceAgainst().isEmpty()) {
+      properties.add(new EvidenceAgainst(expect.evidenceAgainst()));
+    }
+    expect.decidesWithinRounds().ifPresent(n -> properties.add(new DecidesWithinRounds(n)));
+    expect.allCaughtUp().ifPresent(time -> properties.add(new AllCaughtUp(time)));
+    return properties;
   }
 
   /** Returns the properties that are always checked, and the situations that can be expected. */
   public static List<CatalogEntry> catalog() {
-    return Stream.of("two-proposals-in-a-round", "restart-while-locked")
-        .map(
-            name ->
-                new CatalogEntry(
-                    name,
-                    CatalogEntry.Category.SOMETIMES,
-                    name,
-                    "",
-                    CatalogEntry.BOTH,
-                    List.of(),
-                    Set.of()))
+    List<Property> always = new ArrayList<>(always());
+    always.addAll(List.of(new HistoryIntact(), new RulesFired()));
+    return Stream.concat(
+            always.stream().map(property -> entry(property, CatalogEntry.Category.ALWAYS)),
+            Situations.all().stream().map(one -> entry(one, CatalogEntry.Category.SOMETIMES)))
         .toList();
+  }
+
+  private static CatalogEntry entry(Property property, CatalogEntry.Category category) {
+    return new CatalogEntry(
+        property.name(),
+        category,
+        property.description(),
+        "",
+        CatalogEntry.BOTH,
+        List.of(),
+        Set.of());
   }
 
   @Override
   public void accept(Entry entry) {
-    if (entry.event() instanceof Event.RuleFired rule) {
-      fired.merge(rule.rule(), 1L, Long::sum);
+    RunFacts.News news = run.follow(entry);
+    for (Watch watch : watches) {
+      if (gapSeen && watch.active && !watch.property.toleratesGaps()) {
+        watch.giveUp(intact.consequence());
+      }
+      if (watch.active) {
+        show(watch, entry.event(), news);
+        violated |= watch.findings.isViolated();
+        gapSeen = intact.hasGap();
+      }
     }
   }
 
-  /** Returns whether a property is violated, so that the run should stop. */
-  public boolean violated() {
-    return false;
+  private void show(Watch watch, Event event, RunFacts.News news) {
+    try {
+      watch.property.onEvent(event, run, watch.findings);
+      for (int i = 0; i < news.sightings().size(); i++) {
+        watch.property.onSignature(news.sightings().get(i), run, watch.findings);
+      }
+      for (int i = 0; i < news.blocks().size(); i++) {
+        watch.property.onBlock(news.blocks().get(i), run, watch.findings);
+      }
+    } catch (RuntimeException e) {
+      watch.giveUp(failure(watch.property, e));
+    }
   }
 
+  private static String failure(Property property, RuntimeException e) {
+    return "The check of " + property.name() + " failed: " + e + ".";
+  }
+
+  /** Returns whether a property is violated, so that running on would only hide the cause. */
+  public boolean violated() {
+    return violated;
+  }
+
+  /** Returns the result for the entries so far. Without the last entry, it is at best unknown. */
   public Result result() {
+    List<Result.PropertyResult> properties = watches.stream().map(this::result).toList();
+    Verdict verdict =
+        Collections.max(properties.stream().map(Result.PropertyResult::verdict).toList());
     return new Result(
-        Verdict.UNKNOWN,
-        "No property was checked.",
-        List.of(),
-        scenario.rules().stream()
-            .map(r -> new Result.RuleCount(r.id(), r.does(), fired.getOrDefault(r.id(), 0L)))
+        verdict,
+        Summary.of(verdict, properties, run),
+        properties,
+        run.scenario().rules().stream()
+            .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.fired(rule)))
             .toList());
+  }
+
+  private Result.PropertyResult result(Watch watch) {
+    Findings findings = watch.findings.copy();
+    if (watch.active) {
+      try {
+        watch.property.atEnd(run, findings);
+      } catch (RuntimeException e) {
+        findings.unknown(failure(watch.property, e));
+      }
+    }
+    return findings.result(watch.property);
   }
 }

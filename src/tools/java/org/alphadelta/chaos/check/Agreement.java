@@ -1,0 +1,85 @@
+package org.alphadelta.chaos.check;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.wire.PeerMessage;
+
+/** Compares the blocks that honest nodes store, install and announce. */
+final class Agreement extends NamedProperty {
+  private record Height(ChainName chain, long height) {}
+
+  private record Claim(String node, Hash block) {}
+
+  private final Map<Height, Claim> first = new HashMap<>();
+
+  Agreement() {
+    super("agreement", "No two honest nodes have different blocks at one height.");
+  }
+
+  @Override
+  public boolean toleratesGaps() {
+    return true;
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.BlockStored(String node, ChainName chain, CertifiedBlock block)) {
+      compare(
+          new Height(chain, block.block().height()),
+          new Claim(node, block.block().hash()),
+          run,
+          findings);
+    } else if (event instanceof Event.SnapshotInstalled e) {
+      compare(new Height(e.chain(), e.height()), new Claim(e.node(), e.block()), run, findings);
+    } else if (event instanceof Event.MessageSent(long id, Transmission sent)
+        && sent.message() instanceof PeerMessage.ChainStatus status
+        && status.height() > 0) {
+      Height at = new Height(ChainName.of(sent.pair(), status.chain()), status.height());
+      compare(at, new Claim(sent.from(), status.head()), run, findings);
+    }
+  }
+
+  private void compare(Height at, Claim claim, RunFacts run, Findings findings) {
+    if (!run.isHonest(claim.node())) {
+      return;
+    }
+    findings.checked();
+    Claim earlier = first.putIfAbsent(at, claim);
+    if (earlier == null || earlier.block().equals(claim.block())) {
+      return;
+    }
+    List<String> culprits =
+        run.chain(at.chain()).votes().equivocations().stream()
+            .filter(equivocation -> equivocation.height() == at.height())
+            .map(equivocation -> run.nameOf(equivocation.key()))
+            .distinct()
+            .sorted()
+            .toList();
+    String sentence =
+        "The chain forked at "
+            + Words.at(at.chain(), at.height())
+            + ": "
+            + (earlier.node() + " has block " + earlier.block().brief())
+            + (" and " + claim.node() + " has block " + claim.block().brief())
+            + (culprits.isEmpty()
+                ? "."
+                : ", after " + Words.list(culprits) + " signed conflicting messages.");
+    findings.violation(
+        new Result.Finding(
+            sentence,
+            List.of(earlier.node(), claim.node()),
+            culprits,
+            Optional.of(at.chain()),
+            OptionalLong.of(at.height()),
+            run.entry()));
+  }
+}

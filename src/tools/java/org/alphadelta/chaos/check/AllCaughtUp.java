@@ -1,0 +1,87 @@
+package org.alphadelta.chaos.check;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.PublicKey;
+
+/**
+ * The expectation {@code after-calm.all-caught-up}. A node has caught up when it has the blocks
+ * that were final when the calm period began. A node with a damaged disk may refuse to continue.
+ */
+final class AllCaughtUp extends NamedProperty {
+  private record Debt(String node, ChainFacts chain, long height) {
+    boolean isPaid() {
+      return chain.stored(node) >= height;
+    }
+  }
+
+  private final long limitMillis;
+  private final List<Debt> debts = new ArrayList<>();
+
+  AllCaughtUp(Duration limit) {
+    super(
+        "all-caught-up",
+        "All honest nodes catch up within "
+            + Words.seconds(limit.toMillis())
+            + " after the calm period begins.");
+    this.limitMillis = limit.toMillis();
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.CalmStarted) {
+      run.chains()
+          .forEach(
+              chain ->
+                  run.honestNodes().forEach((node, key) -> note(node, key, chain, run, findings)));
+    } else if (debts.isEmpty()) {
+      return;
+    }
+    debts.removeIf(debt -> debt.isPaid() || run.isDamaged(debt.node()));
+    if (run.millis() - run.calmSinceMillis().orElseThrow() > limitMillis) {
+      debts.forEach(
+          debt ->
+              findings.violation(
+                  debt.chain().name(),
+                  debt.chain().stored(debt.node()) + 1,
+                  behind(debt) + " " + Words.seconds(limitMillis) + " after the calm period began.",
+                  debt.node()));
+      debts.clear();
+    }
+  }
+
+  private void note(String node, PublicKey key, ChainFacts chain, RunFacts run, Findings findings) {
+    boolean source = chain.name().pair() == PairName.SOURCE;
+    boolean member =
+        chain.founders().contains(key) && (source || run.chain(ChainName.ALPHA).hasDeparted(key));
+    // A joiner may leave the source chains at any time to follow an upgrade.
+    boolean follower = chain.isFollowedBy(node) && (!source || run.scenario().upgrade().isEmpty());
+    if (member || follower) {
+      findings.checked();
+      long last = chain.hasDeparted(key) ? chain.split().orElseThrow() : chain.height();
+      debts.add(new Debt(node, chain, last));
+    }
+  }
+
+  private static String behind(Debt debt) {
+    return debt.node()
+        + " was still at "
+        + Words.at(debt.chain().name(), debt.chain().stored(debt.node()))
+        + " instead of "
+        + debt.height();
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (run.calmSinceMillis().isEmpty()) {
+      findings.unknown("The calm period never began; start it below the last height.");
+    } else if (!run.isFinished()) {
+      debts.forEach(
+          debt -> findings.unknown(behind(debt) + " when the run was stopped.", debt.node()));
+    }
+  }
+}

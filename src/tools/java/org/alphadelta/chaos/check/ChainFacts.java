@@ -1,0 +1,140 @@
+package org.alphadelta.chaos.check;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
+
+/** What the history has shown so far about one chain. */
+public final class ChainFacts {
+  /**
+   * Signatures further than this above the {@link #frontier} are ignored, so that a flood of them
+   * costs neither time nor memory. No honest node counts them.
+   */
+  private static final int HEIGHTS_AHEAD = 16;
+
+  private final ChainName name;
+  private final Genesis genesis;
+  private final ChainId id;
+  private final ObservedVotes votes;
+  private final ChainReplay replay;
+  private final Map<String, Long> stored = new HashMap<>();
+  private final Map<Long, Long> firstStoredMillis = new HashMap<>();
+  private long frontier;
+
+  ChainFacts(ChainName name, Genesis genesis, SignatureVerifier verifier) {
+    this.name = name;
+    this.genesis = genesis;
+    this.id = genesis.header().chain();
+    this.votes = new ObservedVotes(name, id, verifier);
+    this.replay = new ChainReplay(name, genesis, verifier);
+  }
+
+  public ChainName name() {
+    return name;
+  }
+
+  public Genesis genesis() {
+    return genesis;
+  }
+
+  public ChainId id() {
+    return id;
+  }
+
+  /** Returns the height of the newest block that has been passed to {@link Property#onBlock}. */
+  public long height() {
+    return replay.height();
+  }
+
+  /** Returns the final block at a height from 1 to {@link #height}. */
+  public Optional<CertifiedBlock> block(long height) {
+    return replay.block(height);
+  }
+
+  /** Returns the state after the newest block, or empty if a block could not be executed. */
+  public Optional<ChainState> state() {
+    return replay.head().map(ChainHead::state);
+  }
+
+  /** Returns the committee of a height. Above the next height, it is the newest known committee. */
+  public Committee committee(long height) {
+    return replay.at(height - 1).orElseGet(replay::newest).nextCommittee();
+  }
+
+  public Committee founders() {
+    return genesis.parameters().committee();
+  }
+
+  /** Returns the last height of the founders, if an upgrade has changed the committee. */
+  public OptionalLong split() {
+    return replay.activation();
+  }
+
+  /** Returns whether an upgrade has removed a key from the committee. */
+  public boolean hasDeparted(PublicKey key) {
+    return split().isPresent()
+        && founders().contains(key)
+        && !committee(height() + 1).contains(key);
+  }
+
+  /** Returns the height of a node's newest block. On real processes, it is reported late. */
+  public long stored(String node) {
+    return stored.getOrDefault(node, 0L);
+  }
+
+  /** Returns whether a node has ever opened this chain or stored a block of it. */
+  public boolean isFollowedBy(String node) {
+    return stored.containsKey(node);
+  }
+
+  /** Returns the highest height that any node has stored, or at which an honest node has signed. */
+  long frontier() {
+    return frontier;
+  }
+
+  /** Returns when the first honest node stored the block at a height. */
+  Optional<Long> firstStoredMillis(long height) {
+    return Optional.ofNullable(firstStoredMillis.get(height));
+  }
+
+  ObservedVotes votes() {
+    return votes;
+  }
+
+  ChainReplay replay() {
+    return replay;
+  }
+
+  void nodeIsAt(String node, long height) {
+    stored.put(node, height);
+    frontier = Math.max(frontier, height);
+  }
+
+  void honestNodeStored(Event.BlockStored event, long millis) {
+    firstStoredMillis.putIfAbsent(event.block().block().height(), millis);
+    replay.offer(event.node(), event.block());
+  }
+
+  /** Records a signature, unless no honest node would count it. */
+  Optional<Sighting> see(OwnMessage message, Optional<String> shownBy, long entry) {
+    long height = message.position().height();
+    if (shownBy.isPresent()) {
+      frontier = Math.max(frontier, height);
+    } else if (height - HEIGHTS_AHEAD > frontier || !founders().contains(message.author())) {
+      return Optional.empty();
+    }
+    return votes.add(message, shownBy, entry);
+  }
+}

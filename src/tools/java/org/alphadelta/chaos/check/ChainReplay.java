@@ -1,0 +1,136 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.ledger.AlphaBlock;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockRules;
+import org.alphadelta.ledger.BlockVerdict;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+
+/**
+ * Executes the final blocks of one chain again, each of them once. Blocks may arrive in any order.
+ * After an invalid block, the later ones are still put in order, but they are not executed.
+ */
+final class ChainReplay implements AlphaView {
+  private record Waiting(String node, CertifiedBlock block) {}
+
+  private final ChainName name;
+  private final SignatureVerifier verifier;
+  private final SortedMap<Long, Waiting> waiting = new TreeMap<>();
+  private final List<CertifiedBlock> blocks = new ArrayList<>();
+
+  /** The element at index h describes the chain after block h. */
+  private final List<AlphaBlock> steps = new ArrayList<>();
+
+  private Optional<ChainHead> head = Optional.empty();
+  private OptionalLong split = OptionalLong.empty();
+
+  ChainReplay(ChainName name, Genesis genesis, SignatureVerifier verifier) {
+    this.name = name;
+    this.verifier = verifier;
+    steps.add(
+        new AlphaBlock(0, genesis.hash(), genesis.parameters().committee(), Optional.empty()));
+    if (genesis.parameters().stored().isEmpty()) {
+      head = Optional.of(ChainHead.genesis(GenesisGenerator.origin(genesis)));
+    }
+  }
+
+  /** Takes a block, unless another one has been offered for its height. */
+  void offer(String node, CertifiedBlock block) {
+    if (block.block().height() > height()) {
+      waiting.putIfAbsent(block.block().height(), new Waiting(node, block));
+    }
+  }
+
+  /** Executes the blocks that no longer wait for their parent or their anchor. */
+  void advance(ChainReplay alpha, Consumer<FinalBlock> executed) {
+    Waiting next = waiting.get(height() + 1);
+    while (next != null
+        && next.block().block().header().anchor().map(Anchor::height).orElse(0L)
+            <= alpha.height()) {
+      waiting.remove(height() + 1);
+      executed.accept(execute(next, alpha));
+      next = waiting.get(height() + 1);
+    }
+  }
+
+  private FinalBlock execute(Waiting next, AlphaView alpha) {
+    Block block = next.block().block();
+    Committee committee = newest().nextCommittee();
+    Optional<ChainHead> before = head;
+    Optional<String> defect = Optional.empty();
+    head = Optional.empty();
+    if (before.isPresent()) {
+      switch (BlockRules.check(before.get(), block, alpha, verifier)) {
+        case BlockVerdict.Valid valid ->
+            head = Optional.of(before.get().after(block.header(), valid.executed()));
+        case BlockVerdict.Invalid invalid -> defect = Optional.of(invalid.rejection().sentence());
+        case BlockVerdict.Waits waits -> defect = Optional.of("its anchor is not a final block");
+      }
+    }
+    Committee following = head.map(ChainHead::committee).orElse(committee);
+    if (split.isEmpty() && !following.equals(committee)) {
+      split = OptionalLong.of(block.height());
+    }
+    blocks.add(next.block());
+    steps.add(new AlphaBlock(block.height(), block.hash(), following, block.header().upgrade()));
+    Optional<FinalBlock.Change> change =
+        head.map(after -> new FinalBlock.Change(before.orElseThrow().state(), after.state()));
+    return new FinalBlock(name, next.node(), next.block(), committee, defect, change);
+  }
+
+  long height() {
+    return blocks.size();
+  }
+
+  Optional<CertifiedBlock> block(long height) {
+    return height < 1 || height > height()
+        ? Optional.empty()
+        : Optional.of(blocks.get((int) height - 1));
+  }
+
+  Optional<ChainHead> head() {
+    return head;
+  }
+
+  /** Returns the lowest block that still waits for its parent or its anchor. */
+  Optional<CertifiedBlock> firstWaiting() {
+    return waiting.values().stream().findFirst().map(Waiting::block);
+  }
+
+  @Override
+  public Optional<AlphaBlock> at(long height) {
+    return height < 0 || height > height()
+        ? Optional.empty()
+        : Optional.of(steps.get((int) height));
+  }
+
+  @Override
+  public AlphaBlock newest() {
+    return steps.getLast();
+  }
+
+  @Override
+  public AlphaView snapshot() {
+    return this;
+  }
+
+  @Override
+  public OptionalLong activation() {
+    return split;
+  }
+}

@@ -1,0 +1,132 @@
+package org.alphadelta.chaos.check;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+
+/**
+ * The expectation {@code after-calm.decides-within-rounds}.
+ *
+ * <p>Rounds do not count before the calm period, or while an honest member is not running the
+ * chain. On Delta, rounds also do not count while an honest member lags behind on Alpha. Such a
+ * member prevotes nil, because it cannot validate a Delta block that refers to an Alpha block it
+ * lacks.
+ */
+final class DecidesWithinRounds extends NamedProperty {
+  /** A shorter lag on Alpha is below the propose timeout, so it cannot make a Delta round fail. */
+  private static final long TOLERATED_LAG_MILLIS = 150;
+
+  private record Height(ChainName chain, long height) {}
+
+  private record Copy(String node, ChainName chain) {}
+
+  private final int rounds;
+
+  /** For each disturbed height, the highest round that does not count. */
+  private final Map<Height, Integer> excused = new HashMap<>();
+
+  private final Map<ChainName, Position> newest = new EnumMap<>(ChainName.class);
+  private final Set<Copy> open = new HashSet<>();
+  private boolean anyChecked;
+
+  DecidesWithinRounds(int rounds) {
+    super(
+        "decides-within-rounds",
+        "In the calm period, every height is decided within " + Words.count(rounds, "round") + ".");
+    this.rounds = rounds;
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.ChainOpened opened) {
+      open.add(new Copy(opened.node(), opened.chain()));
+      newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
+    } else if (event instanceof Event.NodeStopped stopped) {
+      open.removeIf(copy -> copy.node().equals(stopped.node()));
+    } else if (event instanceof Event.CalmStarted) {
+      run.chains().forEach(chain -> excuse(chain.name(), chain.height() + 1, 0));
+    }
+  }
+
+  @Override
+  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+    if (sighting.shownBy().isEmpty()) {
+      return;
+    }
+    Position at = sighting.message().position();
+    newest.merge(sighting.chain(), at, (one, other) -> one.compareTo(other) > 0 ? one : other);
+    if (run.calmSinceMillis().isEmpty()
+        || isHindered(run.chain(sighting.chain()), at.height(), run)) {
+      excuse(sighting.chain(), at.height(), at.round());
+    }
+  }
+
+  private void excuse(ChainName chain, long height, int round) {
+    excused.merge(new Height(chain, height), round, Math::max);
+  }
+
+  private boolean isHindered(ChainFacts chain, long height, RunFacts run) {
+    Committee committee = chain.committee(height);
+    for (Map.Entry<String, PublicKey> member : run.honestNodes().entrySet()) {
+      String node = member.getKey();
+      if (committee.contains(member.getValue())
+          && !run.isDamaged(node)
+          && (!open.contains(new Copy(node, chain.name()))
+              // A real process needs much longer to catch up than its rounds take.
+              || (!run.isSimulated() && lags(node, chain, run))
+              || (chain.name().kind() == ChainKind.DELTA
+                  && lags(node, run.alphaOf(chain.name()), run)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean lags(String node, ChainFacts chain, RunFacts run) {
+    return chain
+        .firstStoredMillis(chain.stored(node) + 1)
+        .filter(since -> run.millis() - since > TOLERATED_LAG_MILLIS)
+        .isPresent();
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    int taken =
+        block.certified().certificate().round()
+            - excused.getOrDefault(new Height(block.chain(), block.height()), -1);
+    if (run.calmSinceMillis().isEmpty() || !run.isSound(block.committee())) {
+      return;
+    }
+    anyChecked = true;
+    findings.checked();
+    if (taken > rounds) {
+      findings.violation(
+          block.chain(),
+          block.height(),
+          "In the calm period, "
+              + Words.at(block.chain(), block.height())
+              + " took "
+              + Words.count(taken, "round")
+              + " instead of at most "
+              + rounds
+              + ".",
+          block.node());
+    }
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (!anyChecked) {
+      findings.unknown(
+          "No committee with fewer than a third faulty validators decided a height in the calm period; start that period earlier or raise end.height.");
+    }
+  }
+}

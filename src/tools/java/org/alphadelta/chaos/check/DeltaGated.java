@@ -1,0 +1,74 @@
+package org.alphadelta.chaos.check;
+
+import java.util.EnumMap;
+import java.util.Map;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.chain.ChainKind;
+
+/** Checks the anchors of both Delta chains, and when honest validators begin to sign on them. */
+final class DeltaGated extends NamedProperty {
+  private final Map<ChainName, Long> anchors = new EnumMap<>(ChainName.class);
+
+  DeltaGated() {
+    super(
+        "delta-gated",
+        "Delta starts only when Alpha has reached the height that the genesis names, and the Alpha heights that Delta blocks refer to never decrease.");
+  }
+
+  @Override
+  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+    if (sighting.chain().kind() != ChainKind.DELTA
+        || sighting.height() > 1
+        || sighting.shownBy().isEmpty()) {
+      return;
+    }
+    String node = sighting.shownBy().get();
+    ChainFacts alpha = run.alphaOf(sighting.chain());
+    // A real node's blocks are reported late, but the votes that decide them are not.
+    long reached = run.isSimulated() ? alpha.stored(node) : alpha.frontier();
+    boolean visible = run.isSimulated() || alpha.founders().size() > 1;
+    long gate = gate(sighting.chain(), run);
+    findings.checked();
+    if (visible && reached < gate && !run.isDamaged(node)) {
+      findings.violation(
+          sighting.chain(),
+          1,
+          node
+              + " signed on "
+              + Words.of(sighting.chain())
+              + " at "
+              + Words.at(alpha.name(), reached)
+              + ", before the gate at height "
+              + gate
+              + ".",
+          node);
+    }
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    if (block.chain().kind() != ChainKind.DELTA) {
+      return;
+    }
+    findings.checked();
+    long least = anchors.getOrDefault(block.chain(), gate(block.chain(), run));
+    anchors.put(block.chain(), block.anchor());
+    if (block.anchor() < least) {
+      findings.violation(
+          block.chain(),
+          block.height(),
+          "The block at "
+              + Words.at(block.chain(), block.height())
+              + " refers to Alpha height "
+              + block.anchor()
+              + (block.height() == 1 ? ", below the gate at " : ", below its parent's ")
+              + least
+              + ".",
+          block.node());
+    }
+  }
+
+  private static long gate(ChainName delta, RunFacts run) {
+    return run.chain(delta).genesis().header().deltaMinAlphaBlocks();
+  }
+}

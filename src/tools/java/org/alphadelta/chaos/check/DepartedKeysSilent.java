@@ -1,0 +1,84 @@
+package org.alphadelta.chaos.check;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.PublicKey;
+
+/**
+ * Checks the signatures of honest validators against the last height at which they may sign. That
+ * height comes from the node's own report and from the block that changes the committee.
+ */
+final class DepartedKeysSilent extends NamedProperty {
+  private record Seat(ChainName chain, PublicKey key) {}
+
+  private final Map<Seat, Long> lastHeights = new HashMap<>();
+
+  DepartedKeysSilent() {
+    super(
+        "departed-keys-silent",
+        "An honest validator that has left a chain in an upgrade signs nothing above its last height there.");
+  }
+
+  @Override
+  public boolean toleratesGaps() {
+    return true;
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.ChainLeft left && run.isHonest(left.node())) {
+      PublicKey key = run.roster().find(left.node()).orElseThrow().key();
+      depart(new Seat(left.chain(), key), left.lastHeight(), run, findings);
+    }
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    ChainFacts chain = run.chain(block.chain());
+    if (chain.split().equals(OptionalLong.of(block.height()))) {
+      run.honestNodes().values().stream()
+          .filter(chain::hasDeparted)
+          .forEach(key -> depart(new Seat(block.chain(), key), block.height(), run, findings));
+    }
+  }
+
+  private void depart(Seat seat, long lastHeight, RunFacts run, Findings findings) {
+    lastHeights.merge(seat, lastHeight, Math::min);
+    check(seat, run.chain(seat.chain()).votes().newest(seat.key()).height(), run, findings);
+  }
+
+  @Override
+  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+    if (!lastHeights.isEmpty() && sighting.valid()) {
+      check(
+          new Seat(sighting.chain(), sighting.message().author()),
+          sighting.height(),
+          run,
+          findings);
+    }
+  }
+
+  private void check(Seat seat, long signedAt, RunFacts run, Findings findings) {
+    Long last = lastHeights.get(seat);
+    if (last == null) {
+      return;
+    }
+    findings.checked();
+    if (signedAt > last) {
+      String node = run.nameOf(seat.key());
+      findings.violation(
+          seat.chain(),
+          signedAt,
+          node
+              + " signed at "
+              + Words.at(seat.chain(), signedAt)
+              + ", although it left after height "
+              + last
+              + ".",
+          node);
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package org.alphadelta.chaos.check;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.core.PublicKey;
+
+/** The expectation {@code evidence-against}. */
+final class EvidenceAgainst extends NamedProperty {
+  private final List<String> validators;
+  private final Set<PublicKey> accused = new HashSet<>();
+
+  EvidenceAgainst(List<String> validators) {
+    super(
+        "evidence-against",
+        "An honest node records evidence against " + Words.list(validators) + ".");
+    this.validators = validators;
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.EvidenceRecorded recorded && run.isHonest(recorded.node())) {
+      findings.checked();
+      accused.add(recorded.evidence().offender());
+    }
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    for (String name : validators) {
+      PublicKey key = run.roster().find(name).orElseThrow().key();
+      if (accused.contains(key)) {
+        continue;
+      }
+      String missing = "No honest node recorded evidence against " + name;
+      List<Rule> rules = run.scenario().rulesOf(name);
+      boolean equivocated =
+          run.chains().stream()
+              .flatMap(chain -> chain.votes().equivocations().stream())
+              .anyMatch(one -> one.key().equals(key));
+      if (!rules.isEmpty() && rules.stream().allMatch(rule -> run.fired(rule) == 0)) {
+        findings.unknown(missing + ", whose behaviours never fired.", name);
+      } else if (!run.isFinished()) {
+        findings.unknown(missing + " before the run was stopped.", name);
+      } else {
+        findings.violation(
+            missing
+                + (equivocated
+                    ? ", although it signed conflicting messages."
+                    : ", which sent no conflicting messages."),
+            name);
+      }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package org.alphadelta.chaos.check;
+
+import java.util.Optional;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainState;
+
+/**
+ * A block that an honest node has stored.
+ *
+ * @param node the first honest node that stored it
+ * @param committee the validators of the block's height
+ * @param defect why the block is invalid, leaving its certificate aside
+ * @param change the states before and after the block, or empty if the checker could not execute
+ *     this block or an earlier one
+ */
+public record FinalBlock(
+    ChainName chain,
+    String node,
+    CertifiedBlock certified,
+    Committee committee,
+    Optional<String> defect,
+    Optional<Change> change) {
+  /** The effect of a block. */
+  public record Change(ChainState before, ChainState after) {}
+
+  public Header header() {
+    return certified.block().header();
+  }
+
+  public long height() {
+    return header().height();
+  }
+
+  /**
+   * Returns the height of the Alpha block that a Delta block refers to, or 0 for an Alpha block.
+   */
+  public long anchor() {
+    return header().anchor().map(Anchor::height).orElse(0L);
+  }
+}

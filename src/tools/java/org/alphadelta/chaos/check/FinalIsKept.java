@@ -1,0 +1,167 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.ledger.Transaction;
+
+/** Checks that blocks and signatures survive restarts, and that clients were told the truth. */
+final class FinalIsKept extends NamedProperty {
+  private record Copy(String node, ChainName chain) {}
+
+  private record Promise(Event.ClientRequested request, long height) {}
+
+  private final Map<Copy, Long> heights = new HashMap<>();
+  private final Map<Copy, Long> heightsAtStop = new HashMap<>();
+  private final Map<Copy, Position> signedAtStop = new HashMap<>();
+  private final Map<Long, Event.ClientRequested> requests = new HashMap<>();
+
+  /** The answers whose block has not been reported yet. */
+  private final List<Promise> promises = new ArrayList<>();
+
+  FinalIsKept() {
+    super(
+        "final-is-kept",
+        "A transaction that a client saw final is in the block that the client was told, and no honest node with a sound disk loses a block or forgets a signature.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    switch (event) {
+      case Event.BlockStored e when run.isHonest(e.node()) -> stored(e, run, findings);
+      case Event.SnapshotInstalled e -> heights.put(new Copy(e.node(), e.chain()), e.height());
+      case Event.NodeStopped e when run.isHonest(e.node()) -> stopped(e.node(), run);
+      case Event.ChainOpened e when run.isHonest(e.node()) -> opened(e, run, findings);
+      case Event.ClientRequested e when run.isHonest(e.node()) -> requests.put(e.id(), e);
+      case Event.ClientAnswered e -> {
+        Event.ClientRequested request = requests.remove(e.id());
+        if (request != null && e.finalAt().isPresent()) {
+          Promise promise = new Promise(request, e.finalAt().getAsLong());
+          if (!check(promise, run, findings)) {
+            promises.add(promise);
+          }
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void stored(Event.BlockStored stored, RunFacts run, Findings findings) {
+    Copy copy = new Copy(stored.node(), stored.chain());
+    long height = stored.block().block().height();
+    long before = heights.getOrDefault(copy, 0L);
+    heights.put(copy, height);
+    if (run.isSimulated() && height != before + 1) {
+      findings.violation(
+          copy.chain(),
+          height,
+          copy.node()
+              + " stored "
+              + Words.at(copy.chain(), height)
+              + " after height "
+              + before
+              + ".",
+          copy.node());
+    }
+  }
+
+  private void stopped(String node, RunFacts run) {
+    PublicKey key = run.roster().find(node).orElseThrow().key();
+    for (ChainFacts chain : run.chains()) {
+      heightsAtStop.put(new Copy(node, chain.name()), chain.stored(node));
+      signedAtStop.put(new Copy(node, chain.name()), chain.votes().newest(key));
+    }
+  }
+
+  private void opened(Event.ChainOpened opened, RunFacts run, Findings findings) {
+    String node = opened.node();
+    Copy copy = new Copy(node, opened.chain());
+    long had = (run.isSimulated() ? heights : heightsAtStop).getOrDefault(copy, 0L);
+    heights.put(copy, opened.height());
+    if (run.isDamaged(node)) {
+      return;
+    }
+    findings.checked();
+    if (opened.height() < had) {
+      findings.violation(
+          opened.chain(),
+          had,
+          node
+              + " had stored "
+              + Words.at(opened.chain(), had)
+              + ", but restarted at height "
+              + opened.height()
+              + ".",
+          node);
+    }
+    Position signed = signedAtStop.getOrDefault(copy, Position.NONE);
+    boolean rolledBack =
+        run.suffers(node, "database-rollback") || run.suffers(node, "database-restore");
+    if (!rolledBack
+        && opened.lastSigned().filter(last -> last.position().compareTo(signed) < 0).isPresent()) {
+      findings.violation(
+          opened.chain(),
+          signed.height(),
+          node
+              + " had signed "
+              + signed
+              + " on "
+              + Words.of(opened.chain())
+              + ", but restarted with a signing state of "
+              + opened.lastSigned().get().position()
+              + ".",
+          node);
+    }
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    promises.removeIf(promise -> check(promise, run, findings));
+  }
+
+  /** Checks an answer, or returns false if its block is not known yet. */
+  private static boolean check(Promise promise, RunFacts run, Findings findings) {
+    ChainFacts chain = run.chain(promise.request().chain());
+    if (promise.height() > chain.height()) {
+      return false;
+    }
+    findings.checked();
+    Transaction wanted = promise.request().transaction().transaction();
+    if (chain.block(promise.height()).stream()
+        .flatMap(block -> block.block().transactions().stream())
+        .noneMatch(included -> included.transaction().equals(wanted))) {
+      broken(promise, "that block does not contain it", findings);
+    }
+    return true;
+  }
+
+  /** A real run may end between a client's answer and the report of its block. */
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (run.isSimulated() && run.ranItsCourse()) {
+      promises.forEach(
+          promise -> broken(promise, "no honest node has stored that block", findings));
+    }
+  }
+
+  private static void broken(Promise promise, String why, Findings findings) {
+    Event.ClientRequested request = promise.request();
+    findings.violation(
+        request.chain(),
+        promise.height(),
+        request.node()
+            + " told a client that transaction "
+            + request.transaction().id().brief()
+            + " was final at "
+            + Words.at(request.chain(), promise.height())
+            + ", but "
+            + why
+            + ".",
+        request.node());
+  }
+}

@@ -1,0 +1,90 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.ChainName;
+
+/** Collects what one property has found in one run. */
+public final class Findings {
+  /** Later findings are usually consequences of the first ones. */
+  private static final int MOST_FINDINGS = 10;
+
+  private final RunFacts run;
+  private final List<Result.Finding> violations = new ArrayList<>();
+  private final List<Result.Finding> doubts = new ArrayList<>();
+  private long checked;
+
+  Findings(RunFacts run) {
+    this.run = run;
+  }
+
+  /** Counts one check, whether it passes or fails. */
+  public void checked() {
+    checked++;
+  }
+
+  /** Reports a violation in one sentence, with the nodes that it concerns. */
+  public void violation(String sentence, String... nodes) {
+    violation(finding(sentence, nodes));
+  }
+
+  /** Reports a violation at a height, around which the report draws the messages. */
+  public void violation(ChainName chain, long height, String sentence, String... nodes) {
+    violation(
+        new Result.Finding(
+            sentence,
+            List.of(nodes),
+            List.of(),
+            Optional.of(chain),
+            OptionalLong.of(height),
+            run.entry()));
+  }
+
+  public void violation(Result.Finding finding) {
+    add(violations, finding);
+  }
+
+  /** Reports in one sentence why the run does not show whether the property holds. */
+  public void unknown(String sentence, String... nodes) {
+    add(doubts, finding(sentence, nodes));
+  }
+
+  private Result.Finding finding(String sentence, String... nodes) {
+    return new Result.Finding(
+        sentence, List.of(nodes), List.of(), Optional.empty(), OptionalLong.empty(), run.entry());
+  }
+
+  private static void add(List<Result.Finding> findings, Result.Finding finding) {
+    if (findings.size() < MOST_FINDINGS
+        && findings.stream().noneMatch(known -> known.sentence().equals(finding.sentence()))) {
+      findings.add(finding);
+    }
+  }
+
+  boolean isViolated() {
+    return !violations.isEmpty();
+  }
+
+  Findings copy() {
+    Findings copy = new Findings(run);
+    copy.violations.addAll(violations);
+    copy.doubts.addAll(doubts);
+    copy.checked = checked;
+    return copy;
+  }
+
+  Result.PropertyResult result(Property property) {
+    Verdict verdict =
+        isViolated() ? Verdict.INVALID : doubts.isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
+    return new Result.PropertyResult(
+        property.name(),
+        property.description(),
+        verdict,
+        checked,
+        isViolated() ? violations : doubts);
+  }
+}

@@ -1,0 +1,108 @@
+package org.alphadelta.chaos.check;
+
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.OwnMessage;
+
+/** Reports edited lines as a violation, and missing lines as a reason for doubt. */
+final class HistoryIntact extends NamedProperty {
+  private long expected;
+  private Optional<Long> firstGap = Optional.empty();
+
+  HistoryIntact() {
+    super(
+        "history-intact",
+        "No line of the history has been altered. Missing or unreadable lines make the verdict unknown.");
+  }
+
+  @Override
+  public boolean toleratesGaps() {
+    return true;
+  }
+
+  boolean hasGap() {
+    return firstGap.isPresent();
+  }
+
+  /** Says why another property could not be checked to the end. */
+  String consequence() {
+    return "It was not checked after entry "
+        + firstGap.orElse(0L)
+        + ", where the history is damaged.";
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    findings.checked();
+    if (event instanceof Event.LineAltered altered) {
+      gap();
+      report(altered, run, findings);
+    } else if (event instanceof Event.LineUnreadable(long line, String reason)) {
+      gap();
+      findings.unknown(
+          "Line " + line + " of the history cannot be read: " + Words.clause(reason) + ".");
+    } else if (run.entry() != expected) {
+      gap();
+      findings.unknown(
+          "The history has a gap: entry "
+              + run.entry()
+              + " stands in the place of entry "
+              + expected
+              + ".");
+    } else if (expected == 0 && !(event instanceof Event.RunStarted)) {
+      gap();
+      findings.unknown("The history does not begin with the start of a run.");
+    }
+    expected = run.entry() + 1;
+  }
+
+  private void gap() {
+    firstGap = firstGap.or(() -> Optional.of(expected));
+  }
+
+  private static void report(Event.LineAltered altered, RunFacts run, Findings findings) {
+    String line = "Line " + altered.line() + " of the history was altered: ";
+    Optional<Transmission> sent =
+        altered
+            .claim()
+            .flatMap(
+                claim ->
+                    switch (claim) {
+                      case Event.MessageSent e -> Optional.of(e.transmission());
+                      case Event.RuleFired e -> e.subject();
+                      default -> Optional.<Transmission>empty();
+                    })
+            .filter(message -> message.position().isPresent());
+    if (sent.isEmpty()) {
+      findings.violation(line + "it does not match its digest.");
+      return;
+    }
+    ChainName chain = sent.get().chain().orElseThrow();
+    OwnMessage message = Signatures.statedIn(sent.get().consensus().orElseThrow()).getFirst();
+    boolean forged = run.has(chain) && !run.chain(chain).votes().isValid(message);
+    String signer = run.nameOf(message.author());
+    findings.violation(
+        chain,
+        message.position().height(),
+        line
+            + "it shows "
+            + Words.of(chain, message)
+            + " by "
+            + signer
+            + ", which does not match the line's digest"
+            + (forged ? " or the signature." : "."),
+        signer);
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (expected == 0) {
+      findings.unknown("The history is empty.");
+    } else if (run.end().isEmpty()) {
+      findings.unknown(
+          "The history breaks off after entry " + run.entry() + ", before the end of the run.");
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.round.Proposers;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.wire.PeerMessage;
+
+/** Applies the {@link ConductRules} to the honest validators of every chain. */
+final class HonestConduct extends NamedProperty {
+  /**
+   * A signature that was judged by a guess of its committee, because a real node's blocks are
+   * reported late. The complaints count once the guess has proved right.
+   */
+  private record Provisional(Sighting sighting, Committee guess, List<String> complaints) {}
+
+  private final Map<ChainName, ConductRules> rules = new EnumMap<>(ChainName.class);
+  private final List<Provisional> provisional = new ArrayList<>();
+
+  HonestConduct() {
+    super(
+        "honest-conduct",
+        "Every signature of an honest validator is justified by earlier messages, such as a precommit by a polka. Only the simulator also checks the order of a validator's own signatures, blocks and restarts.");
+  }
+
+  private ConductRules of(ChainName chain, RunFacts run) {
+    return rules.computeIfAbsent(
+        chain,
+        any -> new ConductRules(run.chain(chain).votes(), Proposers.ROTATING, run.isSimulated()));
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    switch (event) {
+      case Event.MessageSent e -> sent(e.transmission(), run, findings);
+      case Event.MessageDelivered e -> delivered(e.sent().transmission(), run);
+      case Event.BlockStored e when run.isHonest(e.node()) ->
+          of(e.chain(), run).history(key(e.node(), run)).stores(e.block().block().height());
+      case Event.ChainOpened e when run.isHonest(e.node()) -> {
+        ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
+        history.starts(e.height(), e.lastSigned());
+        if (run.suffers(e.node(), "flipped-bit")) {
+          history.mayRememberMore();
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void sent(Transmission sent, RunFacts run, Findings findings) {
+    if (!(sent.message() instanceof PeerMessage.ConsensusFrame frame)
+        || !run.isHonest(sent.from())) {
+      return;
+    }
+    ChainName chain = ChainName.of(sent.pair(), frame.chain());
+    PublicKey key = key(sent.from(), run);
+    of(chain, run)
+        .sent(key, frame.message())
+        .ifPresent(
+            what ->
+                findings.violation(
+                    chain,
+                    frame.message().height(),
+                    sent.from()
+                        + " sent "
+                        + what
+                        + " at "
+                        + Words.at(chain, frame.message().height())
+                        + ".",
+                    sent.from()));
+  }
+
+  private void delivered(Transmission delivered, RunFacts run) {
+    if (delivered.message() instanceof PeerMessage.ConsensusFrame frame
+        && frame.message() instanceof ConsensusMessage.HeightAnswer answer
+        && run.isSimulated()
+        && run.isHonest(delivered.to())) {
+      of(ChainName.of(delivered.pair(), frame.chain()), run)
+          .history(key(delivered.to(), run))
+          .answered(key(delivered.from(), run), answer.height());
+    }
+  }
+
+  private static PublicKey key(String node, RunFacts run) {
+    PublicKey honest = run.honestNodes().get(node);
+    return honest != null ? honest : run.roster().find(node).orElseThrow().key();
+  }
+
+  @Override
+  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+    if (sighting.shownBy().isEmpty()) {
+      return;
+    }
+    findings.checked();
+    if (!sighting.valid()) {
+      report(sighting, "the signature is invalid", findings);
+      return;
+    }
+    ChainFacts chain = run.chain(sighting.chain());
+    Committee committee = chain.committee(sighting.height());
+    List<String> complaints = of(sighting.chain(), run).signed(sighting.message(), committee);
+    if (sighting.height() <= chain.height() + 1) {
+      complaints.forEach(why -> report(sighting, why, findings));
+    } else if (run.isSimulated()
+        && sighting.height() > chain.stored(sighting.shownBy().get()) + 1) {
+      report(sighting, "no honest node has stored the height before", findings);
+    } else if (!complaints.isEmpty()) {
+      provisional.add(new Provisional(sighting, committee, complaints));
+    }
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    for (Iterator<Provisional> all = provisional.iterator(); all.hasNext(); ) {
+      Provisional one = all.next();
+      Sighting sighting = one.sighting();
+      if (sighting.chain() == block.chain() && sighting.height() == block.height() + 1) {
+        all.remove();
+        if (run.chain(block.chain()).committee(sighting.height()).equals(one.guess())) {
+          one.complaints().forEach(why -> report(sighting, why, findings));
+        }
+      }
+    }
+  }
+
+  private static void report(Sighting sighting, String why, Findings findings) {
+    String node = sighting.shownBy().orElseThrow();
+    findings.violation(
+        sighting.chain(),
+        sighting.height(),
+        node + " signed " + Words.of(sighting.chain(), sighting.message()) + ", but " + why + ".",
+        node);
+  }
+}

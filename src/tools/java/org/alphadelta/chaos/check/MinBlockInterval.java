@@ -1,0 +1,110 @@
+package org.alphadelta.chaos.check;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Checks consensus rule 30. The simulator shows exactly when each block became final. Real nodes
+ * report that late, so the check uses precommits instead. The first precommit of a height passes a
+ * relay before anybody decides that height, and an honest precommit for the next block must come
+ * after the pause. A slow machine can only widen that distance.
+ */
+final class MinBlockInterval extends NamedProperty {
+  /** Real timers may be this much faster than the run's clock. */
+  private static final double REAL_TOLERANCE = 0.9;
+
+  private record Height(ChainName chain, long height) {}
+
+  private final Map<Height, Long> firstPrecommitMillis = new HashMap<>();
+
+  MinBlockInterval() {
+    super(
+        "min-block-interval",
+        "Two Alpha blocks are at least the minimum block interval apart, however fast a proposer is.");
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    ChainFacts chain = run.chain(block.chain());
+    if (run.isSimulated()
+        && least(chain) > 0
+        && block.height() > 1
+        && run.isSound(block.committee())) {
+      long apart =
+          chain.firstStoredMillis(block.height()).orElseThrow()
+              - chain.firstStoredMillis(block.height() - 1).orElseThrow();
+      findings.checked();
+      if (apart < least(chain)) {
+        report(chain, block.height(), apart, block.node(), findings);
+      }
+    }
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (run.isSimulated()
+        || !(event instanceof Event.MessageSent(long id, Transmission sent))
+        || !(sent.message() instanceof PeerMessage.ConsensusFrame frame)
+        || !(frame.message() instanceof ConsensusMessage.VoteMessage message)
+        || message.vote().vote().type() != VoteType.PRECOMMIT
+        || !run.has(sent.chain().orElseThrow())) {
+      return;
+    }
+    Vote vote = message.vote().vote();
+    ChainFacts chain = run.chain(sent.chain().orElseThrow());
+    if (least(chain) == 0 || vote.height() > chain.frontier() + 1) {
+      return;
+    }
+    firstPrecommitMillis.putIfAbsent(new Height(chain.name(), vote.height()), run.millis());
+    Long before = firstPrecommitMillis.get(new Height(chain.name(), vote.height() - 1));
+    if (before != null
+        && vote.value().isPresent()
+        && run.isHonest(sent.from())
+        && isUndisturbed(chain, vote.height(), run)) {
+      findings.checked();
+      if (run.millis() - before < REAL_TOLERANCE * least(chain)) {
+        report(chain, vote.height(), run.millis() - before, sent.from(), findings);
+      }
+    }
+  }
+
+  /**
+   * A single validator decides without messages, and an upgrade may leave only one. A clock jump
+   * may disturb a node's timers.
+   */
+  private static boolean isUndisturbed(ChainFacts chain, long height, RunFacts run) {
+    return (chain.name() == ChainName.NEW_ALPHA || height <= SplitRules.activation(run))
+        && chain.founders().size() > 1
+        && run.isSound(chain.founders())
+        && run.scenario().faults().stream().noneMatch(fault -> fault.does().equals("clock-jump"));
+  }
+
+  private static long least(ChainFacts chain) {
+    return chain.name().kind() == ChainKind.ALPHA
+        ? chain.genesis().parameters().chain().minBlockIntervalMillis()
+        : 0;
+  }
+
+  private static void report(
+      ChainFacts chain, long height, long apartMillis, String node, Findings findings) {
+    findings.violation(
+        chain.name(),
+        height,
+        "The block at "
+            + Words.at(chain.name(), height)
+            + " came "
+            + apartMillis
+            + " ms after its parent, but the minimum interval is "
+            + least(chain)
+            + " ms.",
+        node);
+  }
+}

@@ -1,0 +1,57 @@
+package org.alphadelta.chaos.check;
+
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.consensus.message.Evidence;
+
+/** Checks the evidence that honest nodes record, and the peers that they disconnect. */
+final class NoFalseAccusation extends NamedProperty {
+  NoFalseAccusation() {
+    super(
+        "no-false-accusation",
+        "No honest node records evidence against an honest validator, or evidence that proves nothing. In the simulator, no honest node disconnects an honest peer either, unless messages are corrupted.");
+  }
+
+  @Override
+  public boolean toleratesGaps() {
+    return true;
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.EvidenceRecorded recorded && run.isHonest(recorded.node())) {
+      findings.checked();
+      check(recorded, run, findings);
+    } else if (event instanceof Event.PeerDisconnected(String node, String peer, String reason)
+        && run.isSimulated()
+        && run.isHonest(node)) {
+      findings.checked();
+      if (run.isHonest(peer)
+          && run.scenario().faults().stream().noneMatch(f -> f.does().equals("corrupt"))) {
+        findings.violation(
+            node + " disconnected the honest node " + peer + ": " + Words.clause(reason) + ".",
+            node,
+            peer);
+      }
+    }
+  }
+
+  private static void check(Event.EvidenceRecorded recorded, RunFacts run, Findings findings) {
+    Evidence evidence = recorded.evidence();
+    boolean honest = run.isHonest(evidence.offender());
+    if (honest || !evidence.proves(run.chain(recorded.chain()).id(), run.verifier())) {
+      String accused = run.nameOf(evidence.offender());
+      findings.violation(
+          recorded.chain(),
+          evidence.height(),
+          recorded.node()
+              + " recorded "
+              + (honest ? "evidence against the honest validator " : "invalid evidence against ")
+              + accused
+              + " at "
+              + Words.at(recorded.chain(), evidence.height())
+              + ".",
+          recorded.node(),
+          accused);
+    }
+  }
+}

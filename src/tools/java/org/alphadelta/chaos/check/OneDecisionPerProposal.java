@@ -1,0 +1,64 @@
+package org.alphadelta.chaos.check;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.core.Hash;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalStatus;
+
+/** Compares the honest nodes' conclusions with each other and with Alpha's state. */
+final class OneDecisionPerProposal extends NamedProperty {
+  private final Map<Hash, Event.ProposalDecided> first = new LinkedHashMap<>();
+
+  OneDecisionPerProposal() {
+    super(
+        "one-decision-per-proposal",
+        "All honest nodes reach the same decision on an upgrade proposal, and it is the one on the chain.");
+  }
+
+  @Override
+  public boolean toleratesGaps() {
+    return true;
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.ProposalDecided decided && run.isHonest(decided.node())) {
+      findings.checked();
+      Event.ProposalDecided earlier = first.putIfAbsent(decided.proposal(), decided);
+      if (earlier != null && earlier.approved() != decided.approved()) {
+        findings.violation(
+            says(earlier) + ", but " + decided.node() + " concluded the opposite.",
+            earlier.node(),
+            decided.node());
+      }
+    }
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    for (Event.ProposalDecided decided : first.values()) {
+      run.chains().stream()
+          .flatMap(chain -> chain.state().stream())
+          .flatMap(state -> state.governance().proposal(decided.proposal()).stream())
+          .map(Proposal::status)
+          // A real node's decision may be reported before its block.
+          .filter(
+              status -> status != ProposalStatus.OPEN || (run.isSimulated() && run.ranItsCourse()))
+          .filter(status -> (status == ProposalStatus.APPROVED) != decided.approved())
+          .forEach(
+              status ->
+                  findings.violation(
+                      says(decided) + ", but on the chain it is " + status + ".", decided.node()));
+    }
+  }
+
+  private static String says(Event.ProposalDecided decided) {
+    return decided.node()
+        + " concluded that proposal "
+        + decided.proposal().brief()
+        + " is "
+        + (decided.approved() ? "approved" : "rejected");
+  }
+}

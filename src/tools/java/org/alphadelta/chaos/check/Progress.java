@@ -1,0 +1,245 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.core.chain.Committee;
+
+/** Tells a network that has stalled from a run that merely had too little time. */
+final class Progress extends NamedProperty {
+  /**
+   * A quiet network has stalled after this long without a block. Real processes get twice as long.
+   */
+  private static final long PATIENCE_MILLIS = 20_000;
+
+  /** The patience grows by this much for each round that the faults caused, as the timeouts do. */
+  private static final long PATIENCE_PER_ROUND_MILLIS = 6_000;
+
+  private static final int PATIENCE_BLOCK_INTERVALS = 5;
+
+  /** A height that a node must still reach. */
+  private record Duty(String node, ChainFacts chain, long height) {
+    String standing() {
+      return node + " at " + Words.at(chain.name(), chain.stored(node));
+    }
+  }
+
+  private final Set<String> activeRules = new TreeSet<>();
+  private final Map<String, Long> lastChangeMillis = new HashMap<>();
+  private final Map<String, Map<ChainName, Long>> lastBlockMillis = new HashMap<>();
+  private final Map<ChainName, Position> newest = new EnumMap<>(ChainName.class);
+  private long quietSinceMillis;
+  private int roundWhenQuiet;
+
+  Progress() {
+    super(
+        "progress",
+        "Every honest node reaches its last height. A run that hits its time limit is invalid if it stalled without faults and with fewer than a third faulty validators; otherwise its verdict is unknown.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    switch (event) {
+      case Event.BlockStored e ->
+          lastBlockMillis
+              .computeIfAbsent(e.node(), any -> new EnumMap<>(ChainName.class))
+              .put(e.chain(), run.millis());
+      case Event.NodeStarted e -> {
+        lastChangeMillis.put(e.node(), run.millis());
+        disturbed(run);
+      }
+      case Event.RuleStarted e -> activeRules.add(e.rule());
+      case Event.RuleEnded e -> {
+        activeRules.remove(e.rule());
+        disturbed(run);
+      }
+      case Event.CalmStarted e -> {
+        // A sound committee must decide even if its Byzantine members go on.
+        run.scenario().rules().stream()
+            .filter(rule -> rule.actor().isPresent())
+            .map(Rule::id)
+            .forEach(activeRules::remove);
+        disturbed(run);
+      }
+      default -> {}
+    }
+  }
+
+  private void disturbed(RunFacts run) {
+    quietSinceMillis = run.millis();
+    roundWhenQuiet = newest.values().stream().mapToInt(Position::round).max().orElse(0);
+  }
+
+  @Override
+  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+    if (sighting.shownBy().isPresent()) {
+      newest.merge(
+          sighting.chain(),
+          sighting.message().position(),
+          (one, other) -> one.compareTo(other) > 0 ? one : other);
+    }
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (run.end().isEmpty()) {
+      return;
+    }
+    findings.checked();
+    switch (run.end().get()) {
+      case FINISHED -> {}
+      case INTERRUPTED ->
+          findings.unknown("The run was interrupted after " + Words.seconds(run.millis()) + ".");
+      case VIOLATION -> findings.unknown("The run was stopped early because of a violation.");
+      case TIME_LIMIT -> judge(run, findings);
+    }
+  }
+
+  private void judge(RunFacts run, Findings findings) {
+    List<Duty> open =
+        duties(run).stream()
+            .filter(duty -> duty.chain().stored(duty.node()) < duty.height())
+            .toList();
+    List<Duty> stalled = open.stream().filter(duty -> hasStalled(duty, open, run)).toList();
+    if (!stalled.isEmpty()) {
+      Duty first = stalled.getFirst();
+      findings.violation(
+          first.chain().name(),
+          first.chain().stored(first.node()) + 1,
+          "The run stalled with "
+              + standings(stalled)
+              + ", although no fault had acted for "
+              + Words.seconds(run.millis() - quietSinceMillis)
+              + ".",
+          nodes(stalled));
+    } else {
+      findings.unknown(
+          "The run reached its time limit after "
+              + Words.seconds(run.millis())
+              + (open.isEmpty() ? "" : " with " + standings(open))
+              + "; "
+              + hint(open, run)
+              + ".",
+          nodes(open));
+    }
+  }
+
+  /** Returns the last heights of the running honest nodes that have a sound disk and a genesis. */
+  private static List<Duty> duties(RunFacts run) {
+    List<Duty> duties = new ArrayList<>();
+    Scenario.End end = run.scenario().end();
+    ChainFacts alpha = run.chain(ChainName.ALPHA);
+    run.honestNodes()
+        .forEach(
+            (node, key) -> {
+              if (!run.isRunning(node) || run.isDamaged(node)) {
+                return;
+              }
+              boolean moves =
+                  run.has(ChainName.NEW_ALPHA)
+                      && (alpha.hasDeparted(key)
+                          ? run.chain(ChainName.NEW_ALPHA).founders().contains(key)
+                          : run.chain(ChainName.NEW_ALPHA).isFollowedBy(node));
+              if (alpha.hasDeparted(key)) {
+                ChainFacts delta = run.chain(ChainName.DELTA);
+                duties.add(new Duty(node, alpha, alpha.split().orElseThrow()));
+                if (delta.genesis().header().deltaMinAlphaBlocks() <= alpha.split().orElseThrow()) {
+                  duties.add(new Duty(node, delta, delta.split().orElse(Long.MAX_VALUE)));
+                }
+              } else if (!moves && (alpha.founders().contains(key) || alpha.isFollowedBy(node))) {
+                duties.add(new Duty(node, alpha, end.height()));
+              }
+              if (moves) {
+                duties.add(
+                    new Duty(node, run.chain(ChainName.NEW_ALPHA), end.heightAfterUpgrade()));
+                duties.add(
+                    new Duty(node, run.chain(ChainName.NEW_DELTA), end.heightAfterUpgrade()));
+              }
+            });
+    return duties;
+  }
+
+  /** A node's chains wait for each other, so it has stalled only if none of them has moved. */
+  private boolean hasStalled(Duty duty, List<Duty> open, RunFacts run) {
+    long since = Math.max(quietSinceMillis, lastChangeMillis.getOrDefault(duty.node(), 0L));
+    for (Duty other : open) {
+      if (other.node().equals(duty.node()) && !canDecide(other, run)) {
+        return false;
+      }
+      // The node may be waiting for peers that are still catching up.
+      since =
+          Math.max(
+              since,
+              lastBlockMillis
+                  .getOrDefault(other.node(), Map.of())
+                  .getOrDefault(other.chain().name(), 0L));
+    }
+    return activeRules.isEmpty() && run.millis() - since >= patienceMillis(run);
+  }
+
+  private long patienceMillis(RunFacts run) {
+    return (run.isSimulated() ? PATIENCE_MILLIS : 2 * PATIENCE_MILLIS)
+        + PATIENCE_PER_ROUND_MILLIS * roundWhenQuiet
+        + PATIENCE_BLOCK_INTERVALS * run.scenario().network().blockInterval().toMillis();
+  }
+
+  private static boolean canDecide(Duty duty, RunFacts run) {
+    Committee committee = duty.chain().committee(duty.chain().stored(duty.node()) + 1);
+    return !committee.isEmpty() && absent(duty, run).size() <= Thresholds.tolerated(committee);
+  }
+
+  /** Returns the members on which a node cannot rely for its next block. */
+  private static List<String> absent(Duty duty, RunFacts run) {
+    Committee committee = duty.chain().committee(duty.chain().stored(duty.node()) + 1);
+    List<String> faulty = run.faulty(committee);
+    boolean target = duty.chain().name().pair() == PairName.TARGET;
+    return committee.keys().stream()
+        .filter(
+            key ->
+                faulty.contains(run.nameOf(key))
+                    || !run.isRunning(run.nameOf(key))
+                    || (target && !run.chain(ChainName.ALPHA).hasDeparted(key)))
+        .map(run::nameOf)
+        .sorted()
+        .toList();
+  }
+
+  private String hint(List<Duty> open, RunFacts run) {
+    for (Duty duty : open) {
+      List<String> absent = absent(duty, run);
+      if (!canDecide(duty, run) && !absent.isEmpty()) {
+        return "with "
+            + Words.list(absent)
+            + " faulty or down, the committee of "
+            + Words.of(duty.chain().name())
+            + " need not decide, so add validators or attack fewer of them";
+      }
+    }
+    return activeRules.isEmpty()
+        ? "raise end.at-most or lower the last height"
+        : Words.list(List.copyOf(activeRules))
+            + (activeRules.size() == 1 ? " was" : " were")
+            + " still on, so add a calm period or raise end.at-most";
+  }
+
+  private static String standings(List<Duty> duties) {
+    Set<String> named = new HashSet<>();
+    return Words.list(
+        duties.stream().filter(duty -> named.add(duty.node())).map(Duty::standing).toList());
+  }
+
+  private static String[] nodes(List<Duty> duties) {
+    return duties.stream().map(Duty::node).distinct().toArray(String[]::new);
+  }
+}

@@ -1,0 +1,51 @@
+package org.alphadelta.chaos.check;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.core.PublicKey;
+
+/**
+ * The situation {@code restart-while-locked}. A real process dies a moment after its kill is
+ * ordered, and its last messages are still on their way then. The lock therefore counts both when
+ * the fault starts and when the process has ended.
+ */
+final class RestartWhileLocked extends Situation {
+  private final Set<String> lockedAtFault = new HashSet<>();
+  private final Set<String> lockedAtStop = new HashSet<>();
+
+  RestartWhileLocked() {
+    super(
+        "restart-while-locked",
+        "An honest validator goes down after it has precommitted a block and before it signs at the next height, and starts again.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.RuleStarted(String id) && !run.isSimulated()) {
+      run.scenario().faults().stream()
+          .filter(fault -> fault.id().equals(id) && fault.does().equals("kill"))
+          .flatMap(fault -> fault.node().stream())
+          .filter(node -> isLocked(node, run))
+          .forEach(lockedAtFault::add);
+    } else if (event instanceof Event.NodeStopped stop && stop.cause() != Event.StopCause.PLANNED) {
+      if (lockedAtFault.remove(stop.node()) || isLocked(stop.node(), run)) {
+        lockedAtStop.add(stop.node());
+      }
+    } else if (event instanceof Event.NodeStarted(String node)) {
+      reachedIf(lockedAtStop.remove(node), findings);
+    }
+  }
+
+  private static boolean isLocked(String node, RunFacts run) {
+    PublicKey key = run.honestNodes().get(node);
+    return key != null
+        && run.chains().stream()
+            .map(ChainFacts::votes)
+            .anyMatch(
+                votes ->
+                    votes
+                        .lastPrecommit(key, votes.newest(key).height(), votes.newest(key).round())
+                        .isPresent());
+  }
+}

@@ -1,0 +1,53 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+
+/** Compares the genesis that a joiner accepts with the true ones. */
+final class RightGenesis extends NamedProperty {
+  private final List<String> onTarget = new ArrayList<>();
+
+  RightGenesis() {
+    super(
+        "right-genesis",
+        "An honest joiner accepts the network's true genesis, that of an approved upgrade, or none.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (!(event instanceof Event.GenesisAccepted(String node, GenesisPairId accepted))
+        || !run.isHonest(node)) {
+      return;
+    }
+    findings.checked();
+    if (is(accepted, PairName.TARGET, run)) {
+      onTarget.add(node);
+    } else if (!is(accepted, PairName.SOURCE, run)) {
+      findings.violation(node + " accepted a false genesis: " + accepted + ".", node);
+    }
+  }
+
+  private static boolean is(GenesisPairId id, PairName pair, RunFacts run) {
+    return Stream.of(ChainKind.values())
+        .allMatch(
+            kind ->
+                run.has(ChainName.of(pair, kind))
+                    && run.chain(ChainName.of(pair, kind)).id().equals(id.chain(kind)));
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (!onTarget.isEmpty() && SplitRules.isNotApproved(run)) {
+      onTarget.forEach(
+          node ->
+              findings.violation(
+                  node + " accepted the genesis of an upgrade that was not approved.", node));
+    }
+  }
+}

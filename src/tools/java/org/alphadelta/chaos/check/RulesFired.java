@@ -1,0 +1,28 @@
+package org.alphadelta.chaos.check;
+
+import java.util.List;
+import org.alphadelta.chaos.scenario.Rule;
+
+/** A rule that never acted has tested nothing. */
+final class RulesFired extends NamedProperty {
+  RulesFired() {
+    super(
+        "every-rule-fired",
+        "Every behaviour and fault acts at least once. Otherwise the verdict is unknown.");
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    run.scenario().rules().forEach(rule -> findings.checked());
+    List<Rule> idle = run.scenario().rules().stream().filter(rule -> run.fired(rule) == 0).toList();
+    if (!idle.isEmpty()) {
+      findings.unknown(
+          (idle.size() == 1 ? "The rule " : "The rules ")
+              + Words.list(idle.stream().map(Rule::id).toList())
+              + " never fired; check that the run reaches "
+              + (idle.size() == 1 ? "its" : "their")
+              + " heights, rounds and triggers before the calm period and the end.",
+          idle.stream().flatMap(rule -> rule.node().stream()).distinct().toArray(String[]::new));
+    }
+  }
+}

@@ -1,0 +1,290 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.wire.PeerMessage;
+import org.jspecify.annotations.Nullable;
+
+/** What the history has shown so far. All properties share these facts. */
+public final class RunFacts {
+  /** The signatures and blocks that one entry has revealed. */
+  record News(List<Sighting> sightings, List<FinalBlock> blocks) {}
+
+  private final Scenario scenario;
+  private final SignatureVerifier verifier;
+  private final Map<ChainName, ChainFacts> chains = new EnumMap<>(ChainName.class);
+  private final Map<String, PublicKey> honest = new LinkedHashMap<>();
+  private final Set<PublicKey> honestKeys = new HashSet<>();
+  private final Set<String> down = new HashSet<>();
+  private final Set<String> started = new HashSet<>();
+  private final Set<String> damaged = new HashSet<>();
+  private final Map<String, Long> fired = new HashMap<>();
+  private Roster roster = new Roster(List.of());
+  private Mode mode = Mode.REAL;
+  private OptionalLong calmSinceMillis = OptionalLong.empty();
+  private Optional<Event.EndCause> end = Optional.empty();
+  private @Nullable Transmission lastSent;
+  private long entry = -1;
+  private long millis;
+
+  RunFacts(Scenario scenario, SignatureVerifier verifier) {
+    this.scenario = scenario;
+    this.verifier = verifier;
+  }
+
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  public Roster roster() {
+    return roster;
+  }
+
+  /**
+   * Returns whether the run is simulated. Only then does the history have every signature, and
+   * every event at its true time. Real nodes report their blocks and steps late.
+   */
+  public boolean isSimulated() {
+    return mode == Mode.SIM;
+  }
+
+  /** Returns the index of the current entry. */
+  public long entry() {
+    return entry;
+  }
+
+  /** Returns the time of the current entry, in milliseconds since the run began. */
+  public long millis() {
+    return millis;
+  }
+
+  /** Returns whether the history has shown the genesis of a chain. */
+  public boolean has(ChainName chain) {
+    return chains.containsKey(chain);
+  }
+
+  /**
+   * Returns the facts about a chain.
+   *
+   * @throws IllegalStateException if the history has not shown its genesis
+   */
+  public ChainFacts chain(ChainName name) {
+    ChainFacts chain = chains.get(name);
+    if (chain == null) {
+      throw new IllegalStateException("the history lacks the genesis of " + Words.of(name));
+    }
+    return chain;
+  }
+
+  public Collection<ChainFacts> chains() {
+    return Collections.unmodifiableCollection(chains.values());
+  }
+
+  /** Returns the Alpha chain of the same pair. */
+  public ChainFacts alphaOf(ChainName chain) {
+    return chain(ChainName.of(chain.pair(), ChainKind.ALPHA));
+  }
+
+  /** Returns the names of the honest nodes, with their keys, in the order of the roster. */
+  public Map<String, PublicKey> honestNodes() {
+    return Collections.unmodifiableMap(honest);
+  }
+
+  public boolean isHonest(String node) {
+    return honest.containsKey(node);
+  }
+
+  public boolean isHonest(PublicKey key) {
+    return honestKeys.contains(key);
+  }
+
+  public String nameOf(PublicKey key) {
+    return roster.nameOf(key);
+  }
+
+  public boolean isRunning(String node) {
+    return started.contains(node) && !down.contains(node);
+  }
+
+  /** Returns whether a fault has ever rolled back or damaged a node's disk. */
+  public boolean isDamaged(String node) {
+    return damaged.contains(node);
+  }
+
+  /** Returns the members that are Byzantine or have had a damaged disk. */
+  public List<String> faulty(Committee committee) {
+    return committee.keys().stream()
+        .filter(key -> !isHonest(key) || isDamaged(nameOf(key)))
+        .map(this::nameOf)
+        .sorted()
+        .toList();
+  }
+
+  /** Returns whether a committee tolerates its {@link #faulty} members. */
+  public boolean isSound(Committee committee) {
+    return faulty(committee).size() <= Thresholds.tolerated(committee);
+  }
+
+  /** Returns whether the scenario has a fault of this kind on a node. */
+  boolean suffers(String node, String fault) {
+    return scenario.faults().stream()
+        .anyMatch(rule -> rule.does().equals(fault) && rule.node().equals(Optional.of(node)));
+  }
+
+  /** Returns how often a rule has acted. */
+  public long fired(Rule rule) {
+    return fired.getOrDefault(rule.id(), 0L);
+  }
+
+  public OptionalLong calmSinceMillis() {
+    return calmSinceMillis;
+  }
+
+  /** Returns why the run has ended, or empty if the history does not say. */
+  public Optional<Event.EndCause> end() {
+    return end;
+  }
+
+  /** Returns whether every honest node has reached its last height. */
+  public boolean isFinished() {
+    return end.equals(Optional.of(Event.EndCause.FINISHED));
+  }
+
+  /** Returns whether the run has finished, or has used all its time. */
+  public boolean ranItsCourse() {
+    return isFinished() || end.equals(Optional.of(Event.EndCause.TIME_LIMIT));
+  }
+
+  SignatureVerifier verifier() {
+    return verifier;
+  }
+
+  News follow(Entry next) {
+    entry = next.index();
+    millis = next.millis();
+    News news = new News(new ArrayList<>(), new ArrayList<>());
+    switch (next.event()) {
+      case Event.MessageSent e -> sent(e.transmission(), news);
+      case Event.MessageDelivered e -> {}
+      case Event.BlockStored e when has(e.chain()) -> stored(e, news);
+      case Event.ChainOpened e when has(e.chain()) -> opened(e, news);
+      case Event.SnapshotInstalled e when has(e.chain()) ->
+          chain(e.chain()).nodeIsAt(e.node(), e.height());
+      case Event.EvidenceRecorded e when has(e.chain()) ->
+          see(e.chain(), Signatures.in(e.evidence()), Optional.empty(), news);
+      case Event.RuleFired e -> fired.merge(e.rule(), 1L, Long::sum);
+      case Event.NodeStarted e -> {
+        started.add(e.node());
+        down.remove(e.node());
+      }
+      case Event.NodeStopped e -> stopped(e);
+      case Event.DiskDamaged e -> damaged.add(e.node());
+      case Event.CalmStarted e -> calmSinceMillis = OptionalLong.of(millis);
+      case Event.RunStarted e -> begin(e);
+      case Event.GenesisCreated e -> create(e);
+      case Event.RunEnded e -> end = Optional.of(e.cause());
+      default -> {}
+    }
+    return news;
+  }
+
+  private void begin(Event.RunStarted run) {
+    mode = run.mode();
+    roster = run.roster();
+    for (Roster.Node node : roster.nodes()) {
+      if (roster.nodes().stream().noneMatch(n -> n.byzantine() && n.key().equals(node.key()))) {
+        honest.put(node.name(), node.key());
+        honestKeys.add(node.key());
+      }
+    }
+  }
+
+  private void create(Event.GenesisCreated created) {
+    for (ChainKind kind : ChainKind.values()) {
+      chains.computeIfAbsent(
+          ChainName.of(created.pair(), kind),
+          name -> new ChainFacts(name, created.genesis().of(kind), verifier));
+    }
+  }
+
+  /** A planned stop does not count, because a run may stop all nodes just before it ends. */
+  private void stopped(Event.NodeStopped stop) {
+    if (stop.cause() != Event.StopCause.PLANNED) {
+      down.add(stop.node());
+    }
+  }
+
+  private void sent(Transmission sent, News news) {
+    if (!(sent.message() instanceof PeerMessage.ConsensusFrame frame)) {
+      return;
+    }
+    boolean sameBroadcast =
+        lastSent != null
+            && lastSent.from().equals(sent.from())
+            && lastSent.pair() == sent.pair()
+            && lastSent.message().equals(frame);
+    lastSent = sent;
+    ChainName chain = ChainName.of(sent.pair(), frame.chain());
+    if (!sameBroadcast && has(chain)) {
+      see(chain, Signatures.statedIn(frame.message()), Optional.of(sent.from()), news);
+      see(chain, Signatures.attachedTo(frame.message()), Optional.empty(), news);
+    }
+  }
+
+  private void opened(Event.ChainOpened opened, News news) {
+    lastSent = null;
+    ChainFacts chain = chain(opened.chain());
+    // A real node's later blocks may be reported before the height at which it started.
+    boolean exact = isSimulated() || isDamaged(opened.node());
+    chain.nodeIsAt(
+        opened.node(),
+        exact ? opened.height() : Math.max(opened.height(), chain.stored(opened.node())));
+    see(opened.chain(), opened.lastSigned().stream().toList(), Optional.of(opened.node()), news);
+  }
+
+  private void stored(Event.BlockStored stored, News news) {
+    ChainFacts chain = chain(stored.chain());
+    chain.nodeIsAt(stored.node(), stored.block().block().height());
+    see(stored.chain(), Signatures.in(stored.block().certificate()), Optional.empty(), news);
+    if (isHonest(stored.node())) {
+      chain.honestNodeStored(stored, millis);
+      ChainReplay alpha = alphaOf(stored.chain()).replay();
+      for (ChainKind kind : List.of(ChainKind.ALPHA, ChainKind.DELTA)) {
+        chain(ChainName.of(stored.chain().pair(), kind))
+            .replay()
+            .advance(alpha, news.blocks()::add);
+      }
+    }
+  }
+
+  private void see(ChainName name, List<OwnMessage> signatures, Optional<String> node, News news) {
+    ChainFacts chain = chain(name);
+    for (OwnMessage signature : signatures) {
+      Optional<String> author = node.filter(by -> signature.author().equals(honest.get(by)));
+      chain.see(signature, author, entry).ifPresent(news.sightings()::add);
+    }
+  }
+}

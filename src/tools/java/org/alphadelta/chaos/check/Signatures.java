@@ -1,0 +1,86 @@
+package org.alphadelta.chaos.check;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.Hash;
+
+/** Takes the signed votes and proposals out of messages, certificates and evidence. */
+final class Signatures {
+  private Signatures() {}
+
+  static Optional<Hash> value(OwnMessage message) {
+    return switch (message) {
+      case OwnMessage.OfProposal m -> Optional.of(m.proposal().value());
+      case OwnMessage.OfVote m -> m.signed().vote().value();
+    };
+  }
+
+  /** Returns the signatures that a message is about. */
+  static List<OwnMessage> statedIn(ConsensusMessage message) {
+    return switch (message) {
+      case ConsensusMessage.VoteMessage m -> List.of(of(m.vote()));
+      case ConsensusMessage.ProposalMessage m -> List.of(of(m.proposal()));
+      case ConsensusMessage.PolkaMessage m -> in(m.certificate());
+      case ConsensusMessage.HeightAnswer m ->
+          Stream.concat(
+                  m.votes().stream().map(Signatures::of),
+                  m.proposals().stream().map(Signatures::of))
+              .sorted(Comparator.comparing(OwnMessage::position))
+              .toList();
+      case ConsensusMessage.ValueRequest m -> List.of();
+      case ConsensusMessage.ValueResponse m -> List.of();
+      case ConsensusMessage.HeightQuery m -> List.of();
+    };
+  }
+
+  /** Returns the prevotes in the polkas that accompany a proposal or an answer. */
+  static List<OwnMessage> attachedTo(ConsensusMessage message) {
+    if (message instanceof ConsensusMessage.ProposalMessage m) {
+      return m.proposal().polka().map(Signatures::in).orElse(List.of());
+    }
+    return message instanceof ConsensusMessage.HeightAnswer m
+        ? Stream.concat(
+                m.polkas().stream(), m.proposals().stream().flatMap(p -> p.polka().stream()))
+            .flatMap(polka -> in(polka).stream())
+            .toList()
+        : List.of();
+  }
+
+  private static List<OwnMessage> in(PolkaCertificate polka) {
+    return polka.signatures().stream()
+        .map(s -> of(new SignedVote(polka.vote(s.validator()), s.signature())))
+        .toList();
+  }
+
+  static List<OwnMessage> in(CommitCertificate commit) {
+    return commit.signatures().stream()
+        .map(s -> of(new SignedVote(commit.vote(s.validator()), s.signature())))
+        .toList();
+  }
+
+  static List<OwnMessage> in(Evidence evidence) {
+    return switch (evidence) {
+      case Evidence.DoubleVote e -> List.of(of(e.first()), of(e.second()));
+      case Evidence.DoubleProposal e -> List.of(of(e.first()), of(e.second()));
+      case Evidence.DepartedSignature e -> List.of(of(e.vote()));
+      case Evidence.DepartedProposal e -> List.of(of(e.proposal()));
+    };
+  }
+
+  private static OwnMessage of(SignedVote vote) {
+    return new OwnMessage.OfVote(vote);
+  }
+
+  private static OwnMessage of(SignedProposal signed) {
+    return new OwnMessage.OfProposal(signed.proposal(), signed.signature());
+  }
+}

@@ -1,0 +1,28 @@
+package org.alphadelta.chaos.check;
+
+import java.util.Locale;
+
+/** Something that a scenario can expect to happen at least once, under {@code expect.sometimes}. */
+class Situation extends NamedProperty {
+  private boolean reached;
+
+  Situation(String name, String description) {
+    super(name, description);
+  }
+
+  final void reachedIf(boolean now, Findings findings) {
+    if (now) {
+      reached = true;
+      findings.checked();
+    }
+  }
+
+  @Override
+  public final void atEnd(RunFacts run, Findings findings) {
+    if (!reached) {
+      String what =
+          description().substring(0, 1).toLowerCase(Locale.ROOT) + description().substring(1);
+      findings.unknown("The run never reached the situation " + name() + ", in which " + what);
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package org.alphadelta.chaos.check;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.Hash;
+import org.alphadelta.wire.PeerMessage;
+
+/** The situations that a scenario can expect. */
+final class Situations {
+  private Situations() {}
+
+  private interface Sign<T> {
+    boolean isIn(T observation, RunFacts run);
+  }
+
+  /** Returns a new instance of every situation. */
+  static List<Property> all() {
+    return List.of(
+        signature(
+            "two-proposals-in-a-round",
+            "A validator signs two different proposals for one round.",
+            (seen, run) ->
+                seen.conflictsWith().isPresent()
+                    && seen.message() instanceof OwnMessage.OfProposal),
+        signature(
+            "two-votes-in-a-step",
+            "A validator signs two different prevotes or precommits in one round.",
+            (seen, run) ->
+                seen.conflictsWith().isPresent() && seen.message() instanceof OwnMessage.OfVote),
+        new RestartWhileLocked(),
+        signature(
+            "round-above-zero",
+            "An honest validator signs in a round above 0.",
+            (seen, run) -> seen.shownBy().isPresent() && seen.message().position().round() > 0),
+        signature(
+            "re-proposal",
+            "An honest validator proposes the block of an earlier round again.",
+            (seen, run) ->
+                seen.shownBy().isPresent()
+                    && seen.message() instanceof OwnMessage.OfProposal m
+                    && m.proposal().validRound().isPresent()),
+        signature(
+            "lock",
+            "An honest validator carries a lock into a later round.",
+            (seen, run) -> lock(seen, run).isPresent()),
+        signature(
+            "unlock",
+            "An honest validator prevotes another block than the one that it is locked on.",
+            (seen, run) ->
+                seen.value().isPresent()
+                    && lock(seen, run)
+                        .filter(locked -> !locked.equals(seen.value().get()))
+                        .isPresent()),
+        signature(
+            "nil-polka",
+            "More than two thirds of a committee prevote nil in one round.",
+            Situations::isNilPolka),
+        event(
+            "block-sync",
+            "An honest node receives blocks that it has missed.",
+            (event, run) ->
+                event
+                        instanceof
+                        Event.MessageDelivered(Event.MessageSent(long id, Transmission sent))
+                    && sent.message() instanceof PeerMessage.BlocksResponse response
+                    && !response.blocks().isEmpty()
+                    && run.isHonest(sent.to())),
+        event(
+            "evidence-recorded",
+            "An honest node records evidence against a validator.",
+            (event, run) -> event instanceof Event.EvidenceRecorded e && run.isHonest(e.node())),
+        event(
+            "peer-disconnected",
+            "An honest node disconnects a peer because of something that the peer sent.",
+            (event, run) -> event instanceof Event.PeerDisconnected e && run.isHonest(e.node())),
+        event(
+            "transfer-final",
+            "A client is told that its transfer is final.",
+            (event, run) -> event instanceof Event.ClientAnswered e && e.finalAt().isPresent()),
+        event(
+            "genesis-accepted",
+            "An honest joiner accepts a genesis.",
+            (event, run) -> event instanceof Event.GenesisAccepted e && run.isHonest(e.node())),
+        event(
+            "upgrade-approved",
+            "An honest node stores the block that activates an upgrade.",
+            (event, run) ->
+                event instanceof Event.BlockStored e
+                    && run.isHonest(e.node())
+                    && e.block().block().header().upgrade().isPresent()),
+        event(
+            "upgrade-rejected",
+            "An honest node concludes that an upgrade proposal is rejected.",
+            (event, run) ->
+                event instanceof Event.ProposalDecided e
+                    && run.isHonest(e.node())
+                    && !e.approved()));
+  }
+
+  /** Returns a situation by its name. A run never reaches a situation of an unknown name. */
+  static Property named(String name) {
+    return all().stream()
+        .filter(situation -> situation.name().equals(name))
+        .findFirst()
+        .orElseGet(() -> new Situation(name, "The checker does not know this situation."));
+  }
+
+  private static Situation event(String name, String description, Sign<Event> sign) {
+    return new Situation(name, description) {
+      @Override
+      public void onEvent(Event event, RunFacts run, Findings findings) {
+        reachedIf(sign.isIn(event, run), findings);
+      }
+    };
+  }
+
+  private static Situation signature(String name, String description, Sign<Sighting> sign) {
+    return new Situation(name, description) {
+      @Override
+      public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+        reachedIf(sign.isIn(sighting, run), findings);
+      }
+    };
+  }
+
+  /** Returns the block on which an honest validator is locked when it prevotes. */
+  private static Optional<Hash> lock(Sighting prevote, RunFacts run) {
+    Position at = prevote.message().position();
+    if (prevote.shownBy().isEmpty() || at.step() != SigningStep.PREVOTE) {
+      return Optional.empty();
+    }
+    return run.chain(prevote.chain())
+        .votes()
+        .lastPrecommit(prevote.message().author(), at.height(), at.round() - 1);
+  }
+
+  private static boolean isNilPolka(Sighting seen, RunFacts run) {
+    Position at = seen.message().position();
+    ChainFacts chain = run.chain(seen.chain());
+    return at.step() == SigningStep.PREVOTE
+        && seen.value().isEmpty()
+        && Thresholds.moreThanTwoThirds(
+            chain.votes().prevoters(at.height(), at.round(), Optional.empty()).size(),
+            chain.committee(at.height()));
+  }
+}

@@ -1,0 +1,240 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Checks the source chains during an upgrade, from headers, ballots and signers alone. The first
+ * Delta block that refers to the activation height is called the closing block.
+ *
+ * <p>Exactly the Yes voters leave the committee: on Alpha after the activation height, and on Delta
+ * after the closing block. There is exactly one closing block, and no earlier Delta block refers to
+ * a greater Alpha height. No honest validator proposes or votes for a block that would.
+ */
+final class SplitRules extends NamedProperty {
+  /** An honest node's signature for a Delta block that refers to a height above the activation. */
+  private record Suspicion(String node, OwnMessage message) {}
+
+  private final Map<Hash, Set<PublicKey>> yes = new HashMap<>();
+  private final Set<Hash> passing = new HashSet<>();
+  private final List<Suspicion> suspicions = new ArrayList<>();
+  private Optional<Committee> stayers = Optional.empty();
+  private OptionalLong closing = OptionalLong.empty();
+  private long alphaSeen;
+  private long deltaSeen;
+  private long anchored;
+
+  SplitRules() {
+    super(
+        "split-rules",
+        "An approved upgrade removes exactly its Yes voters: from Alpha after the activation height, and from Delta after the one block that refers to that height.");
+  }
+
+  static long activation(RunFacts run) {
+    return run.scenario().upgrade().map(Scenario.Upgrade::activationHeight).orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns whether the history shows for certain that no upgrade has been approved. */
+  static boolean isNotApproved(RunFacts run) {
+    ChainFacts alpha = run.chain(ChainName.ALPHA);
+    return alpha
+        .block(activation(run))
+        .map(block -> block.block().header().upgrade().isEmpty())
+        .orElse(
+            alpha.frontier() < activation(run)
+                && (run.isSimulated() || alpha.founders().size() > 1));
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (run.scenario().upgrade().isEmpty()) {
+      return;
+    }
+    if (event instanceof Event.MessageSent(long id, Transmission sent)
+        && sent.message() instanceof PeerMessage.ConsensusFrame frame
+        && frame.message() instanceof ConsensusMessage.ProposalMessage proposal
+        && ChainName.of(sent.pair(), frame.chain()) == ChainName.DELTA
+        && mayPrecedeClosing(proposal.height(), run)) {
+      proposal
+          .body()
+          .flatMap(body -> Block.CODEC.decode(body).toOptional())
+          .filter(
+              block ->
+                  block.header().anchor().filter(a -> a.height() > activation(run)).isPresent())
+          .ifPresent(block -> passing.add(block.hash()));
+    }
+  }
+
+  private boolean mayPrecedeClosing(long deltaHeight, RunFacts run) {
+    return deltaHeight <= closing.orElse(Long.MAX_VALUE)
+        && (stayers.isPresent() || alphaSeen < activation(run));
+  }
+
+  @Override
+  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+    if (sighting.chain() == ChainName.DELTA
+        && sighting.shownBy().isPresent()
+        && sighting.value().filter(passing::contains).isPresent()) {
+      suspicions.add(new Suspicion(sighting.shownBy().get(), sighting.message()));
+      suspicions.removeIf(suspicion -> settle(suspicion, run, findings));
+    }
+  }
+
+  /** Judges a suspicion, or returns false if the blocks that decide it are not known yet. */
+  private boolean settle(Suspicion suspicion, RunFacts run, Findings findings) {
+    long height = suspicion.message().position().height();
+    if (alphaSeen < activation(run) || deltaSeen < height - 1) {
+      return false;
+    }
+    if (mayPrecedeClosing(height, run)) {
+      findings.violation(
+          ChainName.DELTA,
+          height,
+          suspicion.node()
+              + " signed "
+              + Words.of(ChainName.DELTA, suspicion.message())
+              + ", although that block skips the activation height "
+              + activation(run)
+              + ".",
+          suspicion.node());
+    }
+    return true;
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    if (block.chain().pair() != PairName.SOURCE) {
+      return;
+    }
+    findings.checked();
+    Consumer<String> wrong =
+        what ->
+            findings.violation(
+                block.chain(),
+                block.height(),
+                "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
+                block.node());
+    Committee founders = run.chain(block.chain()).founders();
+    boolean split = block.chain() == ChainName.ALPHA || closing.isPresent();
+    Committee signing = split ? stayers.orElse(founders) : founders;
+    List<String> departed =
+        block.certified().certificate().signatures().stream()
+            .map(VoteSignature::validator)
+            .filter(key -> founders.contains(key) && !signing.contains(key))
+            .map(run::nameOf)
+            .sorted()
+            .toList();
+    if (!departed.isEmpty()) {
+      wrong.accept("is signed by " + Words.list(departed) + ", who had left");
+    }
+    if (block.chain() == ChainName.ALPHA) {
+      onAlpha(block, founders, activation(run), wrong);
+    } else {
+      onDelta(block, activation(run), wrong);
+    }
+    suspicions.removeIf(suspicion -> settle(suspicion, run, findings));
+  }
+
+  private void onAlpha(
+      FinalBlock block, Committee founders, long activation, Consumer<String> wrong) {
+    alphaSeen = block.height();
+    for (SignedTransaction signed : block.certified().block().transactions()) {
+      if (signed.transaction().payload() instanceof Payload.CastVote vote
+          && vote.ballot() == Ballot.YES) {
+        yes.computeIfAbsent(vote.proposal(), any -> new HashSet<>())
+            .add(signed.transaction().sender());
+      }
+    }
+    Optional<Hash> upgrade = block.header().upgrade();
+    if (upgrade.isPresent()) {
+      if (block.height() != activation) {
+        wrong.accept("activates an upgrade, but that is not the activation height");
+      }
+      stayers = Optional.of(founders.without(yes.getOrDefault(upgrade.get(), Set.of())));
+    }
+    if (!block.header().nextCommittee().equals(stayers.orElse(founders).hash())) {
+      wrong.accept(
+          "names the wrong next committee; it should have "
+              + Words.count(stayers.orElse(founders).size(), "member"));
+    }
+  }
+
+  private void onDelta(FinalBlock block, long activation, Consumer<String> wrong) {
+    deltaSeen = block.height();
+    if (stayers.isPresent() && anchored < activation && block.anchor() > activation) {
+      wrong.accept(
+          "skips the activation height " + activation + " and refers to height " + block.anchor());
+    } else if (stayers.isPresent() && anchored < activation && block.anchor() == activation) {
+      if (closing.isPresent()) {
+        wrong.accept("is a second closing block after block " + closing.getAsLong());
+      }
+      closing = OptionalLong.of(block.height());
+    }
+    anchored = block.anchor();
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (!run.isFinished() || run.scenario().upgrade().isEmpty()) {
+      return;
+    }
+    if (alphaSeen < activation(run)) {
+      findings.unknown(
+          "The run ended at height "
+              + alphaSeen
+              + ", before the upgrade's activation height "
+              + activation(run)
+              + "; raise end.height.");
+    }
+    if (stayers.isPresent() && run.isSimulated()) {
+      checkLeavers(ChainName.ALPHA, activation(run), run, findings);
+      closing.ifPresent(last -> checkLeavers(ChainName.DELTA, last, run, findings));
+    }
+  }
+
+  /** Checks that the honest validators that left have stored no later block. */
+  private void checkLeavers(ChainName name, long last, RunFacts run, Findings findings) {
+    ChainFacts chain = run.chain(name);
+    run.honestNodes()
+        .forEach(
+            (node, key) -> {
+              if (chain.founders().contains(key)
+                  && !stayers.orElseThrow().contains(key)
+                  && chain.stored(node) > last) {
+                findings.violation(
+                    name,
+                    chain.stored(node),
+                    node
+                        + " went on to "
+                        + Words.at(name, chain.stored(node))
+                        + ", although it left after height "
+                        + last
+                        + ".",
+                    node);
+              }
+            });
+  }
+}

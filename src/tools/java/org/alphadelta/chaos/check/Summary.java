@@ -1,0 +1,57 @@
+package org.alphadelta.chaos.check;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+
+/** Says in one sentence why a run has its verdict. */
+final class Summary {
+  private Summary() {}
+
+  static String of(Verdict verdict, List<Result.PropertyResult> properties, RunFacts run) {
+    List<Result.PropertyResult> deciding =
+        properties.stream().filter(property -> property.verdict() == verdict).toList();
+    return switch (verdict) {
+      case VALID -> valid(properties.size(), run);
+      case UNKNOWN -> reason(deciding.getFirst());
+      case INVALID -> invalid(deciding);
+    };
+  }
+
+  private static String reason(Result.PropertyResult property) {
+    return property.findings().getFirst().sentence();
+  }
+
+  /** Names too many equivocators even if their fork is the main reason. */
+  private static String invalid(List<Result.PropertyResult> violated) {
+    Result.PropertyResult first = violated.getFirst();
+    List<String> named = first.findings().getFirst().culprits();
+    return Words.clause(reason(first))
+        + violated.stream()
+            .filter(property -> property.name().equals(FaultTolerance.NAME))
+            .filter(property -> !named.containsAll(property.findings().getFirst().culprits()))
+            .map(property -> "; " + Words.clause(reason(property)))
+            .collect(Collectors.joining())
+        + " (violates "
+        + Words.list(violated.stream().map(Result.PropertyResult::name).toList())
+        + ").";
+  }
+
+  private static String valid(int properties, RunFacts run) {
+    long blocks = run.chains().stream().mapToLong(ChainFacts::height).sum();
+    int rules = run.scenario().rules().size();
+    long fired = run.scenario().rules().stream().mapToLong(run::fired).sum();
+    return "All "
+        + properties
+        + " properties held for "
+        + Words.count(blocks, "block")
+        + (rules == 0
+            ? ", without any attack or fault."
+            : ", while "
+                + Words.count(rules, "rule")
+                + " acted "
+                + Words.count(fired, "time")
+                + ".");
+  }
+}

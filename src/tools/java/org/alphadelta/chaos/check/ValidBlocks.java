@@ -1,0 +1,113 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+
+/** Checks each block by executing it, and each node's copy by its certificate. */
+final class ValidBlocks extends NamedProperty {
+  /** The copies whose committee is not known yet, because an earlier block is reported late. */
+  private final List<Event.BlockStored> waiting = new ArrayList<>();
+
+  ValidBlocks() {
+    super(
+        "valid-blocks",
+        "Every block that an honest node stores is valid when it is executed again, and more than two thirds of its committee have signed it.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.BlockStored stored && run.isHonest(stored.node())) {
+      waiting.add(stored);
+      waiting.removeIf(copy -> check(copy, run.chain(copy.chain()), findings));
+    }
+  }
+
+  /** Checks one node's copy of a block, or returns false if that is not possible yet. */
+  private static boolean check(Event.BlockStored stored, ChainFacts chain, Findings findings) {
+    Block block = stored.block().block();
+    if (block.height() > chain.height() + 1) {
+      return false;
+    }
+    findings.checked();
+    defect(stored.block(), chain)
+        .ifPresent(why -> report(stored.node(), chain.name(), block.height(), why, findings));
+    return true;
+  }
+
+  private static Optional<String> defect(CertifiedBlock copy, ChainFacts chain) {
+    Block block = copy.block();
+    CommitCertificate certificate = copy.certificate();
+    boolean executed = chain.block(block.height()).filter(b -> b.block().equals(block)).isPresent();
+    Hash hash = executed ? chain.replay().at(block.height()).orElseThrow().hash() : block.hash();
+    if (certificate.height() != block.height() || !certificate.value().equals(hash)) {
+      return Optional.of("it has the certificate of another block");
+    }
+    if (!executed
+        && !Block.transactionRoot(block.transactions()).equals(block.header().transactionRoot())) {
+      return Optional.of("its transactions do not match its header");
+    }
+    return chain.votes().defect(certificate, chain.committee(block.height()));
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    block
+        .defect()
+        .ifPresent(why -> report(block.node(), block.chain(), block.height(), why, findings));
+  }
+
+  private static void report(
+      String node, ChainName chain, long height, String why, Findings findings) {
+    findings.violation(
+        chain,
+        height,
+        node
+            + " stored an invalid block at "
+            + Words.at(chain, height)
+            + ": "
+            + Words.clause(why)
+            + ".",
+        node);
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    for (ChainFacts chain : run.chains()) {
+      if (chain.height() > 0 && chain.genesis().parameters().stored().isPresent()) {
+        findings.unknown(
+            "The blocks of "
+                + Words.of(chain.name())
+                + " were not executed, because its genesis does not list its accounts.");
+      }
+      chain
+          .replay()
+          .firstWaiting()
+          .ifPresent(block -> stranded(block.block(), chain, run, findings));
+    }
+  }
+
+  /**
+   * Judges a block whose parent or anchor never came. A real run may end before an anchor's report.
+   */
+  private static void stranded(Block block, ChainFacts chain, RunFacts run, Findings findings) {
+    String where = Words.at(chain.name(), block.height());
+    if (block.height() > chain.height() + 1) {
+      findings.unknown(
+          "The block at "
+              + where
+              + " was not executed, because no honest node reported its parent.");
+    } else if (run.isSimulated() && run.ranItsCourse()) {
+      findings.violation(
+          chain.name(),
+          block.height(),
+          "The block at " + where + " refers to an Alpha block that no honest node has stored.");
+    }
+  }
+}
