@@ -11,21 +11,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.wire.PeerMessage;
 
 /**
  * Runs the behaviours of one Byzantine node. A message passes the node's rules in the order of the
  * scenario, and each rule sees what the rules before it have left. Where no rule applies, the node
- * is honest. Each start of the node needs a new adversary.
+ * is honest.
  *
  * <p>Any method, and any timer, throws an {@link OperatorError} if a behaviour fails.
  */
@@ -108,31 +112,23 @@ public final class Adversary implements Interceptor {
   public void sending(Transmission outgoing) {
     Optional<ChainMemory> memory = outgoing.chain().flatMap(this::memory);
     memory.ifPresent(known -> follow(known, outgoing));
-    if (secondCopy && outgoing.consensus().isPresent() && !isTwinAt(outgoing)) {
-      // Outside its rule, the second copy only follows the chain.
-      memory.ifPresent(known -> withheld(known, outgoing, true));
-      if (outgoing.position().isPresent()) {
-        return;
-      }
+    markWithheld(outgoing, true);
+    if (secondCopy && outgoing.position().isPresent() && !isTwinAt(outgoing)) {
+      return; // Outside its rule, the second copy only follows the chain.
     }
-    Optional<Transmission> discreet =
-        memory.isEmpty() || (isRetired() && !secondCopy)
-            ? Optional.of(outgoing)
-            : filtered(
-                outgoing,
-                m -> memory.get().filter().outgoing(m, outgoing.to(), quorum(memory.get())));
-    memory.ifPresent(known -> withheld(known, outgoing, true));
-    discreet.ifPresent(
-        message ->
-            handle(
-                message,
-                true,
-                passed -> {
-                  if (passed.equals(outgoing)) {
-                    memory.ifPresent(known -> withheld(known, outgoing, false));
-                  }
-                  transmit(passed);
-                }));
+    memory
+        .filter(known -> secondCopy || !isRetired())
+        .map(
+            known ->
+                filtered(outgoing, m -> known.filter().outgoing(m, outgoing.to(), quorum(known))))
+        .orElse(Optional.of(outgoing))
+        .ifPresent(message -> handle(message, true, passed -> leave(outgoing, passed)));
+  }
+
+  /** Sends what the rules have made of a message. It counts as withheld unless it is unchanged. */
+  private void leave(Transmission original, Transmission passed) {
+    markWithheld(original, !passed.equals(original));
+    transmit(passed);
   }
 
   @Override
@@ -146,8 +142,13 @@ public final class Adversary implements Interceptor {
         .anyMatch(rule -> rule.rule().does().equals(TWIN) && applies(rule, message));
   }
 
-  private static void withheld(ChainMemory memory, Transmission own, boolean withheld) {
-    own.consensus().ifPresent(message -> memory.filter().sent(message, own.to(), withheld));
+  private void markWithheld(Transmission own, boolean withheld) {
+    if (own.position().isPresent()) {
+      own.chain()
+          .flatMap(this::memory)
+          .ifPresent(
+              memory -> memory.filter().sent(own.consensus().orElseThrow(), own.to(), withheld));
+    }
   }
 
   /** Learns the height from what the honest node sends. */
@@ -294,15 +295,29 @@ public final class Adversary implements Interceptor {
   Optional<ChainMemory> memory(ChainName chain) {
     if (!memories.containsKey(chain)) {
       host.genesis(chain.pair())
-          .map(
-              pair ->
-                  new ChainMemory(
-                      new Forger(pair.id().chain(chain.kind()), host.signer()), pair.committee()))
+          .map(pair -> newMemory(chain, pair))
           .ifPresent(memory -> memories.put(chain, memory));
     }
     Optional<ChainMemory> memory = Optional.ofNullable(memories.get(chain));
     memory.ifPresent(known -> known.reached(schedule.height(chain)));
     return memory;
+  }
+
+  private ChainMemory newMemory(ChainName chain, GenesisPair pair) {
+    Optional<Committee> remaining =
+        scenario
+            .upgrade()
+            .filter(any -> chain.pair() == PairName.SOURCE)
+            .map(
+                upgrade ->
+                    upgrade.yes().stream()
+                        .flatMap(node -> host.roster().find(node).stream())
+                        .map(Roster.Node::key)
+                        .collect(Collectors.toSet()))
+            .map(pair.committee()::without)
+            .filter(committee -> !committee.isEmpty());
+    return new ChainMemory(
+        new Forger(pair.id().chain(chain.kind()), host.signer()), pair.committee(), remaining);
   }
 
   boolean mayAttack(Rule rule) {

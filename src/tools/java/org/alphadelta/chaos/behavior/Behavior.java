@@ -23,9 +23,9 @@ import org.alphadelta.chaos.scenario.Parameter;
  * }</pre>
  *
  * <p>A scenario names this class {@code late-precommits}. The class needs a public constructor
- * without parameters. Each rule gets its own instance, and a new one after a restart of its node.
- * The behaviour is called only where its rule applies, so it need not look at heights, rounds or
- * chance. It counts as fired whenever it drops, replaces, delays or adds a message.
+ * without parameters. Each rule gets its own instance. The behaviour is called only where its rule
+ * applies, so it need not look at heights, rounds or chance. It counts as fired whenever it drops,
+ * replaces, delays or adds a message.
  *
  * <p>All methods run on one thread and must not block. To keep a simulated run repeatable, take
  * random numbers from {@link Context#draws} and timers from {@link Context#after}. An exception

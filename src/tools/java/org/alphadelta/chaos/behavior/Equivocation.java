@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.behavior;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -146,6 +147,10 @@ abstract class Equivocation extends BuiltIn {
   }
 
   static final class EquivocateVotes extends Equivocation {
+    /** A node keeps a block only for a round that it has reached, which takes everybody's votes. */
+    private static final List<Duration> PROPOSAL_DELAYS =
+        List.of(Duration.ofMillis(30), Duration.ofMillis(120));
+
     private final Once forked = new Once();
 
     EquivocateVotes() {
@@ -235,10 +240,12 @@ abstract class Equivocation extends BuiltIn {
         for (VoteType type : VoteType.values()) {
           chain.send(peer, chain.forger().vote(type, block.height(), 0, Optional.empty()));
         }
-        if (chain.proposer(block.height(), turn).equals(context.self())) {
-          chain.send(peer, chain.forger().proposal(turn, rival));
-        }
         support(chain, peer, block.height(), turn, rival.hash());
+        if (chain.proposer(block.height(), turn).equals(context.self())) {
+          for (Duration delay : PROPOSAL_DELAYS) {
+            context.after(delay, () -> chain.send(peer, chain.forger().proposal(turn, rival)));
+          }
+        }
       }
     }
   }

@@ -112,7 +112,7 @@ final class SelfFilter {
     Optional<PolkaCertificate> of(PolkaCertificate polka) {
       List<VoteSignature> kept =
           polka.signatures().stream().filter(s -> passes(s.validator(), s.signature())).toList();
-      return kept.size() >= quorum
+      return kept.size() >= Math.min(quorum, polka.signatures().size())
           ? Optional.of(new PolkaCertificate(polka.height(), polka.round(), polka.value(), kept))
           : Optional.empty();
     }
