@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.check.Checker;
 import org.alphadelta.chaos.fault.HostFault;
@@ -21,7 +22,7 @@ import org.alphadelta.chaos.scenario.ScenarioReader;
 
 /** One simulated run of a scenario's text, with its history and the checker's result. */
 record Run(List<Entry> entries, Result result) {
-  private static final Behaviors BEHAVIORS = Behaviors.consensus();
+  private static final Behaviors BEHAVIORS = Behaviors.consensus().and(Attacks.behaviors());
 
   static Scenario scenario(String text) {
     List<CatalogEntry> all = new ArrayList<>(BEHAVIORS.entries());

@@ -29,6 +29,7 @@ public final class Attacks {
             .and(() -> new LateVote(new StandingPoll()))
             .and(() -> new FalseReadiness(new StandingPoll()))
             .and(EarlySwap::new)
+            .and(ExtremeAnchor::new)
             .and(LateStop::new)
             .and(LyingAlpha::new);
     for (FloodKind kind : FloodKind.values()) {

@@ -78,8 +78,13 @@ final class LyingAlpha extends Attack {
   }
 
   private static Block ahead(Block block) {
+    long height = block.header().anchor().orElseThrow().height();
+    return anchored(block, new Anchor(height + AHEAD, Forger.wrongHash()));
+  }
+
+  /** Returns a Delta block that refers to another Alpha block. */
+  static Block anchored(Block block, Anchor anchor) {
     Header h = block.header();
-    Anchor invented = new Anchor(h.anchor().orElseThrow().height() + AHEAD, Forger.wrongHash());
     return new Block(
         new Header(
             h.chain(),
@@ -92,7 +97,7 @@ final class LyingAlpha extends Attack {
             h.nextCommittee(),
             h.proposer(),
             h.upgrade(),
-            Optional.of(invented)),
+            Optional.of(anchor)),
         block.transactions());
   }
 }

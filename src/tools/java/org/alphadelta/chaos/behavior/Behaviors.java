@@ -34,6 +34,7 @@ public final class Behaviors {
         .and(Withholding.MuteVotes::new)
         .and(LockAttacks.Amnesia::new)
         .and(LockAttacks.NilPrecommit::new)
+        .and(Hurry::new)
         .and(Withholding.Twin::new)
         .and(Injection.Impersonator::new)
         .and(Injection.Outdated::new)

@@ -131,6 +131,10 @@ public final class Forger {
 
   /** Returns an empty block that could follow this one, if nothing else had changed. */
   public static Block successor(Block parent) {
+    return successor(parent, parent.header().proposer());
+  }
+
+  static Block successor(Block parent, PublicKey proposer) {
     Header h = parent.header();
     return new Block(
         new Header(
@@ -142,7 +146,7 @@ public final class Forger {
             h.stateRoot(),
             h.nextCommittee(),
             h.nextCommittee(),
-            h.proposer(),
+            proposer,
             Optional.empty(),
             h.anchor()),
         List.of());

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.sim;
 import java.util.Optional;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.chain.Committee;
 
@@ -20,13 +21,20 @@ final class Finish {
       if (node.isByzantine()) {
         continue;
       }
-      if (hasArrived(node)) {
+      if (node.process().runs() && hasArrived(node)) {
         somebody = true;
       } else if (!node.isGone() && !isDownForGood(node)) {
         return false;
       }
     }
-    return somebody;
+    return somebody && world.scenario.faults().stream().noneMatch(this::awaitsRestore);
+  }
+
+  /** Returns whether a disk has been copied, but not yet restored. */
+  private boolean awaitsRestore(Rule rule) {
+    return rule.does().equals(HostFault.RESTORED_DISK.label())
+        && !rule.outlastsCalm()
+        && world.plan.schedule().isOn(rule);
   }
 
   private boolean hasArrived(SimNode node) {

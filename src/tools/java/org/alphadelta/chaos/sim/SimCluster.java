@@ -197,6 +197,7 @@ final class SimCluster {
     SimDatabase.Fault kind = fault.of("kind").among(List.of(SimDatabase.Fault.values()));
     database.strike(
         1 + fault.below(SOON_WRITES), kind, () -> fired.accept("fails a write: " + kind.label()));
+    world.time.after(POLL_MILLIS, database::strikeNextWrite);
     return () -> database.strike(0, kind, () -> {});
   }
 

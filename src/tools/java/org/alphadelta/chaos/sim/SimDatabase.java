@@ -155,6 +155,11 @@ final class SimDatabase {
     struck = whenStruck;
   }
 
+  /** Moves a fault that is still waiting to the next write. */
+  void strikeNextWrite() {
+    writesToFault = Math.min(writesToFault, 1);
+  }
+
   Optional<Fault> nextFault() {
     if (writesToFault == 0 || --writesToFault > 0) {
       return Optional.empty();

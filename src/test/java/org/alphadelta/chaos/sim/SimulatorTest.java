@@ -1,0 +1,229 @@
+package org.alphadelta.chaos.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("slow")
+class SimulatorTest {
+  private static final String ALPHA_ONLY =
+      "network.delta-starts-at = never, load.transfers-per-second = 0\n";
+
+  private static final String STORMY =
+      """
+      end.height = 5
+      byzantine.v4 = [{ does = equivocate-votes }]
+      faults = [
+        { does = drop, chance = 0.1 }
+        { does = reorder }
+        { does = power-loss, node = v2, at.height = 2, for = 300ms }
+      ]
+      """;
+
+  @TempDir private Path directory;
+
+  private static Run withFault(String fault) {
+    return Run.of(ALPHA_ONLY + "end.height = 6, calm.height = 5, faults = [{ " + fault + " }]");
+  }
+
+  private String written(Run run) throws IOException {
+    Path file = Files.createTempDirectory(directory, "run").resolve("history.jsonl");
+    try (HistoryFile.Writer writer = HistoryFile.writer(file)) {
+      run.entries().forEach(writer);
+    }
+    return Files.readString(file);
+  }
+
+  @Test
+  void oneSeedGivesOneHistoryWithAndWithoutTheCache() throws IOException {
+    Scenario scenario = Run.scenario(STORMY);
+    String history = written(Run.of(scenario, true, Engines.REAL).valid());
+    assertThat(written(Run.of(scenario, false, Engines.REAL))).isEqualTo(history);
+    assertThat(written(Run.of(scenario.withSeed(2), true, Engines.REAL))).isNotEqualTo(history);
+  }
+
+  @Test
+  void aLaterRuleChangesNothingBeforeItStarts() {
+    List<Entry> without = withFault("does = drop, chance = 0.1").entries();
+    List<Entry> with =
+        withFault("does = drop, chance = 0.1 }, { does = kill, node = v1, at.height = 4, for = 1s")
+            .entries();
+    List<Entry> before =
+        with.stream()
+            .takeWhile(entry -> !entry.event().equals(new Event.RuleStarted("kill")))
+            .toList();
+    assertThat(before)
+        .hasSizeBetween(100, with.size() - 1)
+        .isEqualTo(without.subList(0, before.size()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(HostFault.class)
+  void eachHostFaultFiresAndIsSurvived(HostFault fault) {
+    Run run = withFault("node = v2, at.height = 2, for = 500ms, does = " + fault.label()).valid();
+    assertThat(run.events(Event.RuleFired.class)).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(NetworkFault.class)
+  void eachNetworkFaultFiresAndIsSurvived(NetworkFault fault) {
+    String sides = fault == NetworkFault.PARTITION ? ", sides = [[v1, v2]]" : "";
+    Run run = withFault("at.height = 2, for = 1s, does = " + fault.label() + sides).valid();
+    assertThat(run.events(Event.RuleFired.class)).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill, KILLED",
+    "power-loss, POWER_LOSS",
+    "torn-write, KILLED",
+    "failed-fsync, DISK_FAULT"
+  })
+  void aStoppedNodeNamesItsCauseAndStaysDownUntilTheFaultEnds(String fault, Event.StopCause cause) {
+    Run run = withFault("node = v2, at.height = 2, for = 1s, does = " + fault);
+    assertThat(run.events(Event.NodeStopped.class))
+        .extracting(Event.NodeStopped::cause)
+        .containsExactly(cause);
+    assertThat(run.events(Event.class))
+        .containsSubsequence(
+            new Event.NodeStarted("v2"), new Event.RuleEnded(fault), new Event.NodeStarted("v2"));
+  }
+
+  @Test
+  void aKillAtAPrecommitLeavesTheNodeLockedAndUndecided() {
+    Run run = withFault("does = kill, node = v2, at { height = 3, signs = precommit }, for = 1s");
+    Event.ChainOpened reopened = run.events(Event.ChainOpened.class).getLast();
+    assertThat(reopened.height()).isEqualTo(2);
+    assertThat(reopened.lastSigned().map(OwnMessage::position))
+        .contains(new Position(3, 0, SigningStep.PRECOMMIT));
+  }
+
+  @Test
+  void aPausedNodeIsSilentAndThenReadsWhatHasArrived() {
+    List<Event> events =
+        withFault("does = pause, node = v2, at.height = 2, for = 1s").events(Event.class);
+    int end = events.indexOf(new Event.RuleEnded("pause"));
+    Predicate<Event> toPaused =
+        event ->
+            event instanceof Event.MessageDelivered(Event.MessageSent sent)
+                && sent.transmission().to().equals("v2");
+    assertThat(events.subList(events.indexOf(new Event.RuleStarted("pause")), end))
+        .noneMatch(toPaused);
+    assertThat(events.subList(end, end + 3)).anyMatch(toPaused);
+  }
+
+  @Test
+  void aNodeDisconnectsAPeerThatMisbehavesAndDialsItAgain() {
+    Run run =
+        Run.of(
+                ALPHA_ONLY
+                    + "end.height = 8, byzantine.v4 = [{ does = impersonator, heights = \"2\" }]")
+            .valid();
+    Event.PeerDisconnected last = run.events(Event.PeerDisconnected.class).getLast();
+    assertThat(last.peer()).isEqualTo("v4");
+    List<Entry> later =
+        run.entries().stream().dropWhile(entry -> !entry.event().equals(last)).toList();
+    Entry reconnected =
+        later.stream()
+            .filter(
+                entry ->
+                    entry.event() instanceof Event.MessageDelivered(Event.MessageSent sent)
+                        && sent.transmission().from().equals("v4")
+                        && sent.transmission().to().equals(last.node()))
+            .findFirst()
+            .orElseThrow();
+    assertThat(reconnected.millis() - later.getFirst().millis()).isGreaterThanOrEqualTo(250);
+  }
+
+  @Test
+  void aCorruptedMessageClosesItsConnection() {
+    Run run =
+        withFault("does = corrupt, from = v1, to = v2, kind = prevote, heights = \"2\"").valid();
+    assertThat(run.events(Event.PeerDisconnected.class))
+        .extracting(closed -> closed.node() + closed.peer())
+        .containsExactly("v2v1");
+  }
+
+  @Test
+  void clientsSeeTheirTransfersFinalAndAJoinerCatchesUp() {
+    Run run = Run.of("end.height = 6, joiners = [{ name = j1, at.height = 4 }]").valid();
+    assertThat(run.events(Event.ClientAnswered.class)).isNotEmpty();
+    assertThat(
+            run.events(Event.BlockStored.class).stream()
+                .filter(stored -> stored.node().equals("j1") && stored.chain() == ChainName.ALPHA))
+        .hasSizeGreaterThanOrEqualTo(6);
+    assertThat(run.events(Event.MessageSent.class))
+        .noneMatch(
+            sent ->
+                sent.transmission().to().equals("j1")
+                    && sent.transmission().consensus().isPresent());
+  }
+
+  @Test
+  void aNodeThatIsDownForGoodIsNotWaitedFor() {
+    Run.of(
+            ALPHA_ONLY
+                + "end.height = 4, faults = [{ does = kill, node = v1, through-calm = true }]")
+        .valid();
+  }
+
+  @Test
+  void aHandoverSurvivesAKillAtItsActivation() {
+    Run run =
+        Run.of(
+                """
+                network.delta-starts-at = 1, load.transfers-per-second = 0
+                upgrade { target = testnet, activation-height = 23, yes = [v1, v2, v3], no = [v4] }
+                end { height = 25, height-after-upgrade = 2 }
+                faults = [{ does = kill, node = v1, at.step = activated, for = 300ms }]
+                """)
+            .valid();
+    assertThat(run.events(Event.ChainLeft.class))
+        .hasSize(6)
+        .noneMatch(left -> left.node().equals("v4"));
+    assertThat(
+            run.events(Event.UpgradeStepReached.class).stream()
+                .filter(reached -> reached.node().equals("v1"))
+                .map(Event.UpgradeStepReached::step))
+        .containsOnlyOnce(UpgradeStep.ACTIVATED, UpgradeStep.HANDED_OVER, UpgradeStep.COMPLETED);
+  }
+
+  @Test
+  void anUpgradeWithoutEnoughVotesIsRejectedAndTheRunEnds() {
+    Run run =
+        Run.of(
+                "load.transfers-per-second = 0, upgrade { activation-height = 25, yes = [v1, v2] }, end.height = 26")
+            .valid();
+    assertThat(run.events(Event.ProposalDecided.class))
+        .hasSize(4)
+        .noneMatch(Event.ProposalDecided::approved);
+  }
+
+  @Test
+  void refusesToDamageTheDiskOfAClusteredValidator() {
+    Scenario scenario =
+        Run.scenario("network.clustered = [v1], faults = [{ does = flipped-bit, node = v1 }]");
+    assertThat(Simulator.refusals(scenario)).singleElement().asString().startsWith("flipped-bit");
+  }
+}

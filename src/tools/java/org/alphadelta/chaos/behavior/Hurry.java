@@ -1,0 +1,43 @@
+package org.alphadelta.chaos.behavior;
+
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.Block;
+
+/** Ignores the minimum block interval, to make the periods of governance pass too quickly. */
+final class Hurry extends BuiltIn {
+  private final Once hurried = new Once();
+
+  Hurry() {
+    super(
+        "Proposes and votes for its block before the previous one is final, ignoring the minimum block interval.",
+        "No block becomes final within the minimum block interval.");
+  }
+
+  @Override
+  public void sending(Message message, Context context) {
+    message
+        .transmission()
+        .position()
+        .filter(at -> at.round() == 0 && hurried.has(message.chain(), at.height(), 0))
+        .ifPresent(at -> message.drop());
+    message
+        .vote()
+        .filter(
+            vote ->
+                vote.type() == VoteType.PRECOMMIT
+                    && message.chain().name().kind() == ChainKind.ALPHA)
+        .filter(vote -> message.chain().proposer(vote.height() + 1, 0).equals(context.self()))
+        .flatMap(
+            vote ->
+                vote.value().flatMap(value -> message.chain().seen().block(vote.height(), value)))
+        .filter(parent -> hurried.first(message.chain(), parent.height() + 1, 0))
+        .ifPresent(parent -> propose(message.chain(), parent));
+  }
+
+  private static void propose(Chain chain, Block parent) {
+    Block block = Forger.successor(parent, chain.forger().key());
+    chain.broadcast(chain.forger().proposal(0, block));
+    chain.peers().forEach(peer -> support(chain, peer, block.height(), 0, block.hash()));
+  }
+}
