@@ -81,7 +81,7 @@ public final class WireClient implements AutoCloseable {
     return dial(
         plain,
         new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-        pair,
+        new Wanted.Pair(pair),
         nodeKey,
         validator);
   }
@@ -90,7 +90,7 @@ public final class WireClient implements AutoCloseable {
   public static WireClient dial(
       Socket plain,
       InetSocketAddress to,
-      GenesisPairId pair,
+      Wanted wanted,
       KeyPair nodeKey,
       Optional<Signer> validator)
       throws IOException {
@@ -101,7 +101,7 @@ public final class WireClient implements AutoCloseable {
       SSLSocket socket = NodeTls.of(nodeKey).clientSocket(plain);
       socket.startHandshake();
       WireClient client = new WireClient(plain, socket, Phase.DIALING);
-      client.shake(Side.DIALER, new Wanted.Pair(pair), nodeKey, validator);
+      client.shake(Side.DIALER, wanted, nodeKey, validator);
       plain.setSoTimeout(0);
       return client;
     } catch (IOException | RuntimeException e) {

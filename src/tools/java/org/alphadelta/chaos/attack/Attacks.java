@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.attack;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.flood.FloodKind;
 
@@ -10,6 +11,17 @@ public final class Attacks {
   public static final String FORGED_SNAPSHOT = "forged-snapshot";
 
   private Attacks() {}
+
+  /**
+   * Returns whether a behaviour works in the background before it can act. On a slow machine, the
+   * chain could pass all heights of its rule meanwhile.
+   */
+  public static boolean needsTimeToBegin(String does) {
+    return does.equals(CostlyProposal.NAME)
+        || Stream.of(FloodKind.values())
+            .flatMap(kind -> FloodEntry.of(kind).stream())
+            .anyMatch(flood -> flood.name().equals(does));
+  }
 
   public static Behaviors behaviors() {
     Behaviors all =

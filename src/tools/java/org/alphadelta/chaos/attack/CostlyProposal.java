@@ -22,6 +22,8 @@ import org.alphadelta.wire.StateMessage;
 
 /** Submits a valid proposal that would cost every node a huge or an endless download. */
 final class CostlyProposal extends GovernanceAttack {
+  static final String NAME = "costly-proposal";
+
   private static final String UNOBTAINABLE = "unobtainable";
   private static final AccountsRoot ACCOUNTS =
       new AccountsRoot(Forger.wrongHash(), 1_000_000_000_000L);
@@ -38,7 +40,7 @@ final class CostlyProposal extends GovernanceAttack {
   CostlyProposal(Standing.Source source) {
     super(
         source,
-        "costly-proposal",
+        NAME,
         "Submits an upgrade proposal whose genesis has a trillion accounts, and withdraws it when the rule ends.",
         "No node starts to download the accounts, and other proposals go on.",
         Need.MEMBER);

@@ -73,11 +73,10 @@ final class Flood extends Attack {
     if (running.filter(flood -> flood.pair() != pair).isPresent()) {
       end(context);
     }
-    boolean signsTransactions = needs().contains(Need.MEMBER);
-    if (signsTransactions) {
+    if (needs().contains(Need.MEMBER)) {
       standing.refresh(context);
     }
-    if (running.isEmpty() && (!signsTransactions || standing.latest().isPresent())) {
+    if (running.isEmpty()) {
       running = Optional.of(new Running(pair, begin(context, host, pair)));
     }
     report(context);
@@ -93,11 +92,7 @@ final class Flood extends Attack {
             .orElse(self);
     FloodTarget target =
         new FloodTarget(
-            genesis,
-            host.signer(),
-            other,
-            () -> standing.latest().map(Standing::nextSequence).orElse(0L),
-            context.draws().state());
+            genesis, host.signer(), other, standing::awaitNextSequence, context.draws().state());
     List<ProcessHost.Contact> aimedAt =
         host.contacts().stream().filter(contact -> isVictim(contact.name(), context)).toList();
     return CompletableFuture.supplyAsync(

@@ -22,6 +22,7 @@ abstract class GovernanceAttack extends Attack {
   private final Standing.Source source;
   private Optional<ChainName> lastChain = Optional.empty();
   private long lastHeight;
+  private boolean due;
 
   GovernanceAttack(
       Standing.Source source, String name, String description, String mustHold, Need... needs) {
@@ -68,6 +69,7 @@ abstract class GovernanceAttack extends Attack {
   @Override
   public final void tick(Context context) {
     source.refresh(context);
+    actIfDue(context);
   }
 
   @Override
@@ -82,7 +84,16 @@ abstract class GovernanceAttack extends Attack {
     if (height > lastHeight || !lastChain.equals(Optional.of(chain))) {
       lastHeight = height;
       lastChain = Optional.of(chain);
-      source.latest().ifPresent(standing -> act(new Turn(context, chain.pair(), height, standing)));
+      due = true;
+      actIfDue(context);
+    }
+  }
+
+  private void actIfDue(Context context) {
+    Optional<Standing> standing = source.latest();
+    if (due && standing.isPresent()) {
+      due = false;
+      act(new Turn(context, lastChain.orElseThrow().pair(), lastHeight, standing.get()));
     }
   }
 }

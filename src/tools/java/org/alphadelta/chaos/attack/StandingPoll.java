@@ -1,9 +1,12 @@
 package org.alphadelta.chaos.attack;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.json.GovernanceApi;
 import org.alphadelta.api.json.Json;
@@ -22,7 +25,10 @@ import org.alphadelta.ledger.Mappings;
 
 /** Reads the {@link Standing} from the public port of the honest node inside, in the background. */
 final class StandingPoll implements Standing.Source {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
   private final AtomicBoolean reading = new AtomicBoolean();
+  private final CountDownLatch first = new CountDownLatch(1);
   private volatile Optional<NodeHttpClient> client = Optional.empty();
   private volatile Optional<Standing> latest = Optional.empty();
 
@@ -40,12 +46,23 @@ final class StandingPoll implements Standing.Source {
     return latest;
   }
 
+  /** Blocks until a poll has succeeded. Returns 0 if none does in time. */
+  long awaitNextSequence() {
+    return Uninterruptibles.awaitUninterruptibly(first, PATIENCE)
+        ? latest.orElseThrow().nextSequence()
+        : 0;
+  }
+
   private void read(Home home, PublicKey key) {
     try {
       if (client.isEmpty()) {
         client = AdminFile.ofRunning(home).flatMap(AdminFile::publicPort);
       }
-      client.ifPresent(node -> latest = Optional.of(read(node, key)));
+      client.ifPresent(
+          node -> {
+            latest = Optional.of(read(node, key));
+            first.countDown();
+          });
     } catch (IOException | OperatorError notReady) {
       // The node is starting, or between two chains. The next poll tries again.
     } finally {

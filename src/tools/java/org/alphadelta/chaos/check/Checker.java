@@ -72,6 +72,7 @@ public final class Checker implements Consumer<Entry> {
         new CreditsConserved(),
         new RightGenesis(),
         new OneDecisionPerProposal(),
+        new GovernanceRules(),
         new DepartedKeysSilent(),
         new DeltaGated(),
         new SplitRules(),

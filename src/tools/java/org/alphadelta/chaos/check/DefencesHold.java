@@ -1,13 +1,14 @@
 package org.alphadelta.chaos.check;
 
+import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 
-/** Reports what only an attacker can see, such as a connection that outlives its deadline. */
+/** Judges what attackers have seen of the honest nodes' deadlines and budgets. */
 final class DefencesHold extends NamedProperty {
   DefencesHold() {
     super(
         "defences-hold",
-        "Honest nodes enforce their deadlines and limits against an attacker that tests them.");
+        "An attacked honest node closes abusive connections, answers new peers during a flood, refuses huge downloads, and keeps the evidence of a double attestation.");
   }
 
   @Override
@@ -17,18 +18,18 @@ final class DefencesHold extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
-    if (event instanceof Event.DefenceTested test && run.isHonest(test.node())) {
+    if (event instanceof Event.DefenceTested(String rule, String node, boolean held, String detail)
+        && run.isHonest(node)) {
       findings.checked();
-      if (!test.held()) {
-        findings.violation(
-            test.node()
-                + " did not withstand "
-                + test.rule()
-                + ": it "
-                + Words.clause(test.detail())
-                + ".",
-            test.node());
+      if (!held && !mayBeExcused(node, run)) {
+        findings.violation(node + " did not withstand " + rule + ": it " + Words.clause(detail) + ".", node);
       }
     }
+  }
+
+  /** A node that is killed or frozen cannot keep a deadline. */
+  private static boolean mayBeExcused(String node, RunFacts run) {
+    return run.scenario().faults().stream()
+        .anyMatch(fault -> fault.node().equals(Optional.of(node)) && run.fired(fault) > 0);
   }
 }

@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.WireClient;
@@ -18,6 +17,7 @@ import org.alphadelta.wire.Envelope;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.FrameRead;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
 /**
@@ -36,7 +36,7 @@ final class AttackSession {
   private static final int CONNECT_MILLIS = 5_000;
 
   private final Victim victim;
-  private final GenesisPairId pair;
+  private final Wanted wanted;
   private final Attacker attacker;
   private final CountDownLatch over;
   private final FloodBurst.Score score;
@@ -47,12 +47,12 @@ final class AttackSession {
 
   AttackSession(
       Victim victim,
-      GenesisPairId pair,
+      Wanted wanted,
       Attacker attacker,
       CountDownLatch over,
       FloodBurst.Score score) {
     this.victim = victim;
-    this.pair = pair;
+    this.wanted = wanted;
     this.attacker = attacker;
     this.over = over;
     this.score = score;
@@ -121,7 +121,8 @@ final class AttackSession {
 
   /** Connects to the attacked node's peer port and completes the handshake. */
   WireClient handshake() throws IOException {
-    return WireClient.dial(socket(), victim.p2p(), pair, attacker.nodeKey(), attacker.validator());
+    return WireClient.dial(
+        socket(), victim.p2p(), wanted, attacker.nodeKey(), attacker.validator());
   }
 
   /**

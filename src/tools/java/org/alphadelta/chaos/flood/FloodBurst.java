@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.wire.Wanted;
 
 /**
  * One period of a flood attack. All attackers start when this object is constructed and stop at
@@ -31,7 +32,7 @@ public final class FloodBurst implements AutoCloseable {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /**
-   * How a victim has responded to an attack that it must end by itself.
+   * How a victim has responded to an attack, or to a {@link Bystander}.
    *
    * @param detail what it did, such as "closed a connection that never finished its handshake"
    */
@@ -45,7 +46,7 @@ public final class FloodBurst implements AutoCloseable {
   private final List<AttackSession> sessions = new ArrayList<>();
 
   FloodBurst(FloodTarget target, List<Victim> victims, FloodKind kind, FloodAttack attack) {
-    GenesisPairId pair = target.pair();
+    Wanted pair = new Wanted.Pair(target.pair());
     for (Victim victim : victims.stream().filter(kind::reaches).toList()) {
       for (int i = 0; i < kind.untrustedPeers(); i++) {
         String from = "127.0.1." + (1 + sessions.size() % UNTRUSTED_ADDRESSES);
@@ -55,24 +56,42 @@ public final class FloodBurst implements AutoCloseable {
         sessions.add(session(pair, victim, "127.0.2.4", Optional.of(target.key())));
       }
     }
-    Thread.Builder threads = Thread.ofPlatform().daemon().name("flood").stackSize(STACK_BYTES);
-    sessions.forEach(session -> threads.start(() -> attack(attack, session)));
+    sessions.forEach(session -> start(attack, session));
   }
 
   /**
    * Starts a flood against a network that was not built for floods. Blocks while it signs the
-   * messages, which can take seconds. A victim whose attacked port is unknown is left out.
+   * messages, which can take seconds. A victim whose attacked port is unknown is left out. A {@link
+   * Bystander} visits each victim on this machine, where it can have an address of its own.
    *
    * @param working gives the height that consensus is deciding on each chain, on any thread
    */
   public static FloodBurst start(
       FloodKind kind, FloodTarget target, List<Victim> victims, ToLongFunction<ChainKind> working) {
-    return new FloodBurst(
-        target, victims, kind, new FloodAttacks(target, Optional.empty()).of(kind, working));
+    FloodBurst burst =
+        new FloodBurst(
+            target, victims, kind, new FloodAttacks(target, Optional.empty()).of(kind, working));
+    Wanted genesis = new Wanted.Unknown(target.pair().network(), target.pair().generation());
+    // A validator that waits for its turn to propose has nothing to count yet.
+    BooleanSupplier begun = () -> kind == FloodKind.FULL_BLOCKS || burst.handled() > 0;
+    for (Victim victim : victims.stream().filter(Victim::isLocal).toList()) {
+      AttackSession bystander = burst.session(genesis, victim, "127.0.3.1", Optional.empty());
+      burst.sessions.add(bystander);
+      start(new Bystander(begun), bystander);
+    }
+    return burst;
+  }
+
+  private static void start(FloodAttack attack, AttackSession session) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("flood")
+        .stackSize(STACK_BYTES)
+        .start(() -> attack(attack, session));
   }
 
   private AttackSession session(
-      GenesisPairId pair, Victim victim, String from, Optional<Signer> validator) {
+      Wanted pair, Victim victim, String from, Optional<Signer> validator) {
     return new AttackSession(
         victim,
         pair,

@@ -40,7 +40,7 @@ final class FloodStatements {
 
   FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, long seed) {
     this.pair = pair;
-    this.untrustedPeers = List.copyOf(untrustedPeers);
+    this.untrustedPeers = untrustedPeers;
     this.random = new Random(seed);
   }
 

@@ -1,11 +1,14 @@
 package org.alphadelta.chaos.flood;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Lists;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -43,18 +46,19 @@ final class FloodTransactions {
   FloodTransactions(FloodTarget target, List<KeyPair> accounts, boolean funded) {
     this.target = target;
     this.funded = funded;
-    this.accounts = List.copyOf(accounts);
+    this.accounts = accounts;
   }
 
+  /** Returns keys that are derived when they are first used. */
   static List<KeyPair> keys(long seed, int count) {
     Random random = new Random(seed);
-    List<KeyPair> accounts = new ArrayList<>();
+    List<Supplier<KeyPair>> accounts = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       byte[] bytes = new byte[KeyPair.SEED_LENGTH];
       random.nextBytes(bytes);
-      accounts.add(KeyPair.ofSeed(Bytes.of(bytes)));
+      accounts.add(Suppliers.memoize(() -> KeyPair.ofSeed(Bytes.of(bytes))));
     }
-    return accounts;
+    return Lists.transform(accounts, Supplier::get);
   }
 
   private KeyPair next() {

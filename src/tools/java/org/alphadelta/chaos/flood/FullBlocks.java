@@ -52,7 +52,7 @@ final class FullBlocks {
   private final SimStore store = new SimStore();
   private final AlphaView alpha;
   private ChainHead head;
-  private List<SignedTransaction> transfers = List.of();
+  private List<SignedTransaction> transfers;
   private Optional<PeerMessage> proposal = Optional.empty();
 
   FullBlocks(Genesis genesis, Signer author, Optional<SimulatedValidators> simulated) {
@@ -62,6 +62,7 @@ final class FullBlocks {
     this.head = ChainHead.genesis(origin);
     this.alpha = new StoredAlphaView(origin, store);
     store.initialize(origin);
+    this.transfers = sign();
   }
 
   synchronized long nextHeight() {
@@ -79,7 +80,7 @@ final class FullBlocks {
     }
     head = applied.storeIn(store);
     proposal = Optional.empty();
-    if (block.block().header().proposer().equals(author.publicKey())) {
+    if (areStale()) {
       transfers = sign(); // sign ahead for the member's next proposal
     }
   }
@@ -91,7 +92,7 @@ final class FullBlocks {
   synchronized Optional<PeerMessage> proposal() {
     Optional<Signer> proposer = proposal.isEmpty() ? proposer() : Optional.empty();
     if (proposer.isPresent()) {
-      transfers = transfers.isEmpty() ? sign() : transfers;
+      transfers = areStale() ? sign() : transfers;
       proposal =
           BlockBuilder.build(head, alpha, author.publicKey(), 0, transfers, TRUSTING)
                   instanceof BuiltBlock.Built built
@@ -126,6 +127,11 @@ final class FullBlocks {
     return new PeerMessage.ConsensusFrame(
         ChainKind.ALPHA,
         new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical())));
+  }
+
+  private boolean areStale() {
+    return transfers.getFirst().transaction().sequence()
+        != head.state().account(author.publicKey()).nextSequence();
   }
 
   private List<SignedTransaction> sign() {

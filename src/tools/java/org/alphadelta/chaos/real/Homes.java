@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Adversary;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -41,9 +42,6 @@ import org.alphadelta.wire.ListenAddress;
 record Homes(
     Path directory, List<NodeHome> nodes, Map<PairName, GenesisPair> pairs, List<KeyPair> clients) {
   private static final NetworkId NETWORK = NetworkId.DEVNET;
-
-  /** The behaviour that needs joiners that start from a snapshot. */
-  private static final String FORGED_SNAPSHOT = "forged-snapshot";
 
   /** Returns the names of all nodes of a scenario: members, outsiders, twins and joiners. */
   static List<String> names(Scenario scenario) {
@@ -137,7 +135,7 @@ record Homes(
 
   private static List<String> role(Scenario scenario, String name) {
     boolean snapshots =
-        scenario.rules().stream().anyMatch(rule -> rule.does().equals(FORGED_SNAPSHOT));
+        scenario.rules().stream().anyMatch(rule -> rule.does().equals(Attacks.FORGED_SNAPSHOT));
     if (part(scenario, name) != Roster.Part.JOINER) {
       return snapshots ? List.of("--set", "adn.state.snapshot-heights=2") : List.of();
     }

@@ -49,6 +49,7 @@ final class Supervisor implements AutoCloseable {
     this.traffic = new Traffic(run, plan, brake, nodes);
     this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
     this.finishLine = new FinishLine(run, nodes);
+    run.subscribe(new SlowStarters(run, brake, plan.schedule())::follow);
   }
 
   Link.Listener traffic() {

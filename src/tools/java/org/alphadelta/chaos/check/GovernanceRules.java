@@ -1,0 +1,150 @@
+package org.alphadelta.chaos.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Counts the votes and readiness reports in Alpha's blocks again. It shares no rule with the node's
+ * governance code, with which {@link ValidBlocks} executes the blocks.
+ */
+final class GovernanceRules extends NamedProperty {
+  private static final int MOST_CHANGES = 3;
+  private static final int GOVERNANCE_PERCENT = 67;
+
+  /** One proposal, with what the blocks say about it. */
+  private record Count(
+      ProposalTerms terms,
+      long created,
+      Map<PublicKey, List<Ballot>> ballots,
+      Map<PublicKey, Boolean> reports) {
+    boolean hasYes(PublicKey voter) {
+      return ballots.getOrDefault(voter, List.of()).contains(Ballot.YES);
+    }
+
+    boolean isCommitted(PublicKey key) {
+      return hasYes(key) && (!terms.readinessRequired() || reports.getOrDefault(key, false));
+    }
+  }
+
+  private final Map<Hash, Count> proposals = new HashMap<>();
+
+  GovernanceRules() {
+    super(
+        "governance-rules",
+        "No block holds a late vote, a change of a Yes, or a late or second readiness report. Honest validators report the proposed genesis, and an upgrade activates only with enough Yes votes and true reports.");
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    if (block.chain().kind() != ChainKind.ALPHA) {
+      return;
+    }
+    Consumer<String> wrong =
+        what ->
+            findings.violation(
+                block.chain(),
+                block.height(),
+                "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
+                block.node());
+    if (block.header().upgrade().isPresent()) {
+      findings.checked();
+      Count count = proposals.get(block.header().upgrade().get());
+      if (count == null || !isApproved(count, block.committee())) {
+        wrong.accept("activates an upgrade without enough Yes votes and true readiness reports");
+      }
+    }
+    for (SignedTransaction signed : block.certified().block().transactions()) {
+      Transaction transaction = signed.transaction();
+      if (!(transaction.payload() instanceof Payload.TransferPublic)) {
+        findings.checked();
+        offence(transaction, block, run)
+            .ifPresent(
+                what -> wrong.accept("holds " + what + " by " + run.nameOf(transaction.sender())));
+      }
+    }
+  }
+
+  /** Records a transaction, and returns what is wrong with it. */
+  private Optional<String> offence(Transaction transaction, FinalBlock block, RunFacts run) {
+    ChainParameters parameters = run.chain(block.chain()).genesis().parameters().chain();
+    PublicKey sender = transaction.sender();
+    if (transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
+      proposals.put(
+          terms.id(transaction.chain(), sender, transaction.sequence()),
+          new Count(terms, block.height(), new HashMap<>(), new HashMap<>()));
+    } else if (transaction.payload() instanceof Payload.WithdrawProposal(Hash id)) {
+      proposals.remove(id);
+    } else if (transaction.payload() instanceof Payload.CastVote(Hash id, Ballot ballot)) {
+      Count count = proposals.get(id);
+      return count == null || block.height() - count.created() > parameters.votingPeriod()
+          ? Optional.of("a vote outside the voting period")
+          : vote(count, sender, ballot);
+    } else if (transaction.payload() instanceof Payload.AttestReadiness report) {
+      Count count = proposals.get(report.proposal());
+      return count == null
+              || block.height() > count.terms().activationHeight() - parameters.freeze()
+          ? Optional.of("a late readiness report")
+          : report(count, sender, report, run);
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> vote(Count count, PublicKey voter, Ballot ballot) {
+    boolean afterYes = count.hasYes(voter);
+    List<Ballot> ballots = count.ballots().computeIfAbsent(voter, first -> new ArrayList<>());
+    ballots.add(ballot);
+    if (afterYes) {
+      return Optional.of("a vote after a Yes");
+    }
+    return ballot != Ballot.YES && ballots.size() > 1 + MOST_CHANGES
+        ? Optional.of("a fourth change of a vote")
+        : Optional.empty();
+  }
+
+  private static Optional<String> report(
+      Count count, PublicKey voter, Payload.AttestReadiness report, RunFacts run) {
+    boolean isTrue =
+        report.alpha().equals(count.terms().alphaExpectedHash())
+            && report.delta().equals(count.terms().deltaExpectedHash());
+    if (count.reports().putIfAbsent(voter, isTrue) != null) {
+      return Optional.of("a second readiness report");
+    }
+    if (!count.hasYes(voter)) {
+      return Optional.of("a readiness report without a Yes");
+    }
+    return !isTrue && run.isHonest(voter)
+        ? Optional.of("an honest report of another genesis")
+        : Optional.empty();
+  }
+
+  /** Checks the thresholds that every proposal has. Its terms may demand more. */
+  private static boolean isApproved(Count count, Committee voters) {
+    Committee successor = count.terms().successor();
+    return areEnough(voters.keys(Role.GOVERNOR), count::hasYes)
+        && areEnough(successor.keys(Role.GOVERNOR), count::isCommitted)
+        && Thresholds.moreThanTwoThirds(
+            successor.keys().stream().filter(count::isCommitted).count(), successor);
+  }
+
+  private static boolean areEnough(Set<PublicKey> governors, Predicate<PublicKey> counts) {
+    return 100 * governors.stream().filter(counts).count()
+        >= (long) GOVERNANCE_PERCENT * governors.size();
+  }
+}

@@ -1,0 +1,53 @@
+package org.alphadelta.chaos.flood;
+
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import org.alphadelta.harness.WireClient;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * A well-behaved newcomer that connects to one victim again and again during a flood. It shows that
+ * the victim still answers on its peer port.
+ */
+final class Bystander implements FloodAttack {
+  private static final long START_MILLIS = 50;
+  private static final long PAUSE_MILLIS = 2_000;
+
+  /** Each failure is followed by a pause, so this many take a minute or more. */
+  private static final int MOST_FAILURES = 30;
+
+  private final BooleanSupplier floodHasBegun;
+  private int failures;
+
+  Bystander(BooleanSupplier floodHasBegun) {
+    this.floodHasBegun = floodHasBegun;
+  }
+
+  @Override
+  public void at(AttackSession session) throws InterruptedException {
+    if (!floodHasBegun.getAsBoolean()) {
+      session.pause(START_MILLIS);
+      return;
+    }
+    if (isAnswered(session)) {
+      failures = 0;
+      session.defence(true, "answered a new peer during the flood");
+    } else if (++failures >= MOST_FAILURES) {
+      session.defence(false, "has answered no new peer for a minute of the flood");
+    }
+    session.pause(PAUSE_MILLIS);
+  }
+
+  private static boolean isAnswered(AttackSession session) {
+    try (WireClient connection = session.handshake()) {
+      connection.send(new PeerMessage.Ping(1));
+      while (true) {
+        if (connection.next() instanceof PeerMessage.Pong) {
+          return true;
+        }
+      }
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+}
