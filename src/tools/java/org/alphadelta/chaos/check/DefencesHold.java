@@ -22,7 +22,8 @@ final class DefencesHold extends NamedProperty {
         && run.isHonest(node)) {
       findings.checked();
       if (!held && !mayBeExcused(node, run)) {
-        findings.violation(node + " did not withstand " + rule + ": it " + Words.clause(detail) + ".", node);
+        findings.violation(
+            node + " did not withstand " + rule + ": it " + Words.clause(detail) + ".", node);
       }
     }
   }
