@@ -41,7 +41,7 @@ final class AllCaughtUp extends NamedProperty {
     } else if (debts.isEmpty()) {
       return;
     }
-    debts.removeIf(debt -> debt.isPaid() || run.isDamaged(debt.node()));
+
     if (run.millis() - run.calmSinceMillis().orElseThrow() > limitMillis) {
       debts.forEach(
           debt ->
@@ -52,6 +52,7 @@ final class AllCaughtUp extends NamedProperty {
                   debt.node()));
       debts.clear();
     }
+    debts.removeIf(debt -> debt.isPaid() || run.isDamaged(debt.node()));
   }
 
   private void note(String node, PublicKey key, ChainFacts chain, RunFacts run, Findings findings) {
@@ -68,11 +69,7 @@ final class AllCaughtUp extends NamedProperty {
   }
 
   private static String behind(Debt debt) {
-    return debt.node()
-        + " was still at "
-        + Words.at(debt.chain().name(), debt.chain().stored(debt.node()))
-        + " instead of "
-        + debt.height();
+    return debt.node() + " still lacked " + Words.at(debt.chain().name(), debt.height());
   }
 
   @Override

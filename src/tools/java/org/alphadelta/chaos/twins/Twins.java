@@ -9,13 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.alphadelta.chaos.sim.BlockOracle;
+import org.alphadelta.chaos.check.SingleHeightChecker;
 import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.chaos.sim.MemoryPorts;
-import org.alphadelta.chaos.sim.Observer;
 import org.alphadelta.chaos.sim.SelfFilter;
 import org.alphadelta.chaos.sim.SimValue;
-import org.alphadelta.chaos.sim.StoredBlock;
 import org.alphadelta.chaos.sim.VerificationCache;
 import org.alphadelta.consensus.engine.Effect;
 import org.alphadelta.consensus.engine.Engine;
@@ -68,8 +66,8 @@ final class Twins {
   private final List<Map<TimeoutKind, Timeout>> timers = new ArrayList<>();
   private final Deque<Delivery> mail = new ArrayDeque<>();
   private final Deque<Delivery> held = new ArrayDeque<>();
-  private final Observer observer;
-  private final List<Optional<StoredBlock>> blocks = new ArrayList<>();
+  private final SingleHeightChecker checker;
+  private final List<Optional<Effect.Decided>> blocks = new ArrayList<>();
   private int round = -1;
 
   /**
@@ -110,13 +108,8 @@ final class Twins {
     this.schedule = schedule;
     Proposers proposers =
         (height, of, committee) -> world.signers.get(schedule.leader(of)).publicKey();
-    this.observer =
-        new Observer(
-            new BlockOracle.OneHeight(world.chain, world.committee, world.cache),
-            world.honest,
-            i -> world.signers.get(i).publicKey(),
-            proposers,
-            world.cache);
+    this.checker =
+        new SingleHeightChecker(world.chain, world.committee, world.honest, proposers, world.cache);
     EngineConfig config = new EngineConfig(world.chain, Timeouts.STANDARD, proposers);
     for (int i = 0; i < TwinSchedule.NODES; i++) {
       Signer signer = world.signers.get(i);
@@ -148,7 +141,7 @@ final class Twins {
       play();
       synchronize();
     }
-    return new Outcome(observer.violations(), decided());
+    return new Outcome(checker.violations(), decided());
   }
 
   /**
@@ -177,7 +170,7 @@ final class Twins {
    * validator, it may never see a quorum.
    */
   private void synchronize() {
-    Optional<StoredBlock> block = blocks.stream().flatMap(Optional::stream).findFirst();
+    Optional<Effect.Decided> block = blocks.stream().flatMap(Optional::stream).findFirst();
     for (int i = 0; i < TwinSchedule.NODES; i++) {
       if (block.isPresent() && blocks.get(i).isEmpty()) {
         handle(i, new EngineInput.HeightSynced(1));
@@ -213,7 +206,7 @@ final class Twins {
               || schedule.connected(round, delivery.from(), delivery.to());
       if (open) {
         var input = new EngineInput.Receive(world.peers.get(delivery.from()), delivery.message());
-        observer.onDelivered(
+        checker.delivered(
             world.signers.get(delivery.to()).publicKey(),
             input.peer().validator().orElseThrow(),
             delivery.message());
@@ -229,14 +222,20 @@ final class Twins {
   }
 
   private void perform(int node, Effect effect) {
+    PublicKey sender = world.signers.get(node).publicKey();
     switch (effect) {
       case Effect.Broadcast e -> {
+        checker.sent(sender, e.message());
         for (int to = 0; to < TwinSchedule.NODES; to++) {
           post(node, to, e.message());
         }
       }
-      case Effect.Send e -> post(node, Digits.toInt(e.to().name().substring(1)), e.message());
+      case Effect.Send e -> {
+        checker.sent(sender, e.message());
+        post(node, Digits.toInt(e.to().name().substring(1)), e.message());
+      }
       case Effect.SendToMembers e -> {
+        checker.sent(sender, e.message());
         for (int to = 0; to < TwinSchedule.NODES; to++) {
           if (e.members().contains(world.signers.get(to).publicKey())) {
             post(node, to, e.message());
@@ -250,23 +249,26 @@ final class Twins {
       }
       case Effect.ValidateBlock e ->
           handle(node, new EngineInput.ValueValidated(e.height(), e.value(), Optional.empty()));
-      case Effect.Decided e -> store(node, new StoredBlock(e.body(), e.certificate()));
+      case Effect.Decided e -> store(node, e);
       case Effect.Marked e -> {}
-      case Effect.EvidenceFound e -> observer.onEvidence(node, e.evidence());
+      case Effect.EvidenceFound e -> checker.accused(e.evidence());
       case Effect.PeerRefused e -> {}
       case Effect.SigningRefused e -> {}
       case Effect.SafetyStop e -> {
         if (!twin(node)) {
-          observer.violation("node " + node + " stopped: " + e.reason());
+          checker.violation("node " + node + " stopped: " + e.reason());
         }
       }
     }
   }
 
-  private void store(int node, StoredBlock block) {
+  private void store(int node, Effect.Decided block) {
     blocks.set(node, Optional.of(block));
     if (!twin(node)) {
-      observer.onStored(node, block);
+      checker.stored(world.signers.get(node).publicKey(), block.certificate());
+      if (!SimValue.names(block.certificate().value(), block.body())) {
+        checker.violation("node " + node + " stored a body that its certificate does not name");
+      }
     }
   }
 
@@ -283,8 +285,7 @@ final class Twins {
     if (from == to) {
       return;
     }
-    PublicKey author = world.signers.get(from).publicKey();
-    observer.onWire(author, message);
+
     Optional<ConsensusMessage> observed =
         twin(to)
             ? SelfFilter.without(message, world.signers.get(to).publicKey())

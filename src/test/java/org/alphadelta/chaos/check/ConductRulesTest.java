@@ -1,10 +1,12 @@
-package org.alphadelta.chaos.sim;
+package org.alphadelta.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -28,11 +30,11 @@ import org.alphadelta.crypto.Ed25519;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which signatures of an honest validator the observer reports. Four validators run height 1.
+ * Tests which signatures of an honest validator the rules report. Four validators run height 1.
  * Validator 1 proposes in round 0, validator 2 in round 1, and so on. Validator 0 is under test
  * unless a test says otherwise.
  */
-class ConductOracleTest {
+class ConductRulesTest {
   private static final ChainId CHAIN =
       new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.tagged("conduct/chain"));
   private static final Hash A = Sha256.tagged("conduct/a");
@@ -40,15 +42,12 @@ class ConductOracleTest {
   private static final Optional<Hash> NIL = Optional.empty();
 
   private final List<String> wrong = new ArrayList<>();
-  private final Committee committee = SimWorld.committee(4);
-  private final ConductOracle conductOracle =
-      new ConductOracle(
-          new BlockOracle.OneHeight(CHAIN, committee, Ed25519.verifier()),
-          Proposers.ROTATING,
-          Ed25519.verifier(),
-          wrong::add);
+  private final Committee committee = HandMadeRun.ALL;
+  private final ObservedVotes observed =
+      new ObservedVotes(ChainName.ALPHA, CHAIN, Ed25519.verifier());
+  private final ConductRules rules = new ConductRules(observed, Proposers.ROTATING, true);
 
-  ConductOracleTest() {
+  ConductRulesTest() {
     for (int i = 0; i < 4; i++) {
       answers(i, (i + 1) % 4);
       answers(i, (i + 2) % 4);
@@ -209,14 +208,14 @@ class ConductOracleTest {
 
   @Test
   void reportsASignatureAtAStoredHeight() {
-    conductOracle.stored(key(0), 1);
+    rules.history(key(0)).stores(1);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     assertThat(wrong).singleElement().asString().contains("stored height 1");
   }
 
   @Test
   void reportsASignatureBeforeMoreThanAThirdResponded() {
-    conductOracle.started(key(0), 0, Optional.empty());
+    rules.history(key(0)).starts(0, Optional.empty());
     answers(0, 3);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     assertThat(wrong).singleElement().asString().contains("from only 1");
@@ -224,10 +223,9 @@ class ConductOracleTest {
 
   @Test
   void ignoresAResponseForAnotherHeight() {
-    conductOracle.started(key(0), 0, Optional.empty());
+    rules.history(key(0)).starts(0, Optional.empty());
     answers(0, 3);
-    conductOracle.delivered(
-        key(0), key(2), new ConsensusMessage.HeightAnswer(2, List.of(), List.of(), List.of()));
+    rules.history(key(0)).answered(key(2), 2);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     assertThat(wrong).singleElement().asString().contains("from only 1");
   }
@@ -246,16 +244,16 @@ class ConductOracleTest {
   @Test
   void reportsSigningAgainFromAnOutdatedSigningState() {
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
-    conductOracle.started(key(0), 0, Optional.empty());
+    rules.history(key(0)).starts(0, Optional.empty());
     answers(0, 2);
     answers(0, 3);
-    conductOracle.signed(new OwnMessage.OfVote(vote(VoteType.PREVOTE, 0, NIL, 0)), false);
+    sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     assertThat(wrong).singleElement().asString().contains("before its restart");
   }
 
   @Test
   void reportsASignatureOfANonMember() {
-    conductOracle.signed(new OwnMessage.OfVote(vote(VoteType.PREVOTE, 0, NIL, 9)), true);
+    sign(vote(VoteType.PREVOTE, 0, NIL, 4));
     assertThat(wrong).singleElement().asString().contains("not a committee member");
   }
 
@@ -270,9 +268,7 @@ class ConductOracleTest {
     Optional<PolkaCertificate> polka =
         validRound < 0 ? Optional.empty() : Optional.of(polka(validRound, value, 0, 1, 2));
     ConsensusMessage.ProposalMessage message = proposal(who, round, value, validRound, polka);
-    conductOracle.signed(
-        new OwnMessage.OfProposal(message.proposal().proposal(), message.proposal().signature()),
-        true);
+    wrong.addAll(rules.signed(Signatures.statedIn(message).getFirst(), committee));
     sent(who, message);
   }
 
@@ -290,17 +286,18 @@ class ConductOracleTest {
   }
 
   private void sign(SignedVote vote) {
-    conductOracle.signed(new OwnMessage.OfVote(vote), true);
+    wrong.addAll(rules.signed(new OwnMessage.OfVote(vote), committee));
     hear(new ConsensusMessage.VoteMessage(vote));
   }
 
   private void sent(int who, ConsensusMessage message) {
     hear(message);
-    conductOracle.sent(key(who), message);
+    rules.sent(key(who), message).ifPresent(wrong::add);
   }
 
   private void hear(ConsensusMessage message) {
-    conductOracle.onWire(message);
+    Stream.concat(Signatures.statedIn(message).stream(), Signatures.attachedTo(message).stream())
+        .forEach(signature -> observed.add(signature, Optional.empty(), 0));
   }
 
   /** Adds votes without checking that they are justified, as for Byzantine validators. */
@@ -311,8 +308,7 @@ class ConductOracleTest {
   }
 
   private void answers(int to, int from) {
-    conductOracle.delivered(
-        key(to), key(from), new ConsensusMessage.HeightAnswer(1, List.of(), List.of(), List.of()));
+    rules.history(key(to)).answered(key(from), 1);
   }
 
   private PolkaCertificate polka(int round, Hash value, int... who) {
@@ -346,14 +342,6 @@ class ConductOracleTest {
    * Returns a validator by its position in the proposer order. Positions above 3 are not members.
    */
   private Signer signer(int who) {
-    if (who > 3) {
-      return SimWorld.pair(who);
-    }
-    PublicKey key = committee.keys().get(who);
-    for (int i = 0; ; i++) {
-      if (SimWorld.pair(i).publicKey().equals(key)) {
-        return SimWorld.pair(i);
-      }
-    }
+    return HandMadeRun.KEYS.get(who);
   }
 }

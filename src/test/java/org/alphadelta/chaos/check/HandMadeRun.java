@@ -1,0 +1,364 @@
+package org.alphadelta.chaos.check;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.chaos.sim.VerificationCache;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBuilder;
+import org.alphadelta.ledger.BuiltBlock;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.wire.PeerMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a history by hand. The validators v1 to v4 are in proposer order, so v2 proposes height 1
+ * in round 0. The node j is a joiner. In an upgrade, v1 to v3 move to the new chains.
+ */
+public final class HandMadeRun {
+  public static final List<KeyPair> KEYS =
+      IntStream.range(0, 5)
+          .mapToObj(i -> KeyPair.ofSeed(Sha256.tagged("hand-made/" + i).bytes()))
+          .sorted(Comparator.comparing(KeyPair::publicKey))
+          .toList();
+  public static final Hash A = Sha256.tagged("a");
+  public static final Hash B = Sha256.tagged("b");
+  static final List<String> NAMES = List.of("v1", "v2", "v3", "v4", "j");
+  static final Committee ALL = committee("v1", "v2", "v3", "v4");
+  static final Committee LEAVERS = committee("v1", "v2", "v3");
+  static final long GATE = 2;
+  static final long ACTIVATION = 3;
+  static final long INTERVAL_MILLIS = 100;
+  public static final GenesisPair SOURCE = pair(0, ALL, Optional.empty());
+  static final GenesisPair TARGET = pair(1, LEAVERS, Optional.of(SOURCE.alpha().hash()));
+
+  private final VerificationCache cache = new VerificationCache(true);
+  private final List<Entry> entries = new ArrayList<>();
+  private final List<Rule> rules = new ArrayList<>();
+  private final Map<ChainName, ChainReplay> chains = new EnumMap<>(ChainName.class);
+  private Scenario.Expectations expect = Scenario.Expectations.NONE;
+  private boolean upgrade;
+  private long millis;
+
+  public HandMadeRun(Mode mode, String... byzantine) {
+    List<Roster.Node> nodes = new ArrayList<>();
+    for (String name : NAMES) {
+      Roster.Part part = name.equals("j") ? Roster.Part.JOINER : Roster.Part.GOVERNOR;
+      nodes.add(new Roster.Node(name, part, key(name), List.of(byzantine).contains(name)));
+    }
+    add(new Event.RunStarted(mode, new Roster(nodes)));
+    add(new Event.GenesisCreated(PairName.SOURCE, SOURCE));
+    add(new Event.GenesisCreated(PairName.TARGET, TARGET));
+    for (String name : NAMES.subList(0, 4)) {
+      add(new Event.NodeStarted(name));
+      add(new Event.ChainOpened(name, ChainName.ALPHA, 0, Optional.empty()));
+    }
+    for (ChainName chain : ChainName.values()) {
+      chains.put(chain, new ChainReplay(chain, genesis(chain), cache));
+    }
+  }
+
+  public static PublicKey key(String node) {
+    return KEYS.get(NAMES.indexOf(node)).publicKey();
+  }
+
+  static Committee committee(String... names) {
+    return Committee.of(
+        Stream.of(names).map(name -> new Member(key(name), Role.GOVERNOR)).toList());
+  }
+
+  private static GenesisPair pair(int generation, Committee members, Optional<Hash> predecessor) {
+    var chain = new ChainParameters(INTERVAL_MILLIS, 8, 5, 1, 10_000, 1, 1, INTERVAL_MILLIS, 2, 3);
+    List<GenesisAccount> accounts =
+        members.keys().stream().map(k -> new GenesisAccount(k, 1_000)).toList();
+    Function<ChainKind, GenesisParameters> of =
+        kind ->
+            GenesisParameters.of(
+                NetworkId.DEVNET, generation, kind, chain, GATE, members, accounts);
+    return GenesisGenerator.pair(of.apply(ChainKind.ALPHA), of.apply(ChainKind.DELTA), predecessor);
+  }
+
+  static Genesis genesis(ChainName chain) {
+    return (chain.pair() == PairName.SOURCE ? SOURCE : TARGET).of(chain.kind());
+  }
+
+  private Signature sign(String node, Bytes message) {
+    return cache.signer(KEYS.get(NAMES.indexOf(node))).sign(message);
+  }
+
+  public void add(Event event) {
+    entries.add(new Entry(entries.size(), millis, event));
+  }
+
+  void pass(long moreMillis) {
+    millis += moreMillis;
+  }
+
+  void withUpgrade() {
+    upgrade = true;
+  }
+
+  void expecting(Scenario.Expectations expectations) {
+    expect = expectations;
+  }
+
+  /** Adds a fault on a node to the scenario. Its id is its kind. */
+  void withFault(String does, String node) {
+    Arguments arguments = Arguments.NONE.with("node", new Arguments.Text(node));
+    rules.add(
+        new Rule(
+            does,
+            does,
+            Optional.empty(),
+            Window.EVERYWHERE,
+            Optional.empty(),
+            Optional.empty(),
+            1,
+            arguments));
+  }
+
+  public SignedVote vote(String node, ChainName chain, Position at, @Nullable Hash value) {
+    VoteType type = at.step() == SigningStep.PREVOTE ? VoteType.PREVOTE : VoteType.PRECOMMIT;
+    Vote vote = new Vote(type, at.height(), at.round(), Optional.ofNullable(value), key(node));
+    return new SignedVote(vote, sign(node, vote.signingBytes(genesis(chain).header().chain())));
+  }
+
+  public static Position prevote(long height, int round) {
+    return new Position(height, round, SigningStep.PREVOTE);
+  }
+
+  static Position precommit(long height, int round) {
+    return new Position(height, round, SigningStep.PRECOMMIT);
+  }
+
+  /** Sends a vote from each of the nodes. A null value stands for nil. */
+  public void votes(ChainName chain, Position at, @Nullable Hash value, String... nodes) {
+    for (String node : nodes) {
+      send(node, chain, new ConsensusMessage.VoteMessage(vote(node, chain, at, value)));
+    }
+  }
+
+  public void proposes(String node, ChainName chain, int round, Block block) {
+    BlockProposal proposal =
+        new BlockProposal(block.height(), round, block.hash(), Optional.empty(), key(node));
+    Signature signature = sign(node, proposal.signingBytes(genesis(chain).header().chain()));
+    send(
+        node,
+        chain,
+        new ConsensusMessage.ProposalMessage(
+            new SignedProposal(proposal, signature, Optional.empty()),
+            Optional.of(block.canonical())));
+  }
+
+  public void send(String from, ChainName chain, ConsensusMessage message) {
+    send(from, chain.pair(), new PeerMessage.ConsensusFrame(chain.kind(), message));
+  }
+
+  public void send(String from, PairName pair, PeerMessage message) {
+    Event.MessageSent sent =
+        new Event.MessageSent(entries.size(), new Transmission(from, "j", pair, message));
+    add(sent);
+    add(new Event.MessageDelivered(sent));
+  }
+
+  public SignedTransaction transaction(String sender, long sequence, Payload payload) {
+    return TestChains.sign(
+        SOURCE.alpha().header().chain(), KEYS.get(NAMES.indexOf(sender)), sequence, payload);
+  }
+
+  /** Returns a valid next block. */
+  public Block next(ChainName chain, SignedTransaction... transactions) {
+    BuiltBlock built =
+        BlockBuilder.build(
+            chains.get(chain).head().orElseThrow(),
+            alphaOf(chain),
+            key("v1"),
+            millis,
+            List.of(transactions),
+            cache);
+    return ((BuiltBlock.Built) built).block();
+  }
+
+  private ChainReplay alphaOf(ChainName chain) {
+    return chains.get(ChainName.of(chain.pair(), ChainKind.ALPHA));
+  }
+
+  /** Returns a block that is valid only in its height, anchor and committee. */
+  Block sketch(ChainName chain, long height, long anchor, SignedTransaction... transactions) {
+    Hash committee = genesis(chain).header().committee();
+    Optional<Anchor> to =
+        Optional.of(new Anchor(anchor, A)).filter(any -> chain.kind() == ChainKind.DELTA);
+    Hash root = Block.transactionRoot(List.of(transactions));
+    return new Block(
+        new Header(
+            genesis(chain).header().chain(),
+            height,
+            height,
+            A,
+            root,
+            A,
+            committee,
+            committee,
+            key("v1"),
+            Optional.empty(),
+            to),
+        List.of(transactions));
+  }
+
+  static Block with(Block block, String field, Object value) {
+    return new Block(Records.with(block.header(), field, value), block.transactions());
+  }
+
+  public CertifiedBlock certify(ChainName chain, Block block, int round, String... signers) {
+    List<VoteSignature> signatures =
+        Stream.of(signers)
+            .map(
+                node ->
+                    new VoteSignature(
+                        key(node),
+                        vote(node, chain, precommit(block.height(), round), block.hash())
+                            .signature()))
+            .toList();
+    return new CertifiedBlock(
+        block, CommitCertificate.of(block.height(), round, block.hash(), signatures));
+  }
+
+  /** Lets v1 to v3 sign a block after the block interval, and lets v1 store it. */
+  public CertifiedBlock decide(ChainName chain, Block block) {
+    pass(INTERVAL_MILLIS);
+    CertifiedBlock certified = certify(chain, block, 0, "v1", "v2", "v3");
+    store(chain, certified, "v1");
+    return certified;
+  }
+
+  void store(ChainName chain, CertifiedBlock block, String... nodes) {
+    Stream.of(nodes).forEach(node -> add(new Event.BlockStored(node, chain, block)));
+    chains.get(chain).offer("v1", block);
+    chains.get(chain).advance(alphaOf(chain), executed -> {});
+  }
+
+  void grow(ChainName chain, int blocks) {
+    for (int i = 0; i < blocks; i++) {
+      decide(chain, next(chain));
+    }
+  }
+
+  public List<Entry> entries() {
+    return List.copyOf(entries);
+  }
+
+  Scenario scenario() {
+    return new Scenario(
+        "hand-made",
+        "",
+        1,
+        new Scenario.Network(
+            NAMES.subList(0, 4),
+            List.of(),
+            List.of(),
+            Duration.ofMillis(INTERVAL_MILLIS),
+            Duration.ofMillis(INTERVAL_MILLIS),
+            OptionalLong.of(GATE)),
+        0,
+        rules,
+        Optional.of(
+                new Scenario.Upgrade(
+                    Optional.empty(), ACTIVATION, NAMES.subList(0, 3), List.of(), GATE))
+            .filter(any -> upgrade),
+        List.of(),
+        Optional.empty(),
+        new Scenario.End(10, 5, Duration.ofMinutes(2)),
+        expect);
+  }
+
+  public Checker checker(Property... more) {
+    return new Checker(scenario(), cache, List.of(more));
+  }
+
+  /** Checks the history so far, as if the run ended now for this reason. */
+  Result result(Event.EndCause cause, Property... more) {
+    Checker checker = checker(more);
+    entries.forEach(checker);
+    checker.accept(new Entry(entries.size(), millis, new Event.RunEnded(cause)));
+    return checker.result();
+  }
+
+  Result result() {
+    return result(Event.EndCause.FINISHED);
+  }
+
+  List<String> violated() {
+    return result().violated().stream().map(Result.PropertyResult::name).toList();
+  }
+
+  static Result.PropertyResult property(Result result, String name) {
+    return result.properties().stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  Verdict verdict(String property) {
+    return property(result(), property).verdict();
+  }
+
+  /** Returns the heights at which a property is violated. */
+  List<Long> violatedAt(String name) {
+    Result.PropertyResult property = property(result(), name);
+    return property.findings().stream().map(finding -> finding.height().orElseThrow()).toList();
+  }
+}

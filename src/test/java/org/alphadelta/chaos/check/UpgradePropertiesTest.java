@@ -1,0 +1,200 @@
+package org.alphadelta.chaos.check;
+
+import static org.alphadelta.chaos.check.HandMadeRun.A;
+import static org.alphadelta.chaos.check.HandMadeRun.ACTIVATION;
+import static org.alphadelta.chaos.check.HandMadeRun.prevote;
+import static org.alphadelta.chaos.check.HandMadeRun.with;
+import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
+import static org.alphadelta.chaos.scenario.ChainName.DELTA;
+import static org.alphadelta.chaos.scenario.ChainName.NEW_ALPHA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Feeds the checker blocks that break the rules of an upgrade. Only their heights, anchors, ballots
+ * and signers are meaningful. The validators v1 to v3 vote Yes, and v2 is Byzantine.
+ */
+class UpgradePropertiesTest {
+  private static final String SPLIT = "split-rules";
+  private static final String SUCCESSOR = "successor-rules";
+  private static final Hash STAYERS = HandMadeRun.committee("v4").hash();
+  private static final String[] EVERYBODY = {"v1", "v2", "v3", "v4"};
+
+  private final HandMadeRun run = new HandMadeRun(Mode.SIM, "v2");
+  private long deltaHeight;
+
+  UpgradePropertiesTest() {
+    run.withUpgrade();
+    Payload yes = new Payload.CastVote(A, Ballot.YES);
+    alpha(
+        run.sketch(
+            ALPHA,
+            1,
+            0,
+            run.transaction("v1", 0, yes),
+            run.transaction("v2", 0, yes),
+            run.transaction("v3", 0, yes)),
+        EVERYBODY);
+  }
+
+  @Test
+  void acceptsACorrectSplit() {
+    split();
+    alpha(afterSplit(), "v4");
+    delta(2, EVERYBODY);
+    delta(ACTIVATION, EVERYBODY);
+    delta(ACTIVATION, "v4");
+    signForPassingBlock("v4");
+    delta(ACTIVATION + 1, "v4");
+    assertThat(run.verdict(SPLIT)).isEqualTo(Verdict.VALID);
+  }
+
+  @Test
+  void yesVotersMustNotSignAfterTheActivationHeight() {
+    split();
+    alpha(afterSplit(), EVERYBODY);
+    assertThat(run.violatedAt(SPLIT)).containsExactly(ACTIVATION + 1);
+  }
+
+  @Test
+  void yesVotersMustNotSignAfterTheClosingBlock() {
+    split();
+    delta(ACTIVATION, EVERYBODY);
+    delta(ACTIVATION, EVERYBODY);
+    assertThat(run.violatedAt(SPLIT)).containsExactly(2L);
+  }
+
+  @Test
+  void onlyYesVotersLeaveTheCommittee() {
+    alpha(run.sketch(ALPHA, 2, 0), EVERYBODY);
+    alpha(activating(ACTIVATION, HandMadeRun.LEAVERS.hash()), EVERYBODY);
+    assertThat(run.violatedAt(SPLIT)).containsExactly(ACTIVATION);
+  }
+
+  @Test
+  void anUpgradeIsActivatedAtItsHeight() {
+    alpha(activating(2, STAYERS), EVERYBODY);
+    assertThat(run.violatedAt(SPLIT)).containsExactly(2L);
+  }
+
+  @Test
+  void noAnchorPassesTheActivationBeforeTheClosingBlock() {
+    split();
+    alpha(afterSplit(), "v4");
+    delta(2, EVERYBODY);
+    delta(ACTIVATION + 1, EVERYBODY);
+    assertThat(run.violatedAt(SPLIT)).containsExactly(2L);
+  }
+
+  @Test
+  void thereIsOneClosingBlock() {
+    split();
+    delta(ACTIVATION, EVERYBODY);
+    delta(2, "v4");
+    delta(ACTIVATION, "v4");
+    assertThat(run.violatedAt(SPLIT)).containsExactly(3L);
+  }
+
+  @Test
+  void noHonestValidatorSignsForABlockThatPassesTheActivation() {
+    split();
+    signForPassingBlock("v2");
+    assertThat(run.verdict(SPLIT)).isEqualTo(Verdict.VALID);
+    signForPassingBlock("v4");
+    assertThat(run.violatedAt(SPLIT)).containsExactly(1L, 1L);
+  }
+
+  @Test
+  void aLeaverStoresNoLaterBlock() {
+    split();
+    run.store(ALPHA, run.certify(ALPHA, afterSplit(), 0, "v4"), "v1");
+    assertThat(run.violatedAt(SPLIT)).containsExactly(ACTIVATION + 1);
+  }
+
+  @Test
+  void aRunThatEndsBeforeTheActivationHasNotTestedTheUpgrade() {
+    assertThat(run.verdict(SPLIT)).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDepartedKeyMustNotSignWhicheverIsReportedFirst(boolean markFirst) {
+    Event left = new Event.ChainLeft("v1", ALPHA, ACTIVATION);
+    if (markFirst) {
+      run.add(left);
+    }
+    run.votes(ALPHA, prevote(ACTIVATION + 1, 0), null, "v1");
+    if (!markFirst) {
+      run.add(left);
+    }
+    assertThat(run.violatedAt("departed-keys-silent")).containsExactly(ACTIVATION + 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v1, true, VALID", "v1, false, INVALID", "v2, false, VALID", "v4, true, INVALID"})
+  void anHonestValidatorSignsOnTheNewChainsOnlyAsAMemberThatHasLeft(
+      String node, boolean left, Verdict verdict) {
+    split();
+    if (left) {
+      run.add(new Event.ChainLeft(node, ALPHA, ACTIVATION));
+    }
+    run.votes(NEW_ALPHA, prevote(1, 0), null, node);
+    assertThat(run.verdict(SUCCESSOR)).isEqualTo(verdict);
+  }
+
+  @Test
+  void nobodySignsOnTheNewChainsWithoutAnApproval() {
+    run.add(new Event.ChainLeft("v1", ALPHA, ACTIVATION));
+    run.votes(NEW_ALPHA, prevote(1, 0), null, "v1");
+    assertThat(run.verdict(SUCCESSOR)).isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
+  void theNewCommitteeSignsAloneAndNeverChanges() {
+    run.grow(NEW_ALPHA, 1);
+    run.store(NEW_ALPHA, run.certify(NEW_ALPHA, run.next(NEW_ALPHA), 0, EVERYBODY), "v1");
+    run.decide(NEW_ALPHA, with(run.next(NEW_ALPHA), "nextCommittee", STAYERS));
+    assertThat(run.violatedAt(SUCCESSOR)).containsExactly(2L, 3L);
+  }
+
+  private void signForPassingBlock(String node) {
+    Block passing = run.sketch(DELTA, deltaHeight + 1, ACTIVATION + 1);
+    run.proposes(node, DELTA, 0, passing);
+    run.votes(DELTA, prevote(passing.height(), 0), passing.hash(), node);
+  }
+
+  private void split() {
+    alpha(run.sketch(ALPHA, 2, 0), EVERYBODY);
+    alpha(activating(ACTIVATION, STAYERS), EVERYBODY);
+  }
+
+  private Block activating(long height, Hash next) {
+    return with(
+        with(run.sketch(ALPHA, height, 0), "upgrade", Optional.of(A)), "nextCommittee", next);
+  }
+
+  private Block afterSplit() {
+    return with(run.sketch(ALPHA, ACTIVATION + 1, 0), "nextCommittee", STAYERS);
+  }
+
+  private void alpha(Block block, String... signers) {
+    run.store(ALPHA, run.certify(ALPHA, block, 0, signers), "v4");
+  }
+
+  private void delta(long anchor, String... signers) {
+    run.store(
+        DELTA, run.certify(DELTA, run.sketch(DELTA, ++deltaHeight, anchor), 0, signers), "v4");
+  }
+}

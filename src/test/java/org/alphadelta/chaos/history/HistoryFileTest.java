@@ -1,0 +1,233 @@
+package org.alphadelta.chaos.history;
+
+import static org.alphadelta.chaos.check.HandMadeRun.A;
+import static org.alphadelta.chaos.check.HandMadeRun.B;
+import static org.alphadelta.chaos.check.HandMadeRun.key;
+import static org.alphadelta.chaos.check.HandMadeRun.prevote;
+import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.chaos.check.Checker;
+import org.alphadelta.chaos.check.HandMadeRun;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.PolkaCertificate;
+import org.alphadelta.consensus.message.SignedProposal;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.wire.PeerMessage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HistoryFileTest {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final HandMadeRun run = new HandMadeRun(Mode.REAL, "v4");
+  private final Block block = run.next(ALPHA);
+  private final Path file;
+
+  HistoryFileTest(@TempDir Path directory) {
+    file = directory.resolve("history.jsonl");
+    run.proposes("v2", ALPHA, 0, block);
+    run.votes(ALPHA, prevote(1, 0), block.hash(), "v1", "v2", "v3", "v4");
+    run.decide(ALPHA, block);
+  }
+
+  @Test
+  void everyKindOfEventComesBackAsItWasWritten() {
+    SignedVote vote = run.vote("v4", ALPHA, prevote(Long.MAX_VALUE, 7), null);
+    PolkaCertificate polka =
+        PolkaCertificate.of(1, 0, A, List.of(new VoteSignature(key("v4"), vote.signature())));
+    BlockProposal again = new BlockProposal(1, 2, A, Optional.of(0), PublicKey.of(new byte[32]));
+    SignedProposal proposal = new SignedProposal(again, vote.signature(), Optional.of(polka));
+    Transmission ping = new Transmission("v1", "v2", PairName.TARGET, new PeerMessage.Ping(7));
+    run.send("v4", ALPHA, new ConsensusMessage.VoteMessage(vote));
+    run.send(
+        "v4",
+        ChainName.NEW_DELTA,
+        new ConsensusMessage.ProposalMessage(proposal, Optional.empty()));
+    run.send(
+        "v4",
+        ALPHA,
+        new ConsensusMessage.HeightAnswer(1, List.of(proposal), List.of(vote), List.of(polka)));
+    Stream.of(
+            new Event.MessageLost(new Event.MessageSent(999, ping), Optional.of("drop")),
+            new Event.PeerDisconnected("v1", "v4", "a \"bad\"\nblock"),
+            new Event.SnapshotInstalled("j", ALPHA, 1, A),
+            new Event.EvidenceRecorded("v1", ALPHA, new Evidence.DoubleVote(vote, vote)),
+            new Event.NodeStopped("v1", Event.StopCause.POWER_LOSS, ""),
+            new Event.ChainOpened("v1", ALPHA, 1, Optional.of(new OwnMessage.OfVote(vote))),
+            new Event.DiskDamaged("v1"),
+            new Event.ChainLeft("v1", ALPHA, 3),
+            new Event.GenesisAccepted("j", HandMadeRun.SOURCE.id()),
+            new Event.ProposalDecided("v1", B, true),
+            new Event.UpgradeStepReached("v1", UpgradeStep.ALPHA_STABLE),
+            new Event.RuleStarted("drop"),
+            new Event.RuleFired("drop", "v1", "drops", Optional.of(ping)),
+            new Event.RuleEnded("drop"),
+            new Event.DefenceTested("half-open", "v1", true, "closed it"),
+            new Event.CalmStarted(),
+            new Event.ClientRequested(
+                1, "v1", ALPHA, run.transaction("v1", 0, new Payload.TransferPublic(key("j"), 1))),
+            new Event.ClientAnswered(1, OptionalLong.of(2), "final"),
+            new Event.ClientAnswered(2, OptionalLong.empty(), "refused"))
+        .forEach(run::add);
+    write();
+
+    List<Entry> read = new ArrayList<>();
+    HistoryFile.read(file, read::add);
+    assertThat(read).isEqualTo(run.entries());
+    Set<Class<?>> kinds =
+        new HashSet<>(Set.of(Event.LineAltered.class, Event.LineUnreadable.class));
+    read.forEach(entry -> kinds.add(entry.event().getClass()));
+    assertThat(kinds).containsExactlyInAnyOrder(Event.class.getPermittedSubclasses());
+  }
+
+  @Test
+  void aBlockIsWrittenOnce() throws IOException {
+    write();
+    assertThat(Files.readString(file))
+        .containsOnlyOnce(Base64.getEncoder().encodeToString(block.canonical().toArray()));
+  }
+
+  @Test
+  void anotherOrderOfTheFieldsChangesNothing() throws IOException {
+    edit(
+        lines ->
+            lines.replaceAll(
+                line -> {
+                  ObjectNode fields = parse(line);
+                  return fields
+                      .set("index", fields.remove("index"))
+                      .toPrettyString()
+                      .replace('\n', ' ');
+                }));
+    assertThat(check().verdict()).isEqualTo(Verdict.VALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v1, value, '\"nil\"'",
+    "v4, value, '\"nonsense\"'",
+    "v4, value, null",
+    "v1, round, 1",
+    "v4, height, -1",
+    "v4, kind, '\"precommit\"'",
+    "v4, validator, '\"v1\"'",
+    "v1, signature, '\"00\"'",
+    "v1, to, '\"v3\"'",
+    "v4, check, 0"
+  })
+  void anAlteredVoteIsAViolation(String voter, String field, String value) throws IOException {
+    JsonNode other = JSON.readTree(value);
+    edit(
+        lines ->
+            lines.set(
+                prevoteOf(voter, lines),
+                parse(lines.get(prevoteOf(voter, lines))).set(field, other).toString()));
+    assertThat(check().violated())
+        .extracting(Result.PropertyResult::name)
+        .containsExactly("history-intact");
+  }
+
+  @Test
+  void anHonestVoteWithANewDigestStillLacksItsSignature() throws IOException {
+    edit(
+        lines ->
+            lines.set(
+                prevoteOf("v1", lines),
+                new Line(parse(lines.get(prevoteOf("v1", lines)))).put("value", "nil").sealed()));
+    assertThat(check().violated())
+        .extracting(Result.PropertyResult::name)
+        .containsExactly("honest-conduct");
+  }
+
+  /** Without the proposal, the prevotes would look unjustified. */
+  @Test
+  void anyDeletedLineMakesTheVerdictUnknown() throws IOException {
+    write();
+    List<String> whole = Files.readAllLines(file);
+    for (int i = 0; i < whole.size(); i++) {
+      List<String> lines = new ArrayList<>(whole);
+      String deleted = lines.remove(i);
+      Files.write(file, lines);
+      assertThat(check().verdict()).as(deleted).isEqualTo(Verdict.UNKNOWN);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 50, 99})
+  void aCutFileMakesTheVerdictUnknown(int percent) throws IOException {
+    write();
+    byte[] whole = Files.readAllBytes(file);
+    Files.write(file, Arrays.copyOf(whole, whole.length * percent / 100));
+    assertThat(check().verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void aLineThatIsNotJsonMakesTheVerdictUnknown() throws IOException {
+    edit(lines -> lines.set(prevoteOf("v1", lines), "{\"index\":"));
+    assertThat(check().verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  private static int prevoteOf(String voter, List<String> lines) {
+    return IntStream.range(0, lines.size())
+        .filter(i -> parse(lines.get(i)).path("kind").asText().equals("prevote"))
+        .filter(i -> parse(lines.get(i)).path("validator").asText().equals(voter))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static ObjectNode parse(String line) {
+    return Line.parse(line).orElseThrow().json();
+  }
+
+  private void write() {
+    run.add(new Event.RunEnded(Event.EndCause.FINISHED));
+    try (HistoryFile.Writer writer = HistoryFile.writer(file)) {
+      run.entries().forEach(writer);
+    }
+  }
+
+  private void edit(Consumer<List<String>> change) throws IOException {
+    write();
+    List<String> lines = new ArrayList<>(Files.readAllLines(file));
+    change.accept(lines);
+    Files.write(file, lines);
+  }
+
+  private Result check() {
+    Checker checker = run.checker();
+    HistoryFile.read(file, checker);
+    return checker.result();
+  }
+}
