@@ -16,7 +16,7 @@ import org.alphadelta.core.Hash;
 /** What happened at one height, as the rows of a message diagram. */
 final class HeightStory {
   /** Copies of a statement that leave a node within this time are one broadcast. */
-  private static final int BROADCAST_MILLIS = 60;
+  private static final int BROADCAST_MILLIS = 20;
 
   /** What became of a message on its way to one node. */
   enum Fate {

@@ -59,12 +59,11 @@ final class MessageDiagram {
     svg.with("viewBox", "0 0 " + TimeAxis.WIDTH + " " + Math.round(bottom));
   }
 
-  /** Returns the hashes behind the letters in the diagram, such as "A is 9551e0ba". */
+  /** Returns the hashes behind the letters in the diagram, such as "Block A is 9551e0ba." */
   String key() {
     return blocks.stream()
         .limit(LETTERS)
-        .map(block -> letter(block) + " is " + block.brief())
-        .collect(Collectors.joining(", "));
+        .map(block -> "Block " + letter(block) + " is " + block.brief() + ".").collect(Collectors.joining(" "));
   }
 
   private double x(String node) {

@@ -46,22 +46,17 @@ final class Page {
   }
 
   String html() throws IOException {
+    Optional<Result.Finding> violation = result.violated().stream().flatMap(property -> property.findings().stream()).findFirst();
+    HeightStory story = new HeightStory(scenario, timeline, messages);
+    Optional<MessageLog.Place> failed = violation.flatMap(Page::place).filter(place -> !story.rows(place).isEmpty());
     header();
     findings();
     rules();
-    main.add("h2").text("What happened");
-    Optional<Result.Finding> violation =
-        result.violated().stream().flatMap(property -> property.findings().stream()).findFirst();
-    new TimelineChart(main.add("figure"), scenario, timeline, messages)
-        .draw(
-            violation.stream()
-                .mapToLong(finding -> timeline.millisOf(finding.entry()))
-                .findFirst());
-    if (scenario.upgrade().isPresent()) {
-      main.add("h2").text("The upgrade at height " + scenario.upgrade().get().activationHeight());
-      UpgradeChart.draw(main.add("figure"), timeline);
+    failed.ifPresent(place -> diagram(story, place, "where it went wrong"));
+    charts(violation);
+    if (failed.isEmpty()) {
+      story.mostEventful().ifPresent(place -> diagram(story, place, "as an example"));
     }
-    diagram(violation);
     properties();
     details();
     String style =
@@ -123,12 +118,7 @@ final class Page {
   }
 
   private void findings() {
-    List<Result.PropertyResult> open =
-        Stream.concat(
-                result.violated().stream(),
-                result.properties().stream()
-                    .filter(property -> property.verdict() == Verdict.UNKNOWN))
-            .toList();
+    List<Result.PropertyResult> open = result.properties().stream().filter(property -> property.verdict() == result.verdict() && property.verdict() != Verdict.VALID).toList();
     if (open.isEmpty()) {
       return;
     }
@@ -162,14 +152,14 @@ final class Page {
           .forEach(
               (name, value) ->
                   does.text(" ").add("code").text(name + " = " + ScenarioWriter.text(value)));
-      row.add("td").text(when(rule));
+      row.add("td", "when").text(when(rule));
       long fired =
           result.rules().stream()
               .filter(count -> count.id().equals(rule.id()))
               .mapToLong(Result.RuleCount::fired)
               .sum();
       row.add("td", fired == 0 ? "count unknown" : "count")
-          .text(fired == 0 ? "never" : Words.count(fired, "time"));
+          .text(Words.times(fired));
     }
   }
 
@@ -207,37 +197,25 @@ final class Page {
             : noun + "s " + span.first() + " to " + span.last());
   }
 
-  private void diagram(Optional<Result.Finding> violation) {
-    HeightStory story = new HeightStory(scenario, timeline, messages);
-    Optional<MessageLog.Place> failed =
-        violation
-            .filter(finding -> finding.height().isPresent())
-            .map(
-                finding ->
-                    new MessageLog.Place(
-                        finding.chain().orElse(ChainName.ALPHA), finding.height().orElseThrow()))
-            .filter(place -> !story.rows(place).isEmpty());
-    failed
-        .or(story::mostEventful)
-        .ifPresent(
-            place -> {
-              main.add("h2")
-                  .text(
-                      "The messages at "
-                          + Words.chain(place.chain())
-                          + " height "
-                          + place.height()
-                          + (failed.isPresent() ? ", where it went wrong" : ", as an example"));
-              Element figure = main.add("figure");
-              MessageDiagram diagram = new MessageDiagram(figure, timeline.roster);
-              diagram.draw(story.rows(place));
-              figure
-                  .add("figcaption")
-                  .text(
-                      "Each row is a proposal, vote or polka. A dot marks its sender, an arrow a delivery, a red cross a loss, and a bar a message that was withheld. Shaded rows are the work of a Byzantine behaviour. Block "
-                          + diagram.key()
-                          + ".");
-            });
+  private void charts(Optional<Result.Finding> violation) {
+    main.add("h2").text("What happened");
+    new TimelineChart(main.add("figure"), scenario, timeline, messages).draw(violation.stream().mapToLong(finding -> timeline.millisOf(finding.entry())).findFirst());
+    if (scenario.upgrade().isPresent()) {
+      main.add("h2").text("The upgrade at height " + scenario.upgrade().get().activationHeight());
+      UpgradeChart.draw(main.add("figure"), timeline);
+    }
+  }
+
+  private static Optional<MessageLog.Place> place(Result.Finding finding) {
+    return finding.height().stream().mapToObj(height -> new MessageLog.Place(finding.chain().orElse(ChainName.ALPHA), height)).findFirst();
+  }
+
+  private void diagram(HeightStory story, MessageLog.Place place, String why) {
+    main.add("h2").text("The messages at " + Words.chain(place.chain()) + " height " + place.height() + ", " + why);
+    Element figure = main.add("figure");
+    MessageDiagram diagram = new MessageDiagram(figure, timeline.roster);
+    diagram.draw(story.rows(place));
+    figure.add("figcaption").text("Each row is a proposal, vote or polka. A dot marks its sender, an arrow a delivery, a red cross a loss, and a bar a message that was withheld. Shaded rows are the work of a Byzantine behaviour. " + diagram.key());
   }
 
   private void properties() {
@@ -250,7 +228,7 @@ final class Page {
       boolean idle = property.checked() == 0 && property.verdict() == Verdict.VALID;
       row.add("td", idle ? "faint" : property.verdict().label())
           .text(idle ? "did not arise" : property.verdict().label());
-      row.add("td", "count").text(Words.count(property.checked(), "time"));
+      row.add("td", "count").text(Words.times(property.checked()));
     }
   }
 

@@ -37,8 +37,7 @@ final class Timeline implements Consumer<Entry> {
   /** Something that a reader would mention, in a sentence that follows the node's name. */
   record Note(long millis, String node, String text) {}
 
-  /** When a rule acted, to a tenth of a second, and what it did first. */
-  record Firings(Set<Long> millis, String firstAction) {}
+  
 
   private static final int FIRING_MILLIS = 100;
 
@@ -48,7 +47,9 @@ final class Timeline implements Consumer<Entry> {
   final List<Step> steps = new ArrayList<>();
   final List<Note> notes = new ArrayList<>();
   final Map<Long, Transfer> transfers = new LinkedHashMap<>();
-  final Map<String, Firings> firings = new HashMap<>();
+  
+/** The times at which each rule acted, to a tenth of a second. */
+final Map<String, Set<Long>> firings = new HashMap<>();
   Mode mode = Mode.SIM;
   Roster roster = new Roster(List.of());
   OptionalLong calmMillis = OptionalLong.empty();
@@ -76,8 +77,7 @@ final class Timeline implements Consumer<Entry> {
       case Event.RuleEnded e -> close(rules, e.rule(), now);
       case Event.RuleFired e ->
           firings
-              .computeIfAbsent(e.rule(), rule -> new Firings(new LinkedHashSet<>(), e.action()))
-              .millis()
+              .computeIfAbsent(e.rule(), rule -> new LinkedHashSet<>())
               .add(now - now % FIRING_MILLIS);
       case Event.CalmStarted e -> calmMillis = OptionalLong.of(now);
       case Event.NodeStopped e -> stopped(now, e);

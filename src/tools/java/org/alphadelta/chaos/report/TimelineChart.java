@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.report;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -89,11 +90,10 @@ final class TimelineChart {
             .tip(rule.id() + " from " + Words.seconds(on.fromMillis()));
       }
     }
-    Timeline.Firings firings = timeline.firings.get(rule.id());
-    if (firings == null) {
+    Set<Long> firings = timeline.firings.getOrDefault(rule.id(), Set.of()); if (firings.isEmpty()) {
       svg.label("faint", TimeAxis.LEFT + 4, y + LANE / 2.0, "never acted");
     } else {
-      firings.millis().stream()
+      firings.stream()
           .map(millis -> Math.round(axis.x(millis)))
           .distinct()
           .forEach(x -> svg.line(style + " stroke", x, y + 4, x, y + LANE - 4));
@@ -135,7 +135,9 @@ final class TimelineChart {
     LongFunction<Double> position = plot(timeline.height(chain), "");
     List<String> nodes =
         timeline.nodes().stream().filter(node -> !timeline.blocks(node, chain).isEmpty()).toList();
-    for (String node : nodes) {
+    // Honest nodes are drawn last, so that their lines lie on top.
+    for (String node :
+        nodes.stream().sorted(Comparator.comparing(timeline.roster::isHonest)).toList()) {
       List<Timeline.Stored> blocks = timeline.blocks(node, chain);
       StringBuilder path =
           new StringBuilder(
@@ -215,19 +217,26 @@ final class TimelineChart {
   private void latency() {
     heading(
         "Transfer latency",
-        "from sending to final; a red dot on the base line is a transfer that was refused or got no answer");
+        "from sending to final; on the base line, red is a refused transfer and grey one without an answer");
     List<Timeline.Transfer> all = List.copyOf(timeline.transfers.values());
     LongFunction<Double> position =
         plot(all.stream().mapToLong(TimelineChart::latencyMillis).max().orElse(0), " ms");
     for (int i = 0; i < all.size(); i += Math.ceilDiv(all.size(), MOST_TRANSFERS)) {
       Timeline.Transfer transfer = all.get(i);
       svg.dot(
-          transfer.isFinal() ? "c0 transfer" : "violation transfer",
+          colour(transfer) + " transfer",
           axis.x(transfer.sentMillis()),
           position.apply(latencyMillis(transfer)),
           2);
     }
     y += PLOT;
+  }
+
+  private static String colour(Timeline.Transfer transfer) {
+    if (transfer.isFinal()) {
+      return "c0";
+    }
+    return transfer.answeredMillis().isPresent() ? "violation" : "down";
   }
 
   private static long latencyMillis(Timeline.Transfer transfer) {
