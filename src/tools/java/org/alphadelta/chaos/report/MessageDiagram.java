@@ -63,7 +63,8 @@ final class MessageDiagram {
   String key() {
     return blocks.stream()
         .limit(LETTERS)
-        .map(block -> "Block " + letter(block) + " is " + block.brief() + ".").collect(Collectors.joining(" "));
+        .map(block -> "Block " + letter(block) + " is " + block.brief() + ".")
+        .collect(Collectors.joining(" "));
   }
 
   private double x(String node) {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.CatalogEntry;
@@ -46,9 +45,11 @@ final class Page {
   }
 
   String html() throws IOException {
-    Optional<Result.Finding> violation = result.violated().stream().flatMap(property -> property.findings().stream()).findFirst();
+    Optional<Result.Finding> violation =
+        result.violated().stream().flatMap(property -> property.findings().stream()).findFirst();
     HeightStory story = new HeightStory(scenario, timeline, messages);
-    Optional<MessageLog.Place> failed = violation.flatMap(Page::place).filter(place -> !story.rows(place).isEmpty());
+    Optional<MessageLog.Place> failed =
+        violation.flatMap(Page::place).filter(place -> !story.rows(place).isEmpty());
     header();
     findings();
     rules();
@@ -118,7 +119,12 @@ final class Page {
   }
 
   private void findings() {
-    List<Result.PropertyResult> open = result.properties().stream().filter(property -> property.verdict() == result.verdict() && property.verdict() != Verdict.VALID).toList();
+    List<Result.PropertyResult> open =
+        result.properties().stream()
+            .filter(
+                property ->
+                    property.verdict() == result.verdict() && property.verdict() != Verdict.VALID)
+            .toList();
     if (open.isEmpty()) {
       return;
     }
@@ -158,8 +164,7 @@ final class Page {
               .filter(count -> count.id().equals(rule.id()))
               .mapToLong(Result.RuleCount::fired)
               .sum();
-      row.add("td", fired == 0 ? "count unknown" : "count")
-          .text(Words.times(fired));
+      row.add("td", fired == 0 ? "count unknown" : "count").text(Words.times(fired));
     }
   }
 
@@ -199,7 +204,11 @@ final class Page {
 
   private void charts(Optional<Result.Finding> violation) {
     main.add("h2").text("What happened");
-    new TimelineChart(main.add("figure"), scenario, timeline, messages).draw(violation.stream().mapToLong(finding -> timeline.millisOf(finding.entry())).findFirst());
+    new TimelineChart(main.add("figure"), scenario, timeline, messages)
+        .draw(
+            violation.stream()
+                .mapToLong(finding -> timeline.millisOf(finding.entry()))
+                .findFirst());
     if (scenario.upgrade().isPresent()) {
       main.add("h2").text("The upgrade at height " + scenario.upgrade().get().activationHeight());
       UpgradeChart.draw(main.add("figure"), timeline);
@@ -207,15 +216,28 @@ final class Page {
   }
 
   private static Optional<MessageLog.Place> place(Result.Finding finding) {
-    return finding.height().stream().mapToObj(height -> new MessageLog.Place(finding.chain().orElse(ChainName.ALPHA), height)).findFirst();
+    return finding.height().stream()
+        .mapToObj(height -> new MessageLog.Place(finding.chain().orElse(ChainName.ALPHA), height))
+        .findFirst();
   }
 
   private void diagram(HeightStory story, MessageLog.Place place, String why) {
-    main.add("h2").text("The messages at " + Words.chain(place.chain()) + " height " + place.height() + ", " + why);
+    main.add("h2")
+        .text(
+            "The messages at "
+                + Words.chain(place.chain())
+                + " height "
+                + place.height()
+                + ", "
+                + why);
     Element figure = main.add("figure");
     MessageDiagram diagram = new MessageDiagram(figure, timeline.roster);
     diagram.draw(story.rows(place));
-    figure.add("figcaption").text("Each row is a proposal, vote or polka. A dot marks its sender, an arrow a delivery, a red cross a loss, and a bar a message that was withheld. Shaded rows are the work of a Byzantine behaviour. " + diagram.key());
+    figure
+        .add("figcaption")
+        .text(
+            "Each row is a proposal, vote or polka. A dot marks its sender, an arrow a delivery, a red cross a loss, and a bar a message that was withheld. Shaded rows are the work of a Byzantine behaviour. "
+                + diagram.key());
   }
 
   private void properties() {

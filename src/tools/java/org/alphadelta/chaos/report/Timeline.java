@@ -37,8 +37,6 @@ final class Timeline implements Consumer<Entry> {
   /** Something that a reader would mention, in a sentence that follows the node's name. */
   record Note(long millis, String node, String text) {}
 
-  
-
   private static final int FIRING_MILLIS = 100;
 
   final List<Stored> blocks = new ArrayList<>();
@@ -47,9 +45,10 @@ final class Timeline implements Consumer<Entry> {
   final List<Step> steps = new ArrayList<>();
   final List<Note> notes = new ArrayList<>();
   final Map<Long, Transfer> transfers = new LinkedHashMap<>();
-  
-/** The times at which each rule acted, to a tenth of a second. */
-final Map<String, Set<Long>> firings = new HashMap<>();
+
+  /** The times at which each rule acted, to a tenth of a second. */
+  final Map<String, Set<Long>> firings = new HashMap<>();
+
   Mode mode = Mode.SIM;
   Roster roster = new Roster(List.of());
   OptionalLong calmMillis = OptionalLong.empty();

@@ -90,7 +90,8 @@ final class TimelineChart {
             .tip(rule.id() + " from " + Words.seconds(on.fromMillis()));
       }
     }
-    Set<Long> firings = timeline.firings.getOrDefault(rule.id(), Set.of()); if (firings.isEmpty()) {
+    Set<Long> firings = timeline.firings.getOrDefault(rule.id(), Set.of());
+    if (firings.isEmpty()) {
       svg.label("faint", TimeAxis.LEFT + 4, y + LANE / 2.0, "never acted");
     } else {
       firings.stream()

@@ -20,9 +20,11 @@ final class Words {
     return number(count) + " " + noun + (count == 1 ? "" : "s");
   }
 
-  static String times(long count) { return count == 0 ? "never" : count == 1 ? "once" : count(count, "time"); }
+  static String times(long count) {
+    return count == 0 ? "never" : count == 1 ? "once" : count(count, "time");
+  }
 
-static String chain(ChainName chain) {
+  static String chain(ChainName chain) {
     return switch (chain) {
       case ALPHA -> "Alpha";
       case DELTA -> "Delta";
