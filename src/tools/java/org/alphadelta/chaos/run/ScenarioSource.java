@@ -19,7 +19,30 @@ import org.alphadelta.core.OperatorError;
  */
 public record ScenarioSource(String name, String text) {
   /** The scenarios in {@code chaos/scenarios}, from the simplest to the most involved. */
-  public static final List<String> SHIPPED = List.of("one-equivocator");
+  public static final List<String> SHIPPED =
+      List.of(
+          "one-equivocator",
+          "two-equivocators",
+          "silent-validator",
+          "split-brain",
+          "left-behind",
+          "bad-network",
+          "crash-while-locked",
+          "blackout",
+          "failing-disks",
+          "restored-backup",
+          "wrong-clocks",
+          "twins",
+          "lock-games",
+          "forger",
+          "outside-attacker",
+          "two-of-seven",
+          "everything-at-once",
+          "socket-attacks",
+          "lying-to-a-joiner",
+          "rejected-upgrade",
+          "crash-during-an-upgrade",
+          "liar-during-an-upgrade");
 
   private static final int MOST_BYTES_PER_CHARACTER = 4;
 

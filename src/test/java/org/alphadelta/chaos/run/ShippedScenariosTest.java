@@ -1,0 +1,63 @@
+package org.alphadelta.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.util.List;
+import java.util.Set;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.ScenarioWriter;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ShippedScenariosTest {
+  private static final ChaosCatalog CATALOG = ChaosCatalog.builtIn();
+
+  static Verdict expected(String name) {
+    return name.equals("two-equivocators") ? Verdict.INVALID : Verdict.VALID;
+  }
+
+  private static Scenario read(String name) {
+    return CATALOG.read(ScenarioSource.shipped(name), Set.of());
+  }
+
+  static List<String> simulated() {
+    return ScenarioSource.SHIPPED.stream()
+        .filter(name -> CATALOG.modes(read(name)).contains(Mode.SIM))
+        .toList();
+  }
+
+  @Test
+  void everyFileIsListed() {
+    assertThat(new File("src/tools/resources/chaos/scenarios").list())
+        .containsExactlyInAnyOrderElementsOf(
+            ScenarioSource.SHIPPED.stream().map(name -> name + ".conf").toList());
+  }
+
+  @Test
+  @Tag("slow")
+  void everyScenarioExplainsItselfRunsOnRealProcessesAndReadsBackEqual() {
+    for (String name : ScenarioSource.SHIPPED) {
+      Scenario scenario = CATALOG.read(ScenarioSource.shipped(name), Set.of(Mode.REAL));
+
+      assertThat(scenario.about()).as(name).isNotEmpty();
+      assertThat(ScenarioSource.shipped(name).text()).contains("# Look for: ");
+      assertThat(CATALOG.read(new ScenarioSource(name, ScenarioWriter.write(scenario)), Set.of()))
+          .isEqualTo(scenario);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("simulated")
+  @Tag("campaign")
+  void theSimulatorGivesThePromisedVerdict(String name) {
+    Result result = CATALOG.simulator().run(read(name), entry -> {}, () -> false);
+
+    assertThat(result.verdict()).as(result.summary()).isEqualTo(expected(name));
+  }
+}
