@@ -2,6 +2,7 @@ package org.alphadelta.chaos;
 
 import org.alphadelta.app.Main;
 import org.alphadelta.chaos.cli.ExploreCommand;
+import org.alphadelta.chaos.cli.JoinCommand;
 import org.alphadelta.chaos.cli.ListCommand;
 import org.alphadelta.chaos.cli.ReplayCommand;
 import org.alphadelta.chaos.cli.RunCommand;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Command;
       ReplayCommand.class,
       ShrinkCommand.class,
       ExploreCommand.class,
+      JoinCommand.class,
       SimulateCommand.class,
       TwinsCommand.class,
       KillCommand.class,

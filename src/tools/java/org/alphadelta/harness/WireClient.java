@@ -25,6 +25,7 @@ import org.alphadelta.wire.FrameReader;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.Handshake;
 import org.alphadelta.wire.HandshakeMessage;
+import org.alphadelta.wire.HandshakeResult;
 import org.alphadelta.wire.HandshakeState;
 import org.alphadelta.wire.HandshakeStep;
 import org.alphadelta.wire.Hello;
@@ -51,6 +52,7 @@ public final class WireClient implements AutoCloseable {
   private final FrameReader reader = new FrameReader();
   private final byte[] chunk = new byte[CHUNK];
   private Phase phase;
+  private Optional<HandshakeResult> result = Optional.empty();
 
   private WireClient(Socket plain, SSLSocket socket, Phase phase) throws IOException {
     this.phase = phase;
@@ -168,6 +170,7 @@ public final class WireClient implements AutoCloseable {
       switch (step) {
         case HandshakeStep.Established done -> {
           phase = done.result().scope().phase();
+          result = Optional.of(done.result());
           return;
         }
         case HandshakeStep.Failed failed ->
@@ -176,6 +179,11 @@ public final class WireClient implements AutoCloseable {
             step = handshake.on(next.state(), awaited(next.state()));
       }
     }
+  }
+
+  /** Returns what the other side has proven about itself. */
+  public HandshakeResult handshake() {
+    return result.orElseThrow();
   }
 
   private HandshakeMessage awaited(HandshakeState state) throws IOException {

@@ -23,6 +23,14 @@ public final class Attacks {
             .anyMatch(flood -> flood.name().equals(does));
   }
 
+  /** Returns whether the attack with this name aims at the public HTTP ports of other nodes. */
+  public static boolean needsHttpPorts(String name) {
+    return Stream.of(FloodKind.values())
+        .filter(FloodKind::attacksPublicPort)
+        .flatMap(kind -> FloodEntry.of(kind).stream())
+        .anyMatch(entry -> entry.name().equals(name));
+  }
+
   public static Behaviors behaviors() {
     Behaviors all =
         Behaviors.NONE

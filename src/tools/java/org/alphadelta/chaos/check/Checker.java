@@ -49,16 +49,39 @@ public final class Checker implements Consumer<Entry> {
    * @param more further properties, which must not have seen another run
    */
   public Checker(Scenario scenario, SignatureVerifier verifier, List<Property> more) {
-    run = new RunFacts(scenario, verifier);
-    Stream.of(
-            List.<Property>of(intact),
+    this(
+        new RunFacts(scenario, verifier),
+        List.of(
             always(),
             more,
             expectations(scenario.expect()),
-            List.<Property>of(new RulesFired()),
-            scenario.expect().sometimes().stream().distinct().map(Situations::named).toList())
+            List.of(new RulesFired()),
+            scenario.expect().sometimes().stream().distinct().map(Situations::named).toList()));
+  }
+
+  private Checker(RunFacts run, List<List<? extends Property>> properties) {
+    this.run = run;
+    watches.add(new Watch(intact, new Findings(run)));
+    properties.stream()
         .flatMap(List::stream)
         .forEach(property -> watches.add(new Watch(property, new Findings(run))));
+  }
+
+  /**
+   * Creates the checker for a history that holds only what one Byzantine node saw of a user's own
+   * network. Such a history has no stored blocks, so most properties and the scenario's
+   * expectations cannot be checked.
+   */
+  public static Checker ofOneNode(
+      Scenario scenario, SignatureVerifier verifier, List<Property> more) {
+    List<Property> visible =
+        List.of(
+            new AnnouncedAgreement(),
+            new NoDoubleSignature(),
+            new DefencesHold(),
+            new AnnouncedProgress());
+    return new Checker(
+        new RunFacts(scenario, verifier), List.of(visible, more, List.of(new RulesFired())));
   }
 
   /** Returns the properties of every run, the most serious first. */

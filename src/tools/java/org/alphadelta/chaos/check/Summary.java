@@ -44,8 +44,8 @@ final class Summary {
     long fired = run.scenario().rules().stream().mapToLong(run::fired).sum();
     return "All "
         + properties
-        + " properties held for "
-        + Words.count(blocks, "block")
+        + " properties held"
+        + (blocks == 0 ? " in the messages that were seen" : " for " + Words.count(blocks, "block"))
         + (rules == 0
             ? ", without any attack or fault."
             : ", while "

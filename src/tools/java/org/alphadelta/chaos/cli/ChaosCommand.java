@@ -49,13 +49,16 @@ public abstract class ChaosCommand extends HelpOptions implements Callable<Integ
   }
 
   protected final ProgressLine progressLine() {
+    return new ProgressLine(shell());
+  }
+
+  protected final Shell shell() {
     Shell process = Shell.ofProcess();
-    return new ProgressLine(
-        new Shell(
-            spec.commandLine().getOut(),
-            spec.commandLine().getErr(),
-            process.environment(),
-            process.terminal(),
-            process.random()));
+    return new Shell(
+        spec.commandLine().getOut(),
+        spec.commandLine().getErr(),
+        process.environment(),
+        process.terminal(),
+        process.random());
   }
 }

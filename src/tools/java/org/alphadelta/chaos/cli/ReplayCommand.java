@@ -11,6 +11,7 @@ import java.util.Set;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.JoinPlan;
 import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.run.ResultText;
 import org.alphadelta.chaos.run.RunDirectory;
@@ -58,6 +59,11 @@ public final class ReplayCommand extends ChaosCommand {
       throw OperatorError.usage("--check-only writes nothing. Leave out --out.");
     }
     StoredRun stored = StoredRun.at(path).complete();
+    if (stored.hasJoined() && !checkOnly) {
+      throw OperatorError.usage(
+          "This run joined a network of your own. Repeat it with: "
+              + stored.result().path("replay").asText());
+    }
     ChaosCatalog catalog = catalog();
     Mode mode = stored.mode();
     Scenario scenario = stored.scenario(catalog, checkOnly ? Set.of() : Set.of(mode));
@@ -73,7 +79,10 @@ public final class ReplayCommand extends ChaosCommand {
     Result result;
     try (RunProgress progress = new RunProgress(progressLine())) {
       progress.busy("Checking the history");
-      result = ScenarioRunner.of(catalog).check(scenario, stored.history());
+      result =
+          stored.hasJoined()
+              ? JoinPlan.check(scenario, stored.history(), catalog)
+              : ScenarioRunner.of(catalog).check(scenario, stored.history());
     }
     RunDirectory directory = stored.directory();
     ObjectNode json =

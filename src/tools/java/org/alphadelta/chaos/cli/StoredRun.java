@@ -95,6 +95,11 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
     }
   }
 
+  /** Returns whether {@code adn chaos join} has made this run. */
+  boolean hasJoined() {
+    return result.has(JoinCommand.HOME);
+  }
+
   /** Returns whether the run had jars of the user, and this command has none. */
   boolean needsJars(ChaosCatalog catalog) {
     return catalog.jars().isEmpty() && result.path("replay").asText().contains(" --with ");

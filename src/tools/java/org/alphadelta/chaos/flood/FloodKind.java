@@ -208,11 +208,13 @@ public enum FloodKind {
 
   /** Returns whether the attacker knows the port that this flood attacks. */
   boolean reaches(Victim victim) {
-    return switch (this) {
-      case SLOW_REST, REST_REQUESTS, UNSIGNED_PROPOSALS_REST -> victim.rest().isPresent();
-      case SLOW_ADMIN -> victim.admin().isPresent();
-      default -> true;
-    };
+    return attacksPublicPort()
+        ? victim.rest().isPresent()
+        : this != SLOW_ADMIN || victim.admin().isPresent();
+  }
+
+  public boolean attacksPublicPort() {
+    return this == SLOW_REST || this == REST_REQUESTS || this == UNSIGNED_PROPOSALS_REST;
   }
 
   int untrustedPeers() {

@@ -93,8 +93,12 @@ final class Launcher implements AutoCloseable {
 
   /** Returns the node's reason for stopping, or else the last line of its log. */
   String lastWords(NodeHome node) {
-    try (InputStream in = Files.newInputStream(log(node))) {
-      in.skipNBytes(Math.max(0, Files.size(log(node)) - LAST_WORDS_BYTES));
+    return lastWords(log(node));
+  }
+
+  static String lastWords(Path log) {
+    try (InputStream in = Files.newInputStream(log)) {
+      in.skipNBytes(Math.max(0, Files.size(log) - LAST_WORDS_BYTES));
       List<String> lines =
           new String(in.readAllBytes(), StandardCharsets.UTF_8)
               .lines()
@@ -109,7 +113,7 @@ final class Launcher implements AutoCloseable {
           .findFirst()
           .orElse("its log is empty");
     } catch (IOException e) {
-      return "see " + log(node);
+      return "see " + log;
     }
   }
 

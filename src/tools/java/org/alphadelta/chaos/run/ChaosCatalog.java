@@ -26,6 +26,7 @@ import org.alphadelta.chaos.search.SimulatedRunner;
 import org.alphadelta.chaos.sim.Simulator;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.crypto.Ed25519;
 
 /**
  * All behaviours, faults and properties of a run: those of adn, and the user's own.
@@ -138,6 +139,10 @@ public record ChaosCatalog(
   /** Returns the simulator with these behaviours and properties. */
   public SimulatedRunner simulator() {
     return SimulatedRunner.of(behaviors, this::newProperties);
+  }
+
+  Checker checkerOfOneNode(Scenario scenario) {
+    return Checker.ofOneNode(scenario, Ed25519.verifier(), newProperties());
   }
 
   private List<Property> newProperties() {

@@ -53,6 +53,23 @@ final class NetworkReader {
         gate.is("never") ? OptionalLong.empty() : OptionalLong.of(gate(gate)));
   }
 
+  /** Reads the names for a network that is already running. The actors count as its governors. */
+  Scenario.Network running(Field network, List<String> actors, Duration blockInterval) {
+    Scenario.Network named = network(network);
+    List<String> governors = new ArrayList<>(named.governors());
+    for (String actor : actors) {
+      if (!named.members().contains(actor)) {
+        add(actor, network);
+        governors.add(actor);
+      }
+    }
+    Duration interval =
+        Duration.ofMillis(
+            Math.clamp(blockInterval.toMillis(), 1, Limits.BLOCK_INTERVAL.toMillis()));
+    return new Scenario.Network(
+        governors, named.validators(), List.of(), interval, interval, named.deltaGate());
+  }
+
   private static long gate(Field gate) {
     return gate.number(1, Limits.HEIGHT).orElse(Defaults.DELTA_GATE);
   }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.core.OperatorError;
@@ -71,9 +72,8 @@ public final class ScenarioReader {
       Set<Mode> modes,
       BiFunction<Scenario, Mode, List<String>> refusals) {
     Problems problems = new Problems(name);
-    String base = name.substring(name.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
     ScenarioReader reader = new ScenarioReader(ScenarioText.parse(text, problems), catalog, modes);
-    Scenario scenario = reader.scenario(base);
+    Scenario scenario = reader.scenario(name, NetworkReader::network);
     if (problems.isEmpty()) {
       for (Mode mode : modes.stream().sorted().toList()) {
         refusals.apply(scenario, mode).forEach(refusal -> reader.refuse(mode, refusal));
@@ -85,17 +85,50 @@ public final class ScenarioReader {
     return scenario;
   }
 
-  /** Reports an engine's refusal at the rule that it names, or at the block that it is about. */
+  /**
+   * Reads a scenario for one validator that joins a running network. The node under {@code
+   * byzantine} is a validator, whatever its name. Everything that needs other processes is refused.
+   *
+   * @param blockInterval that of the running network, from which the default time limits follow
+   * @param refusals returns what the validator cannot do. Each sentence begins with a rule's id and
+   *     a colon.
+   */
+  public static Scenario readForOneValidator(
+      String name,
+      String text,
+      Catalog catalog,
+      Duration blockInterval,
+      Function<Scenario, List<String>> refusals) {
+    Problems problems = new Problems(name);
+    Field root = ScenarioText.parse(text, problems);
+    List<String> actors = root.get("byzantine").keys();
+    ScenarioReader reader = new ScenarioReader(root, catalog, Set.of());
+    Scenario scenario =
+        reader.scenario(name, (nodes, network) -> nodes.running(network, actors, blockInterval));
+    for (String key : List.of("faults", "upgrade", "joiners")) {
+      Field field = root.get(key);
+      if (field.isGiven() && !(field.isList() && field.elements().isEmpty())) {
+        field.refuse(
+            "One validator cannot do this alone. Remove '" + key + "', or use 'adn chaos run'.");
+      }
+    }
+    if (problems.isEmpty() && scenario.byzantine().size() != 1) {
+      root.get("byzantine")
+          .refuse(
+              "Name exactly one node under 'byzantine', which stands for your validator, as in:"
+                  + " byzantine.me = [{ does = equivocate-votes }]");
+    }
+    if (problems.isEmpty()) {
+      refusals.apply(scenario).forEach(refusal -> reader.placeOf(refusal).refuse(refusal));
+    }
+    if (!problems.isEmpty()) {
+      throw problems.error();
+    }
+    return scenario;
+  }
+
   private void refuse(Mode mode, String refusal) {
-    Field block =
-        refusal.contains("cluster")
-            ? root.get("network").get("clustered")
-            : root.get(ABOUT_UPGRADE.matcher(refusal).find() ? "upgrade" : "network");
-    rules.entrySet().stream()
-        .filter(rule -> refusal.startsWith(rule.getKey().id() + ":"))
-        .map(Map.Entry::getValue)
-        .findFirst()
-        .orElse(block)
+    placeOf(refusal)
         .refuse(
             "Cannot run with --on "
                 + mode.label()
@@ -104,10 +137,25 @@ public final class ScenarioReader {
                 + (refusal.endsWith(".") ? "" : "."));
   }
 
-  private Scenario scenario(String name) {
+  /** Returns the rule that an engine's refusal names, or the block that it is about. */
+  private Field placeOf(String refusal) {
+    Field block =
+        refusal.contains("cluster")
+            ? root.get("network").get("clustered")
+            : root.get(ABOUT_UPGRADE.matcher(refusal).find() ? "upgrade" : "network");
+    return rules.entrySet().stream()
+        .filter(rule -> refusal.startsWith(rule.getKey().id() + ":"))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse(block);
+  }
+
+  private Scenario scenario(
+      String file, BiFunction<NetworkReader, Field, Scenario.Network> networks) {
+    String name = file.substring(file.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
     checkTopLevel();
     NetworkReader nodes = new NetworkReader();
-    Scenario.Network network = nodes.network(root.get("network"));
+    Scenario.Network network = networks.apply(nodes, root.get("network"));
     Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network);
     Map<Scenario.Joiner, Field> joiners =
         joiners(nodes, new Cast(network, List.of(), upgrade, true));

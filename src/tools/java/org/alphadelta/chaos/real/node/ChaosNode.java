@@ -82,23 +82,36 @@ public final class ChaosNode {
 
   private PeerInterceptor byzantine(Home home) throws ConfigException, KeyFileException {
     OwnVoteFilter.install();
-    try (HomeLock lock = HomeFiles.lock(home)) {
-      new Watermarks(HomeFiles.layout(home)).coverStoredBlocks();
-    }
     NodeConfig config = HomeFiles.config(home, context);
     KeyPair nodeKey = HomeFiles.nodeKey(config);
     KeyPair key = Files.exists(home.validatorKey()) ? HomeFiles.validatorKey(config) : nodeKey;
-    NodeHost host =
-        new NodeHost(setup, new NodeHost.Identity(config, nodeKey, key), thread, agent::record);
+    Watermarks watermarks = new Watermarks(HomeFiles.layout(home));
     Behaviors behaviors =
         Behaviors.consensus()
             .and(Attacks.behaviors())
             .and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
-    ScheduledAdversary adversary = new ScheduledAdversary(host, scenario(behaviors), behaviors);
-    followers.add(host::follow);
+    if (setup.guest()) {
+      RecordingSigner signer = new RecordingSigner(key, watermarks);
+      NodeHost host = host(new NodeHost.Identity(config, nodeKey, signer));
+      Guest guest = new Guest(host, scenario(behaviors), behaviors, signer);
+      followers.add(guest::follow);
+      return new Interception(host, guest);
+    }
+    try (HomeLock lock = HomeFiles.lock(home)) {
+      watermarks.coverStoredBlocks();
+    }
+    NodeHost host = host(new NodeHost.Identity(config, nodeKey, key));
+    ScheduledAdversary adversary =
+        new ScheduledAdversary(host, scenario(behaviors), behaviors, ScheduledAdversary.NOBODY);
     followers.add(adversary::follow);
     adversary.start();
     return new Interception(host, adversary);
+  }
+
+  private NodeHost host(NodeHost.Identity identity) {
+    NodeHost host = new NodeHost(setup, identity, thread, agent::record);
+    followers.add(host::follow);
+    return host;
   }
 
   private Scenario scenario(Behaviors behaviors) {

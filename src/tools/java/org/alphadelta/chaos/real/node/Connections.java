@@ -67,12 +67,14 @@ final class Connections {
     return taken;
   }
 
-  void transmit(Transmission outgoing) {
+  /** Returns whether there was a connection for the message. */
+  boolean transmit(Transmission outgoing) {
     Optional<PeerConnection> found = find(outgoing.to(), outgoing.pair(), outgoing.message());
     found.ifPresent(
         to ->
             PeerInterceptor.transmit(
                 to, outgoing.message(), found.equals(inHand) ? takeWritten() : NOTHING));
+    return found.isPresent();
   }
 
   void deliver(Transmission incoming) {

@@ -64,7 +64,7 @@ public final class NodeAgent implements AutoCloseable {
   private Optional<SignalLink> link = Optional.empty();
   private boolean briefed;
 
-  private NodeAgent(NodeSetup setup, Consumer<Event> events) throws IOException {
+  private NodeAgent(NodeSetup setup, boolean guest, Consumer<Event> events) throws IOException {
     this.setup = setup;
     this.actor = ScheduledAdversary.actor(setup.scenario(), setup.name());
     this.events = events;
@@ -76,6 +76,7 @@ public final class NodeAgent implements AutoCloseable {
         "setup",
         new Signal.Setup(
             setup.name(),
+            guest,
             setup.scenario().rulesOf(actor).isEmpty() ? "" : text(setup.scenario()),
             setup.contacts(),
             setup.jars().stream().map(jar -> jar.toAbsolutePath().toString()).toList()));
@@ -105,8 +106,22 @@ public final class NodeAgent implements AutoCloseable {
    *     Event.RuleFired}, and whatever else its behaviours record
    */
   public static NodeAgent open(NodeSetup setup, Consumer<Event> events) {
+    return open(setup, false, events);
+  }
+
+  /**
+   * Like {@link #open}, for a validator in a user's own network. The node switches its rules by
+   * itself, and reports that. It reports {@link Event.ChainOpened} with the heights from which the
+   * scenario counts, and {@link Event.MessageSent} for what it sends and receives from then on.
+   * After it has stopped, its home needs {@link Watermarks#release}.
+   */
+  public static NodeAgent openGuest(NodeSetup setup, Consumer<Event> events) {
+    return open(setup, true, events);
+  }
+
+  private static NodeAgent open(NodeSetup setup, boolean guest, Consumer<Event> events) {
     try {
-      NodeAgent agent = new NodeAgent(setup, events);
+      NodeAgent agent = new NodeAgent(setup, guest, events);
       Thread.ofPlatform().daemon().name("chaos-agent-" + setup.name()).start(agent::serve);
       return agent;
     } catch (IOException e) {
@@ -151,19 +166,11 @@ public final class NodeAgent implements AutoCloseable {
     }
   }
 
-  /**
-   * The node times a repeating rule itself, and needs to be told only of another node's signature.
-   */
+  /** The node times a repeating rule itself, since it sees the signatures that trigger it. */
   private void followRule(String id, Event event) {
-    for (Rule rule : setup.scenario().rulesOf(actor)) {
-      Optional<Trigger> repeating = rule.at().filter(Trigger::repeats);
-      if (rule.id().equals(id) && repeating.isEmpty()) {
-        tell("rule " + id, Signal.Happened.of(event));
-      } else if (rule.id().equals(id)
-          && event instanceof Event.RuleStarted
-          && repeating.flatMap(Trigger::by).filter(by -> !by.equals(actor)).isPresent()) {
-        send(Signal.Happened.of(event));
-      }
+    if (setup.scenario().rulesOf(actor).stream()
+        .anyMatch(rule -> rule.id().equals(id) && rule.at().filter(Trigger::repeats).isEmpty())) {
+      tell("rule " + id, Signal.Happened.of(event));
     }
   }
 

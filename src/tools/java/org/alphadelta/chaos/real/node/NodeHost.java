@@ -37,6 +37,7 @@ final class NodeHost implements ProcessHost {
   private final Connections connections = new Connections(this::nameOf, this::pairOf);
   private final Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
   private Optional<GenesisPairId> source = Optional.empty();
+  private Consumer<Transmission> watcher = sent -> {};
   private Roster roster = new Roster(List.of());
 
   NodeHost(Signal.Setup setup, Identity identity, Scheduler scheduler, Consumer<Event> history) {
@@ -62,6 +63,11 @@ final class NodeHost implements ProcessHost {
           .genesis()
           .ifPresent(genesis -> pairs.put(PairName.TARGET, genesis));
     }
+  }
+
+  /** Sets the receiver of every message that is put on the wire. */
+  void watch(Consumer<Transmission> sent) {
+    watcher = sent;
   }
 
   Connections connections() {
@@ -131,7 +137,9 @@ final class NodeHost implements ProcessHost {
 
   @Override
   public void transmit(Transmission outgoing) {
-    connections.transmit(outgoing);
+    if (connections.transmit(outgoing)) {
+      watcher.accept(outgoing);
+    }
   }
 
   @Override

@@ -17,10 +17,10 @@ import org.alphadelta.wire.PeerMessage;
 /**
  * The adversary of a real node, with a schedule of its own. The schedule follows the node's
  * messages, so that a rule already applies to the message that triggers it. It also follows the
- * run, which sees other nodes' signatures and the steps of an upgrade, and outlives a restart.
+ * run, which sees the steps of an upgrade and outlives a restart.
  */
 final class ScheduledAdversary implements Interceptor {
-  private static final RuleSchedule.Listener NOBODY =
+  static final RuleSchedule.Listener NOBODY =
       new RuleSchedule.Listener() {
         @Override
         public void started(Rule rule) {}
@@ -35,11 +35,12 @@ final class ScheduledAdversary implements Interceptor {
   private final RuleSchedule schedule;
   private final Adversary adversary;
 
-  ScheduledAdversary(Host host, Scenario scenario, Behaviors behaviors) {
+  ScheduledAdversary(
+      Host host, Scenario scenario, Behaviors behaviors, RuleSchedule.Listener listener) {
     this.scenario = scenario;
     this.actor = actor(scenario, host.name());
     this.rules = scenario.rulesOf(actor);
-    this.schedule = new RuleSchedule(rules, host.scheduler(), NOBODY);
+    this.schedule = new RuleSchedule(rules, host.scheduler(), listener);
     this.adversary = new Adversary(host, scenario, behaviors, schedule);
   }
 
@@ -54,6 +55,10 @@ final class ScheduledAdversary implements Interceptor {
 
   void start() {
     adversary.start();
+  }
+
+  boolean isCalm() {
+    return schedule.isCalm();
   }
 
   void follow(Event event) {
@@ -101,6 +106,11 @@ final class ScheduledAdversary implements Interceptor {
 
   @Override
   public void receiving(Transmission incoming) {
+    incoming
+        .position()
+        .filter(position -> !incoming.from().equals(actor))
+        .ifPresent(
+            position -> schedule.signed(incoming.from(), incoming.chain().orElseThrow(), position));
     adversary.receiving(incoming);
   }
 }

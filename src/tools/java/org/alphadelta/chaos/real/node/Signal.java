@@ -11,9 +11,15 @@ sealed interface Signal {
   /**
    * The agent's first signal.
    *
+   * @param guest whether the node is a {@link Guest} in a user's own network
    * @param scenario the text of the scenario, or an empty text for a node without behaviours
    */
-  record Setup(String name, String scenario, List<ProcessHost.Contact> contacts, List<String> jars)
+  record Setup(
+      String name,
+      boolean guest,
+      String scenario,
+      List<ProcessHost.Contact> contacts,
+      List<String> jars)
       implements Signal {}
 
   /** The agent has told everything that happened before the process started. */

@@ -1,0 +1,68 @@
+package org.alphadelta.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code adn chaos join} among three ordinary validators. */
+class JoinIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @Test
+  void leavesEvidenceWithTheOthersAndAHomeThatValidatesAgain(@TempDir Path directory)
+      throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, 100)) {
+      List<LiveMember> others = network.members().subList(0, 3);
+      LiveMember own = network.members().getLast();
+      others.forEach(network::start);
+
+      Joining joining =
+          Joining.join(
+              own.home(),
+              """
+              byzantine.me = [
+                { does = equivocate-votes, sides = [[v1], [v2, v3]], heights = "2-" }
+                { does = skip-storm, heights = "3-" }
+              ]
+              calm = never
+              end { height = 12, at-most = 3m }
+              """,
+              "--yes",
+              "-o",
+              "json");
+
+      assertThat(joining.exitCode()).as(joining.err() + joining.out()).isEqualTo(ExitCode.DONE);
+      JsonNode result = Json.parse(joining.out());
+      assertThat(result.path("fired").path("equivocate-votes").asLong()).isPositive();
+      assertThat(Path.of(result.path("report").asText())).isNotEmptyFile();
+      assertThat(Joining.chaos("replay", result.path("directory").asText(), "--check-only"))
+          .extracting(Joining::exitCode)
+          .isEqualTo(ExitCode.DONE);
+      await().atMost(PATIENCE).until(() -> others.stream().anyMatch(JoinIT::hasEvidence));
+
+      network.start(own);
+      network.kill(others.getLast());
+      long goal = others.getFirst().height(ChainKind.ALPHA) + 3;
+      await()
+          .atMost(PATIENCE)
+          .failFast(() -> assertThat(network.isAlive(own)).as(network.lastWords(own)).isTrue())
+          .until(() -> own.height(ChainKind.ALPHA) >= goal);
+    }
+  }
+
+  private static boolean hasEvidence(LiveMember member) {
+    return member.status().filter(status -> !status.offenders().isEmpty()).isPresent();
+  }
+}

@@ -1,0 +1,60 @@
+package org.alphadelta.chaos.check;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.BoundedMap;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Hash;
+import org.alphadelta.wire.PeerMessage;
+
+/** Agreement as one node can see it, without the other nodes' block stores. */
+final class AnnouncedAgreement extends NamedProperty {
+  private static final int REMEMBERED_HEIGHTS = 10_000;
+
+  private record Announcement(String node, Hash block) {}
+
+  private final BoundedMap<List<Object>, Announcement> first = new BoundedMap<>(REMEMBERED_HEIGHTS);
+
+  AnnouncedAgreement() {
+    super("agreement", "The other validators announce the same block at each height.");
+  }
+
+  @Override
+  public boolean toleratesGaps() {
+    return true;
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (!(event instanceof Event.MessageSent(long id, Transmission sent)
+        && sent.message() instanceof PeerMessage.ChainStatus status
+        && run.isHonest(sent.from()))) {
+      return;
+    }
+    ChainName chain = sent.chain().orElseThrow();
+    Optional<Announcement> earlier = first.get(List.of(chain, status.height()));
+    if (earlier.isEmpty()) {
+      first.put(List.of(chain, status.height()), new Announcement(sent.from(), status.head()));
+      return;
+    }
+    findings.checked();
+    String other = earlier.get().node();
+    if (!earlier.get().block().equals(status.head())) {
+      findings.violation(
+          chain,
+          status.height(),
+          other
+              + " and "
+              + sent.from()
+              + " announce different blocks at height "
+              + status.height()
+              + " of "
+              + Words.of(chain)
+              + ".",
+          other,
+          sent.from());
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package org.alphadelta.chaos.check;
+
+import java.util.Optional;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * Progress as one node can see it. A stall is no violation, because the node cannot know what else
+ * is wrong with a network that the run did not start.
+ */
+final class AnnouncedProgress extends NamedProperty {
+  private Optional<String> stop = Optional.empty();
+  private boolean joined;
+  private long height;
+
+  AnnouncedProgress() {
+    super(
+        "progress", "The other validators reach the end height. Otherwise the verdict is unknown.");
+  }
+
+  @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.ChainOpened opened && opened.chain() == ChainName.ALPHA) {
+      joined = true;
+      height = opened.height();
+    } else if (event instanceof Event.NodeStopped stopped) {
+      stop = Optional.of(stopped.detail());
+    } else if (event instanceof Event.MessageSent(long id, Transmission sent)
+        && sent.message() instanceof PeerMessage.ChainStatus status
+        && sent.chain().equals(Optional.of(ChainName.ALPHA))
+        && run.isHonest(sent.from())
+        && status.height() > height) {
+      height = status.height();
+      findings.checked();
+    }
+  }
+
+  @Override
+  public void atEnd(RunFacts run, Findings findings) {
+    if (stop.isPresent()) {
+      findings.unknown("The node stopped during the run: " + Words.clause(stop.get()) + ".");
+    } else if (!joined) {
+      findings.unknown("The node never got to vote; check that its network is running.");
+    } else if (!run.isFinished()) {
+      findings.unknown(
+          (run.ranItsCourse() ? "The time was up" : "The run was interrupted")
+              + " at Alpha height "
+              + height
+              + ", before the end height.");
+    }
+  }
+}
