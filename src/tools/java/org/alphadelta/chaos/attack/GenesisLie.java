@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Manifest;
@@ -60,7 +61,9 @@ abstract class GenesisLie extends Attack {
       return;
     }
     if (message.content() instanceof GenesisMessage.Attestations(var honest) && !honest.isEmpty()) {
-      Forgeries.known(context, honest.getFirst().attestation().pair()::equals)
+      Forgeries.known(
+              context,
+              pair -> DoubleAttestation.sameSlot(pair, honest.getFirst().attestation().pair()))
           .map(real -> attest(forged(real, peer), honest, context))
           .ifPresent(lies -> message.replace(GenesisMessage.Attestations.batches(lies).getFirst()));
     } else if (message.content() instanceof GenesisMessage.GenesisChunk real) {
