@@ -15,9 +15,11 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +51,18 @@ class ExpectationsTest {
     }
     slow.pass(idleMillis);
     assertThat(slow.result(Event.EndCause.TIME_LIMIT).verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5000, UNKNOWN", "60000, INVALID"})
+  void theTimeThatRealProcessesNeedToStartAndStopIsNoStall(long workingMillis, Verdict verdict) {
+    HandMadeRun real = new HandMadeRun(Mode.REAL);
+    real.pass(60_000);
+    real.votes(ALPHA, prevote(1, 0), null, "v1", "v2", "v3", "v4");
+    real.pass(workingMillis);
+    real.send("v1", PairName.SOURCE, new PeerMessage.Ping(1));
+    real.pass(60_000);
+    assertThat(real.result(Event.EndCause.TIME_LIMIT).verdict()).isEqualTo(verdict);
   }
 
   @Test

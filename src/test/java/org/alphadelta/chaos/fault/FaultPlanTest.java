@@ -95,7 +95,13 @@ class FaultPlanTest implements Scheduler, Machines {
 
   /** Returns a precommit on its way to v2. */
   private static Transmission precommit(String from, String signer, long height, int round) {
-    Vote vote = new Vote(VoteType.PRECOMMIT, height, round, Optional.empty(), key(signer));
+    return carrying(
+        from,
+        new Vote(
+            VoteType.PRECOMMIT, height, round, Optional.of(Sha256.tagged("block")), key(signer)));
+  }
+
+  private static Transmission carrying(String from, Vote vote) {
     SignedVote signed = new SignedVote(vote, Signature.of(new byte[Signature.LENGTH]));
     return new Transmission(
         from,
@@ -195,6 +201,14 @@ class FaultPlanTest implements Scheduler, Machines {
     plan("does = kill, node = v1, for = 1s, at { " + at + " }");
     send(sender, signer, 5, 1);
     assertThat(calls).hasToString(expected);
+  }
+
+  @Test
+  void aPrecommitForNilIsNoTrigger() {
+    plan("does = kill, node = v1, at.signs = precommit, for = 1s");
+    Vote nil = new Vote(VoteType.PRECOMMIT, 5, 0, Optional.empty(), key("v1"));
+    history.record(new Event.MessageSent(0, carrying("v1", nil)));
+    assertThat(calls).isEmpty();
   }
 
   @Test

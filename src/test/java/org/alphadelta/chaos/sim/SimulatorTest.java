@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.alphadelta.actor.UpgradeStep;
@@ -52,6 +53,9 @@ class SimulatorTest {
     try (HistoryFile.Writer writer = HistoryFile.writer(file)) {
       run.entries().forEach(writer);
     }
+    List<Entry> read = new ArrayList<>();
+    HistoryFile.read(file, read::add);
+    assertThat(read).isEqualTo(run.entries());
     return Files.readString(file);
   }
 

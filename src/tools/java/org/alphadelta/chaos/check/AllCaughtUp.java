@@ -42,7 +42,7 @@ final class AllCaughtUp extends NamedProperty {
       return;
     }
 
-    if (run.millis() - run.calmSinceMillis().orElseThrow() > limitMillis) {
+    if (run.workingMillisSince(run.calmSinceMillis().orElseThrow()) > limitMillis) {
       debts.forEach(
           debt ->
               findings.violation(

@@ -36,7 +36,7 @@ final class Progress extends NamedProperty {
   }
 
   private final Set<String> activeRules = new TreeSet<>();
-  private final Map<String, Long> lastChangeMillis = new HashMap<>();
+
   private final Map<String, Map<ChainName, Long>> lastBlockMillis = new HashMap<>();
   private final Map<ChainName, Position> newest = new EnumMap<>(ChainName.class);
   private long quietSinceMillis;
@@ -55,10 +55,7 @@ final class Progress extends NamedProperty {
           lastBlockMillis
               .computeIfAbsent(e.node(), any -> new EnumMap<>(ChainName.class))
               .put(e.chain(), run.millis());
-      case Event.NodeStarted e -> {
-        lastChangeMillis.put(e.node(), run.millis());
-        disturbed(run);
-      }
+      case Event.NodeStarted e -> disturbed(run);
       case Event.RuleStarted e -> activeRules.add(e.rule());
       case Event.RuleEnded e -> {
         activeRules.remove(e.rule());
@@ -170,14 +167,16 @@ final class Progress extends NamedProperty {
     return duties;
   }
 
-  /** A node's chains wait for each other, so it has stalled only if none of them has moved. */
+  /**
+   * Chains wait for each other and nodes for their peers, so all unfinished ones must stand still.
+   */
   private boolean hasStalled(Duty duty, List<Duty> open, RunFacts run) {
-    long since = Math.max(quietSinceMillis, lastChangeMillis.getOrDefault(duty.node(), 0L));
+    long since = quietSinceMillis;
     for (Duty other : open) {
       if (other.node().equals(duty.node()) && !canDecide(other, run)) {
         return false;
       }
-      // The node may be waiting for peers that are still catching up.
+
       since =
           Math.max(
               since,
@@ -185,7 +184,7 @@ final class Progress extends NamedProperty {
                   .getOrDefault(other.node(), Map.of())
                   .getOrDefault(other.chain().name(), 0L));
     }
-    return activeRules.isEmpty() && run.millis() - since >= patienceMillis(run);
+    return activeRules.isEmpty() && run.workingMillisSince(since) >= patienceMillis(run);
   }
 
   private long patienceMillis(RunFacts run) {

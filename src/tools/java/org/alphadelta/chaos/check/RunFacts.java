@@ -40,6 +40,7 @@ public final class RunFacts {
   private final Set<PublicKey> honestKeys = new HashSet<>();
   private final Set<String> down = new HashSet<>();
   private final Set<String> started = new HashSet<>();
+  private final Set<String> starting = new HashSet<>();
   private final Set<String> damaged = new HashSet<>();
   private final Map<String, Long> fired = new HashMap<>();
   private Roster roster = new Roster(List.of());
@@ -49,6 +50,8 @@ public final class RunFacts {
   private @Nullable Transmission lastSent;
   private long entry = -1;
   private long millis;
+  private long lastSentMillis;
+  private long lastReadyMillis;
 
   RunFacts(Scenario scenario, SignatureVerifier verifier) {
     this.scenario = scenario;
@@ -79,6 +82,18 @@ public final class RunFacts {
   /** Returns the time of the current entry, in milliseconds since the run began. */
   public long millis() {
     return millis;
+  }
+
+  /**
+   * Returns for how long the network has been working since a given time. On a loaded machine, a
+   * real process may need a long time to start or to stop. So the count begins again when an honest
+   * node that was starting sends its first message, and it ends with the last message.
+   */
+  long workingMillisSince(long sinceMillis) {
+    if (isSimulated()) {
+      return millis - sinceMillis;
+    }
+    return starting.isEmpty() ? lastSentMillis - Math.max(sinceMillis, lastReadyMillis) : 0;
   }
 
   /** Returns whether the history has shown the genesis of a chain. */
@@ -196,10 +211,7 @@ public final class RunFacts {
       case Event.EvidenceRecorded e when has(e.chain()) ->
           see(e.chain(), Signatures.in(e.evidence()), Optional.empty(), news);
       case Event.RuleFired e -> fired.merge(e.rule(), 1L, Long::sum);
-      case Event.NodeStarted e -> {
-        started.add(e.node());
-        down.remove(e.node());
-      }
+      case Event.NodeStarted e -> started(e.node());
       case Event.NodeStopped e -> stopped(e);
       case Event.DiskDamaged e -> damaged.add(e.node());
       case Event.CalmStarted e -> calmSinceMillis = OptionalLong.of(millis);
@@ -230,14 +242,27 @@ public final class RunFacts {
     }
   }
 
+  private void started(String node) {
+    started.add(node);
+    down.remove(node);
+    if (isHonest(node)) {
+      starting.add(node);
+    }
+  }
+
   /** A planned stop does not count, because a run may stop all nodes just before it ends. */
   private void stopped(Event.NodeStopped stop) {
+    starting.remove(stop.node());
     if (stop.cause() != Event.StopCause.PLANNED) {
       down.add(stop.node());
     }
   }
 
   private void sent(Transmission sent, News news) {
+    lastSentMillis = millis;
+    if (starting.remove(sent.from())) {
+      lastReadyMillis = millis;
+    }
     if (!(sent.message() instanceof PeerMessage.ConsensusFrame frame)) {
       return;
     }

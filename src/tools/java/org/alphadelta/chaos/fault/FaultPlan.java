@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.history.Transmission;
@@ -20,6 +21,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Labeled;
 
 /**
@@ -78,7 +80,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   private void follow(Event event) {
     if (event instanceof Event.MessageSent(long id, Transmission sent)) {
       sent.position()
-          .filter(position -> roster.isSigner(sent))
+          .filter(position -> roster.isSigner(sent) && !isNilPrecommit(sent))
           .ifPresent(
               position -> schedule.signed(sent.from(), sent.chain().orElseThrow(), position));
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
@@ -91,6 +93,15 @@ public final class FaultPlan implements RuleSchedule.Listener {
     } else if (event instanceof Event.RunStarted started) {
       roster = started.roster();
     }
+  }
+
+  /**
+   * A trigger waits for a precommit to catch a validator with a lock, which nil does not give it.
+   */
+  private static boolean isNilPrecommit(Transmission sent) {
+    return sent.kind() == MessageKind.PRECOMMIT
+        && sent.consensus().orElseThrow() instanceof ConsensusMessage.VoteMessage m
+        && m.vote().vote().value().isEmpty();
   }
 
   private void opened(Event.ChainOpened opened) {

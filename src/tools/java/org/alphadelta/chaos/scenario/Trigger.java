@@ -13,7 +13,8 @@ import org.alphadelta.consensus.message.SigningStep;
  *
  * @param height holds once consensus has reached this height
  * @param round holds for a signature in this round or a later one
- * @param signs holds when a signed message of this kind leaves a node
+ * @param signs holds when a signed message of this kind leaves a node. A precommit counts only if
+ *     it is for a block.
  * @param step holds when a node reaches this step of the upgrade
  * @param by the node whose signature or step counts. If it is empty, the rule's own node counts, or
  *     any node for a network fault.
