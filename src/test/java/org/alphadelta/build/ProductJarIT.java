@@ -35,6 +35,7 @@ class ProductJarIT {
       assertThat(jar.stream().map(e -> e.getName()))
           .contains("org/alphadelta/consensus/engine/Engine.class")
           .doesNotContainAnyElementsOf(foreign)
+          .noneMatch(name -> name.startsWith("chaos/") || name.contains("/chaos/"))
           .noneMatch(name -> name.startsWith("org/alphadelta/testnet/"));
     }
   }

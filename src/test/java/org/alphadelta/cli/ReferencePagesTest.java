@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.api.routes.SampleMetrics;
+import org.alphadelta.chaos.cli.CataloguePage;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.ExitCode;
@@ -79,6 +80,11 @@ class ReferencePagesTest {
   @Test
   void conditionsPageListsEveryCondition() throws Exception {
     same("conditions.md", ConditionsPage.text());
+  }
+
+  @Test
+  void chaosCatalogueListsEveryEntry() throws Exception {
+    same("chaos-catalogue.md", CataloguePage.text());
   }
 
   @Test

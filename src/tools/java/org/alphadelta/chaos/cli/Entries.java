@@ -14,7 +14,7 @@ import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Scenario;
 
 /** Describes catalogue entries and scenarios for {@code list}, {@code show} and the documents. */
-public final class Entries {
+final class Entries {
   private Entries() {}
 
   static ObjectNode json(CatalogEntry entry) {
@@ -51,11 +51,11 @@ public final class Entries {
     return json.putNull("example");
   }
 
-  public static List<String> labels(Set<Mode> modes) {
+  static List<String> labels(Set<Mode> modes) {
     return Arrays.stream(Mode.values()).filter(modes::contains).map(Mode::label).toList();
   }
 
-  public static List<String> needs(CatalogEntry entry) {
+  static List<String> needs(CatalogEntry entry) {
     return Arrays.stream(Need.values()).filter(entry.needs()::contains).map(Need::label).toList();
   }
 
@@ -67,7 +67,7 @@ public final class Entries {
   }
 
   /** Returns the lines of the shortest scenario that uses an entry. */
-  public static List<String> example(CatalogEntry entry) {
+  static List<String> example(CatalogEntry entry) {
     List<String> lines = new ArrayList<>();
     if (entry.needs().contains(Need.UPGRADE)) {
       lines.add("upgrade {}");
@@ -104,7 +104,7 @@ public final class Entries {
   }
 
   /** Returns a parameter's description with its type, its choices and whether it is required. */
-  public static String describe(Parameter parameter) {
+  static String describe(Parameter parameter) {
     return parameter.description()
         + (parameter.choices().isEmpty()
             ? ""

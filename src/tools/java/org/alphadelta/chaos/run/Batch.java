@@ -31,7 +31,6 @@ public final class Batch {
   private final RunDirectory directory;
   private final boolean single;
   private final List<Outcome> runs = new ArrayList<>();
-  private final List<String> disagreements = new ArrayList<>();
 
   public Batch(ScenarioRunner runner, RunDirectory directory, boolean single) {
     this.runner = runner;
@@ -50,36 +49,12 @@ public final class Batch {
 
   public Outcome run(Scenario scenario, Mode mode) throws IOException {
     Outcome recorded = runner.record(scenario, mode, RunDirectory.create(place(scenario, mode)));
-    if (!runner.interrupted().getAsBoolean()) {
-      compareModes(recorded);
-    }
     Outcome run = isKept(recorded) ? runner.write(recorded) : discard(recorded);
     runs.add(run);
     return run;
   }
 
-  private void compareModes(Outcome run) {
-    if (runs.isEmpty() || run.mode() != Mode.REAL) {
-      return;
-    }
-    Outcome before = runs.getLast();
-    if (before.mode() == Mode.SIM
-        && before.scenario().equals(run.scenario())
-        && before.verdict() != run.verdict()) {
-      disagreements.add(
-          "The verdicts differ: "
-              + run.scenario().name()
-              + " with seed "
-              + run.scenario().seed()
-              + " is "
-              + before.verdict().label()
-              + " in the simulator, but "
-              + run.verdict().label()
-              + " on real processes.");
-    }
-  }
-
-  /** Returns how many earlier runs of the same scenario had this mode and verdict. */
+  /** Returns how many runs of the same scenario so far have had this mode and verdict. */
   public long countLike(Outcome run) {
     return runs.stream()
         .filter(other -> other.mode() == run.mode() && other.verdict() == run.verdict())
@@ -110,17 +85,40 @@ public final class Batch {
   }
 
   /** Returns the first run with the worst verdict. Its files are always kept. */
-  public Outcome worst() {
+  private static Outcome worst(List<Outcome> runs) {
     return runs.stream().max(Comparator.comparing(Outcome::verdict)).orElseThrow();
   }
 
-  /** Returns a sentence for each scenario and seed whose verdict depends on the mode. */
-  public List<String> disagreements() {
-    return List.copyOf(disagreements);
+  /** Returns a sentence for each real run whose verdict is not that of its simulation before. */
+  static List<String> disagreements(List<Outcome> runs) {
+    List<String> sentences = new ArrayList<>();
+    for (int i = 1; i < runs.size(); i++) {
+      Outcome simulated = runs.get(i - 1);
+      Outcome real = runs.get(i);
+      if (simulated.mode() == Mode.SIM
+          && real.mode() == Mode.REAL
+          && simulated.verdict() != real.verdict()) {
+        sentences.add(
+            "The verdicts differ: "
+                + real.scenario().name()
+                + " with seed "
+                + real.scenario().seed()
+                + " is "
+                + simulated.verdict().label()
+                + " in the simulator, but "
+                + real.verdict().label()
+                + " on real processes.");
+      }
+    }
+    return sentences;
+  }
+
+  static int exitCode(List<Outcome> runs) {
+    return disagreements(runs).isEmpty() ? Outcome.exitCode(worst(runs).verdict()) : ExitCode.NO;
   }
 
   public int exitCode() {
-    return disagreements.isEmpty() ? Outcome.exitCode(worst().verdict()) : ExitCode.NO;
+    return exitCode(runs);
   }
 
   /**
@@ -128,8 +126,11 @@ public final class Batch {
    * writes it and a JUnit file into the batch's directory.
    */
   public ObjectNode finish() throws IOException {
-    ObjectNode json = worst().json();
-    disagreements.forEach(json.putArray("disagreements")::add);
+    ObjectNode json = worst(runs).json();
+    ArrayNode disagreements = json.putArray("disagreements");
+    if (!runner.interrupted().getAsBoolean()) {
+      disagreements(runs).forEach(disagreements::add);
+    }
     ArrayNode all = json.putArray("runs");
     runs.forEach(run -> all.add(run.json()));
     if (!single) {

@@ -34,10 +34,20 @@ public final class ResultText {
             .orElse(0);
     if (!run.path("rules").isEmpty()) {
       lines.addAll(List.of("", "Attacks and faults"));
-      run.path("rules").forEach(rule -> lines.add(rule(rule, width)));
+      run.path("rules").forEach(rule -> lines.add(rule(rule, run, width)));
     }
     lines.addAll(List.of("", "Properties"));
-    run.path("properties").forEach(property -> property(property, width, lines));
+    List<String> idle = new ArrayList<>();
+    for (JsonNode property : run.path("properties")) {
+      if (property.path("checked").asLong() == 0 && property.path("findings").isEmpty()) {
+        idle.add(property.path("name").asText());
+      } else {
+        property(property, width, lines);
+      }
+    }
+    if (!idle.isEmpty()) {
+      lines.add("  Nothing to check for " + String.join(", ", idle) + ".");
+    }
     lines.add("");
     if (!run.path("culprits").isEmpty()) {
       List<String> names = Streams.stream(run.path("culprits")).map(JsonNode::asText).toList();
@@ -52,10 +62,10 @@ public final class ResultText {
     return lines;
   }
 
-  private static String rule(JsonNode rule, int width) {
+  private static String rule(JsonNode rule, JsonNode run, int width) {
     long fired = rule.path("fired").asLong();
     return row(
-        fired == 0 ? "UNKNOWN" : "ok",
+        fired > 0 ? "ok" : run.path("verdict").asText().equals("unknown") ? "UNKNOWN" : "-",
         rule,
         width,
         fired == 0 ? "never fired" : "fired " + times(fired));
@@ -65,21 +75,22 @@ public final class ResultText {
     long checked = property.path("checked").asLong();
     String mark =
         switch (property.path("verdict").asText()) {
-          case "valid" -> checked == 0 ? "-" : "ok";
+          case "valid" -> "ok";
           case "invalid" -> "VIOLATED";
           default -> "UNKNOWN";
         };
-    lines.add(row(mark, property, width, checked == 0 ? "did not arise" : times(checked)));
+    lines.add(row(mark, property, width, checked == 0 ? "" : times(checked)));
     Streams.stream(property.path("findings"))
         .limit(MOST_FINDINGS)
         .forEach(finding -> lines.add(" ".repeat(14) + finding.path("sentence").asText()));
   }
 
   private static String row(String mark, JsonNode named, int width, String count) {
-    return "  "
-        + Strings.padEnd(mark, 10, ' ')
-        + Strings.padEnd(named.path("name").asText(), width, ' ')
-        + count;
+    return ("  "
+            + Strings.padEnd(mark, 10, ' ')
+            + Strings.padEnd(named.path("name").asText(), width, ' ')
+            + count)
+        .stripTrailing();
   }
 
   private static String times(long count) {
@@ -98,8 +109,8 @@ public final class ResultText {
               "open the report in a browser. It shows the messages around the failure."
                   + (simulated ? "" : " The nodes' logs are beside it, in logs/.");
           default ->
-              "the run did not test all that it should. Give the rules marked UNKNOWN more heights"
-                  + " or a higher chance, or raise end.at-most.";
+              "see the lines marked UNKNOWN. More heights, a higher chance or a longer end.at-most"
+                  + " usually let a run test all that it should.";
         };
   }
 }

@@ -1,0 +1,220 @@
+package org.alphadelta.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.collect.ImmutableList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ScenarioSource;
+import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.ScenarioReader;
+import org.alphadelta.cli.Cli;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ChaosCommandsTest {
+  private static final String TINY =
+      "network.delta-starts-at = never, load.transfers-per-second = 0, end.height = 3\n";
+  private static final String DUPLICATES = "faults = [{ does = duplicate }, { does = duplicate }]";
+
+  private final ChaosTerminal terminal = new ChaosTerminal();
+
+  private static Path scenario(Path directory, String rules) throws IOException {
+    return Files.writeString(Files.createTempFile(directory, "tiny", ".conf"), TINY + rules);
+  }
+
+  /** Runs the printed replay line, with another directory. */
+  private JsonNode replay(JsonNode run, int exitCode, Path out) {
+    List<Object> words = new ArrayList<>(List.of(run.path("replay").asText().split(" ", -1)));
+    words.addAll(List.of("--out", out));
+    return terminal.json(exitCode, words.subList(2, words.size()).toArray());
+  }
+
+  @Test
+  @Tag("slow")
+  void aValidRunLeavesItsFilesAndReplaysIdentically(@TempDir Path directory) throws Exception {
+    Path out = directory.resolve("out");
+
+    JsonNode run =
+        terminal.json(0, "run", scenario(directory, DUPLICATES), "--seed", 9, "--out", out);
+
+    assertThat(run.path("verdict").asText()).isEqualTo("valid");
+    assertThat(run.path("properties").findValuesAsText("name")).contains("agreement");
+    assertThat(run.at("/fired/duplicate").asLong())
+        .isPositive()
+        .isEqualTo(run.at("/rules/0/fired").asLong() + run.at("/rules/1/fired").asLong());
+    assertThat(Path.of(run.path("report").asText())).isRegularFile();
+    assertThat(terminal.json(0, "show", out).path("fired")).isEqualTo(run.path("fired"));
+    assertThat(
+            DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(out.resolve("junit.xml").toFile())
+                .getElementsByTagName("testcase")
+                .getLength())
+        .isEqualTo(1 + run.path("properties").size() + 2);
+    JsonNode again = replay(run, 0, directory.resolve("again"));
+    assertThat(again.path("identical").asBoolean()).isTrue();
+    assertThat(again.path("seed").asLong()).isEqualTo(9);
+  }
+
+  @Test
+  @Tag("slow")
+  void oneAlteredVoteIsCaughtAndTheCheckChangesNothing(@TempDir Path directory) throws IOException {
+    Path out = directory.resolve("out");
+    JsonNode run = terminal.json(0, "run", scenario(directory, ""), "--out", out);
+    Path history = out.resolve("history.jsonl");
+    terminal.json(0, "replay", history, "--check-only");
+    List<String> lines = new ArrayList<>(Files.readAllLines(history));
+    int vote =
+        IntStream.range(0, lines.size())
+            .filter(i -> lines.get(i).contains("precommit") && lines.get(i).contains("\"round\":0"))
+            .findFirst()
+            .orElseThrow();
+    lines.set(vote, lines.get(vote).replace("\"round\":0", "\"round\":1"));
+    Files.write(history, lines);
+    String result = Files.readString(out.resolve("result.json"));
+
+    assertThat(terminal.json(3, "replay", out, "--check-only").path("verdict").asText())
+        .isEqualTo("invalid");
+    assertThat(replay(run, 4, directory.resolve("again")).path("identical").asBoolean(true))
+        .isFalse();
+    assertThat(Files.readAllLines(history)).isEqualTo(lines);
+    assertThat(out.resolve("result.json")).hasContent(result);
+  }
+
+  @Test
+  @Tag("slow")
+  void severalRunsPrintTheWorstAndKeepFewFiles(@TempDir Path directory) throws IOException {
+    Path idle = scenario(directory, "faults = [{ does = drop, chance = 0 }]");
+    Path out = directory.resolve("out");
+
+    JsonNode all =
+        terminal.json(4, "run", scenario(directory, ""), idle, "--runs", 2, "--out", out);
+
+    assertThat(all.path("verdict").asText()).isEqualTo("unknown");
+    assertThat(all.at("/fired/drop").asLong(-1)).isZero();
+    assertThat(all.path("runs"))
+        .extracting(run -> run.path("seed").asInt() + " " + run.path("report").isTextual())
+        .containsExactly("1 true", "2 false", "1 true", "2 true");
+    assertThat(all.path("report")).isEqualTo(all.at("/runs/2/report"));
+    assertThat(replay(all.at("/runs/1"), 0, directory.resolve("again")).path("seed").asInt())
+        .isEqualTo(2);
+    terminal.type("replay", out).isRefused(2, all.path("replay").asText());
+  }
+
+  @Test
+  @Tag("campaign")
+  void twoEquivocatorsAreNamedAndShrunk(@TempDir Path directory) {
+    JsonNode run = terminal.json(3, "run", "two-equivocators", "--out", directory.resolve("out"));
+
+    assertThat(run.path("culprits")).extracting(JsonNode::asText).containsExactly("v3", "v4");
+    JsonNode small =
+        terminal.json(
+            3,
+            "run",
+            run.path("smallest").asText(),
+            "--no-shrink",
+            "--out",
+            directory.resolve("b"));
+    assertThat(small.path("rules").size()).isLessThan(run.path("rules").size());
+    assertThat(small.path("smallest").isNull()).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void nothingRunsIfAnyFileHasAnError(@TempDir Path directory) throws IOException {
+    Path wrong = scenario(directory, "faults = [{ does = dorp }]\nsead = 1");
+    Path clustered = scenario(directory, "\nnetwork.clustered = [v1]");
+    Path out = directory.resolve("out");
+
+    Cli.Outcome outcome =
+        terminal.type("run", "twins", wrong, clustered, "twims", "--on", "both", "--out", out);
+
+    assertThat(outcome.exitsWith(2).err().lines())
+        .satisfiesExactly(
+            line -> assertThat(line).contains(wrong + ":2: ", "'drop'"),
+            line -> assertThat(line).contains(wrong + ":3: ", "'seed'"),
+            line -> assertThat(line).contains(clustered + ":3: ", "--on real"),
+            line -> assertThat(line).contains("'twins'"));
+    assertThat(out).doesNotExist();
+  }
+
+  @Test
+  @Tag("slow")
+  void aDirectoryWithFilesIsNotUsed(@TempDir Path directory) throws IOException {
+    Path file = scenario(directory, "");
+
+    terminal.type("run", file, "--out", directory).isRefused(2, directory.toString());
+
+    assertThat(directory.toFile().list()).containsExactly(file.getFileName().toString());
+  }
+
+  @Test
+  @Tag("slow")
+  void everyListedEntryHasTheSameKeysAndAnExampleThatReads() throws IOException {
+    JsonNode all =
+        new JsonMapper().readTree(terminal.type("list", "-o", "json").exitsWith(0).out());
+    Catalog catalog = ChaosCatalog.builtIn().names();
+
+    assertThat(all)
+        .hasSize(catalog.entries().size() + ScenarioSource.SHIPPED.size())
+        .allSatisfy(
+            entry -> {
+              assertThat(ImmutableList.copyOf(entry.fieldNames()))
+                  .isEqualTo(ImmutableList.copyOf(all.get(0).fieldNames()));
+              assertThat(entry.path("description").asText()).isNotEmpty();
+              assertThat(entry.path("runs_on")).isNotEmpty();
+            })
+        .extracting(entry -> entry.path("name").asText())
+        .doesNotHaveDuplicates();
+    for (CatalogEntry entry : catalog.entries()) {
+      String example = String.join("\n", Entries.example(entry));
+      ScenarioReader.read(entry.name(), example, catalog, Set.copyOf(entry.runsOn()));
+    }
+    assertThat(terminal.type("list", "behaviors").exitsWith(0).out())
+        .contains("amnesia")
+        .doesNotContain("torn-write");
+    terminal.type("list", "fault").isRefused(2, "'faults'");
+  }
+
+  @Test
+  @Tag("slow")
+  void showsAnEntryAShippedScenarioAndAFile(@TempDir Path directory) throws IOException {
+    String shipped = terminal.type("show", "everything-at-once").exitsWith(0).out();
+    Path copy = Files.writeString(directory.resolve("mine.conf"), shipped);
+
+    assertThat(terminal.type("show", copy).exitsWith(0).out()).contains("v4/equivocate-votes");
+    assertThat(terminal.type("show", "partition").exitsWith(0).out()).contains("flaps-every");
+    terminal.type("show", "partion").isRefused(2, "'partition'");
+    terminal.type("show", scenario(directory, "sead = 1")).isRefused(2, ":2: ");
+    terminal.type("show", directory).isRefused(2, "result.json");
+  }
+
+  @Test
+  @Tag("campaign")
+  void aBehaviourFromAJarRunsAndItsReplayLineNamesTheJar(@TempDir Path directory)
+      throws IOException {
+    Path jar = ChaosTerminal.usersJar(directory);
+    Path file = scenario(directory, "byzantine.v4 = [{ does = slow-prevotes }]");
+    Path out = directory.resolve("out");
+
+    JsonNode run = terminal.json(0, "run", file, "--with", jar, "--out", out);
+
+    assertThat(run.at("/fired/slow-prevotes").asLong()).isPositive();
+    assertThat(replay(run, 0, directory.resolve("again")).path("identical").asBoolean()).isTrue();
+    assertThat(terminal.type("replay", out).exitsWith(2).err()).contains("--with " + jar);
+  }
+}

@@ -1,0 +1,138 @@
+package org.alphadelta.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.chaos.behavior.Behavior;
+import org.alphadelta.chaos.behavior.Context;
+import org.alphadelta.chaos.behavior.Message;
+import org.alphadelta.chaos.check.FinalBlock;
+import org.alphadelta.chaos.check.Findings;
+import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.check.RunFacts;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.MessageKind;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.Directories;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ChaosRunTest {
+  private static final String TINY =
+      "network.delta-starts-at = never, load.transfers-per-second = 0, end.height = 3\n";
+
+  private static final class WithheldPrecommits implements Behavior {
+    @Override
+    public void sending(Message message, Context context) {
+      if (message.kind() == MessageKind.PRECOMMIT) {
+        message.drop();
+      }
+    }
+  }
+
+  private static final class NoBlocks implements Property {
+    @Override
+    public String name() {
+      return "no-blocks";
+    }
+
+    @Override
+    public String description() {
+      return "No block is final.";
+    }
+
+    @Override
+    public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+      findings.violation("There is a block.");
+    }
+  }
+
+  private static Scenario tiny() {
+    return ChaosCatalog.builtIn().read(new ScenarioSource("tiny", TINY), Set.of());
+  }
+
+  @Test
+  void runsAScenarioWithTheTestsOwnBehaviour() {
+    Result result =
+        ChaosRun.text(TINY + "byzantine.v4 = [{ does = withheld-precommits }]")
+            .with(WithheldPrecommits::new)
+            .assertValid();
+
+    assertThat(result.rules().getFirst().fired()).isPositive();
+  }
+
+  @Test
+  void aFailureHasTheFindingAndKeepsTheReport() {
+    Throwable failure = catchThrowable(ChaosRun.text(TINY).checking(NoBlocks::new)::assertValid);
+
+    assertThat(failure)
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("no-blocks", "There is a block.", " chaos replay ");
+    Path report =
+        Path.of(
+            String.valueOf(failure.getMessage()).replaceAll("(?s).*\nReport +([^\n]+).*", "$1"));
+    assertThat(report).isRegularFile();
+    Directories.delete(report.resolveSibling(""));
+  }
+
+  @Test
+  void anErrorInTheScenarioHasItsLine() {
+    assertThatThrownBy(ChaosRun.text(TINY + "sead = 1")::assertValid)
+        .isInstanceOf(OperatorError.class)
+        .hasMessageStartingWith("scenario:2: ");
+  }
+
+  @Test
+  void anInterruptedRunHasAWholeHistoryAndIsUnknown(@TempDir Path directory) throws IOException {
+    AtomicBoolean interrupted = new AtomicBoolean();
+    ScenarioRunner runner =
+        new ScenarioRunner(
+            ChaosCatalog.builtIn(),
+            entry -> interrupted.compareAndSet(false, entry.event() instanceof Event.BlockStored),
+            interrupted::get,
+            note -> {});
+    RunDirectory files = new RunDirectory(directory);
+
+    assertThat(runner.run(tiny(), Mode.SIM, files).verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(Files.readAllLines(files.history()).getLast()).contains("run-ended", "interrupted");
+    assertThat(files.report()).isRegularFile();
+  }
+
+  @Test
+  void differentVerdictsInTheTwoModesAreAFailure() {
+    Outcome valid = outcome(Mode.SIM, Verdict.VALID);
+    List<Outcome> differing = List.of(valid, outcome(Mode.REAL, Verdict.UNKNOWN));
+
+    assertThat(Batch.disagreements(differing)).hasSize(1);
+    assertThat(Batch.exitCode(differing)).isEqualTo(ExitCode.NO);
+    assertThat(Batch.exitCode(List.of(valid, outcome(Mode.REAL, Verdict.VALID)))).isZero();
+    assertThat(Batch.exitCode(List.of(valid, outcome(Mode.SIM, Verdict.UNKNOWN))))
+        .isEqualTo(ExitCode.CANNOT_TELL);
+  }
+
+  private static Outcome outcome(Mode mode, Verdict verdict) {
+    return new Outcome(
+        tiny(), mode, new Result(verdict, "", List.of(), List.of()), Optional.empty(), "");
+  }
+
+  @Test
+  void aReplayLineSurvivesTheShell() {
+    assertThat(new RunDirectory(Path.of("/my runs/it's")).replay(List.of(Path.of("/a.jar"))))
+        .endsWith(" chaos replay '/my runs/it'\\''s' --with /a.jar");
+  }
+}
