@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.history.Event;
@@ -68,8 +69,30 @@ public final class FaultPlan implements RuleSchedule.Listener {
    * nodes are up.
    */
   public void begin() {
-    scenario.calm().ifPresent(calm -> scheduler.after(calm.atLatest().toMillis(), this::calm));
+    begin(() -> 0);
+  }
+
+  /**
+   * Like {@link #begin()}, for a run that sometimes waits for its machine.
+   *
+   * @param waitedMillis the time so far that does not count towards {@code calm.at-latest}
+   */
+  public void begin(LongSupplier waitedMillis) {
+    scenario.calm().ifPresent(calm -> calmAfter(calm.atLatest().toMillis(), 0, waitedMillis));
     schedule.reached(ChainName.ALPHA, 1);
+  }
+
+  private void calmAfter(long millis, long granted, LongSupplier waitedMillis) {
+    scheduler.after(
+        millis,
+        () -> {
+          long waited = waitedMillis.getAsLong();
+          if (waited > granted) {
+            calmAfter(waited - granted, waited, waitedMillis);
+          } else {
+            calm();
+          }
+        });
   }
 
   /** Returns the state of all rules, including the behaviours. */

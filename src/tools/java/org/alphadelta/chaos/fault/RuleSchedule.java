@@ -60,6 +60,11 @@ public final class RuleSchedule {
     return states.get(rule.id()) == State.ON;
   }
 
+  /** Returns whether a rule has not started yet, and still can. */
+  public boolean isWaiting(Rule rule) {
+    return states.get(rule.id()) == State.WAITING;
+  }
+
   public boolean isCalm() {
     return calm;
   }

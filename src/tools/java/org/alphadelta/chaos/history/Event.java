@@ -59,7 +59,8 @@ public sealed interface Event {
   record NodeStopped(String node, StopCause cause, String detail) implements Event {}
 
   /**
-   * A node has opened a chain after a start.
+   * A node has opened a chain after a start. A real run also opens the chains of all honest nodes
+   * after their last stop, to audit their disks.
    *
    * @param height the newest block on its disk
    * @param lastSigned the newest signature in its signing state, where that can be seen

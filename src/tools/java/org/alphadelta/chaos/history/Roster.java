@@ -3,8 +3,11 @@ package org.alphadelta.chaos.history;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.crypto.KeyPair;
 
 /** The nodes of a run, with their keys. */
 public record Roster(List<Node> nodes) {
@@ -31,6 +34,14 @@ public record Roster(List<Node> nodes) {
 
   public Roster {
     nodes = List.copyOf(nodes);
+  }
+
+  /**
+   * Returns the keys of a node or client in both modes. They depend only on the name, so validators
+   * propose in the same order in every run. Anybody can derive them.
+   */
+  public static KeyPair keysOf(String name) {
+    return KeyPair.ofSeed(Sha256.tagged("sim/key", Bytes.utf8(name)).bytes());
   }
 
   public Optional<Node> find(String name) {

@@ -3,8 +3,13 @@ package org.alphadelta.chaos.kill;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.Interruption;
+import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.run.RunDirectory;
+import org.alphadelta.chaos.run.ScenarioRunner;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.cli.HelpOptions;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.HomesOption;
 import org.alphadelta.harness.OutputOption;
@@ -62,30 +67,19 @@ public final class KillCommand extends HelpOptions implements Callable<Integer> 
             kills,
             validators,
             seed.orElseGet(() -> System.nanoTime() & 0xFFFF_FFFFL),
-            blockInterval,
-            homes.directory("adn-kill"));
-    say("homes and logs: " + plan.directory());
-    KillVerdict verdict = new KillRun(plan, this::say).run();
-    verdict.problems().forEach(this::say);
-    say("repeat: " + plan.repeat());
-    spec.commandLine().getOut().println(output.json() ? verdict.json() : text(verdict));
-    return verdict.ok() ? ExitCode.DONE : ExitCode.NO;
-  }
-
-  private static String text(KillVerdict v) {
-    return v.kills()
-        + " kills in "
-        + Math.round(v.seconds())
-        + " s, heights "
-        + v.heights()
-        + ", "
-        + v.signatures().votes()
-        + " votes recorded, "
-        + v.signatures().doubles().size()
-        + " double signatures, "
-        + v.lostBlocks()
-        + " lost blocks, "
-        + (v.resumed() ? "resumed" : "not resumed");
+            blockInterval);
+    RunDirectory directory = RunDirectory.create(homes.directory("adn-kill"));
+    say("homes, logs and report: " + directory.path());
+    KillVerdict counts = new KillVerdict();
+    try (Interruption interruption = new Interruption()) {
+      Outcome run =
+          new ScenarioRunner(ChaosCatalog.builtIn(), counts, interruption, this::say)
+              .run(plan.scenario(), Mode.REAL, directory);
+      KillVerdict.problems(run).forEach(this::say);
+      say("repeat: " + plan.repeat());
+      spec.commandLine().getOut().println(output.json() ? counts.json(run) : counts.text(run));
+      return Outcome.exitCode(run.verdict());
+    }
   }
 
   private void say(String line) {

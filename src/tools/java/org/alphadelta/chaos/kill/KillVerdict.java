@@ -1,82 +1,102 @@
 package org.alphadelta.chaos.kill;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.harness.SignatureRegistry;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.history.Entry;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.wire.FrameKind;
 
-/**
- * The result of one run of {@code adn chaos kill}.
- *
- * @param kills the number of kills that hit a fully started validator
- * @param earlyKills the number of kills that hit a validator that was still starting
- * @param resumptions how often the test confirmed that all validators were back and advancing on
- *     both chains
- * @param problems one sentence per violation
- */
-public record KillVerdict(
-    KillPlan plan,
-    int kills,
-    int earlyKills,
-    int resumptions,
-    Map<ChainKind, Long> heights,
-    SignatureRegistry.Count signatures,
-    long lostBlocks,
-    int reportedBlocks,
-    long certificates,
-    int signStates,
-    long transfers,
-    boolean resumed,
-    double seconds,
-    List<String> problems) {
-  /**
-   * The minimum number of votes per kill that the test must have recorded. With fewer votes, the
-   * test may have been disconnected from the validators and missed a double signature.
-   */
-  private static final long VOTES_PER_KILL = 20;
+/** Follows the history of one run of {@code adn chaos kill}, and adds its counts to the verdict. */
+final class KillVerdict implements Consumer<Entry> {
+  private final Set<String> starting = new HashSet<>();
+  private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
+  private int kills;
+  private int earlyKills;
+  private long votes;
+  private long transfers;
+  private long millis;
+  private boolean resumed;
 
-  public KillVerdict {
-    heights = new TreeMap<>(heights);
-    problems = List.copyOf(problems);
+  @Override
+  public void accept(Entry entry) {
+    millis = entry.millis();
+    switch (entry.event()) {
+      case Event.NodeStarted started -> starting.add(started.node());
+      case Event.ChainOpened opened -> starting.remove(opened.node());
+      case Event.NodeStopped stopped when stopped.cause() == Event.StopCause.KILLED ->
+          count(stopped);
+      case Event.BlockStored stored ->
+          heights.merge(stored.chain(), stored.block().block().height(), Math::max);
+      case Event.MessageSent sent ->
+          votes += sent.transmission().message().frameKind() == FrameKind.VOTE ? 1 : 0;
+      case Event.ClientAnswered answer -> transfers += answer.finalAt().isPresent() ? 1 : 0;
+      case Event.RunEnded ended -> resumed = ended.cause() == Event.EndCause.FINISHED;
+      default -> {}
+    }
   }
 
-  /**
-   * Returns whether the run passed: all planned kills happened, enough votes were recorded, the
-   * network resumed, and no problem was found.
-   */
-  public boolean ok() {
-    return kills >= plan.kills()
-        && resumed
-        && lostBlocks == 0
-        && signatures.doubles().isEmpty()
-        && problems.isEmpty()
-        && signatures.votes() >= VOTES_PER_KILL * plan.kills();
+  private void count(Event.NodeStopped killed) {
+    if (starting.contains(killed.node())) {
+      earlyKills++;
+    } else {
+      kills++;
+    }
   }
 
-  public ObjectNode json() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("ok", ok());
+  /** Returns one sentence for each violation, and for each reason why the verdict is unknown. */
+  static List<String> problems(Outcome run) {
+    return run.result().properties().stream()
+        .flatMap(property -> property.findings().stream())
+        .map(Result.Finding::sentence)
+        .toList();
+  }
+
+  private static long violations(Outcome run, String property) {
+    return run.result().violated().stream()
+        .filter(violated -> violated.name().equals(property))
+        .mapToLong(violated -> violated.findings().size())
+        .sum();
+  }
+
+  String text(Outcome run) {
+    return kills
+        + " kills in "
+        + millis / 1_000
+        + " s, Alpha at height "
+        + heights.getOrDefault(ChainName.ALPHA, 0L)
+        + ", "
+        + votes
+        + " votes recorded, "
+        + violations(run, "no-double-signature")
+        + " double signatures, "
+        + violations(run, "final-is-kept")
+        + " lost blocks, "
+        + (resumed ? "resumed" : "not resumed");
+  }
+
+  ObjectNode json(Outcome run) {
+    ObjectNode json = run.json();
+    json.put("ok", run.verdict() == Verdict.VALID);
     json.put("kills", kills);
     json.put("kills_while_starting", earlyKills);
-    json.put("resumptions", resumptions);
     ObjectNode byChain = json.putObject("heights");
-    heights.forEach((kind, height) -> byChain.put(kind.label(), height));
-    json.put("votes_recorded", signatures.votes());
-    json.put("proposals_recorded", signatures.proposals());
-    json.put("messages_recorded", signatures.seen());
-    json.put("double_signatures", signatures.doubles().size());
-    json.put("lost_blocks", lostBlocks);
-    json.put("reported_blocks", reportedBlocks);
-    json.put("certificates_verified", certificates);
-    json.put("sign_states_read", signStates);
+    heights.forEach((chain, height) -> byChain.put(chain.label(), height));
+    json.put("votes_recorded", votes);
+    json.put("double_signatures", violations(run, "no-double-signature"));
+    json.put("lost_blocks", violations(run, "final-is-kept"));
     json.put("transfers", transfers);
     json.put("resumed", resumed);
-    json.put("seed", plan.seed());
-    json.put("seconds", Math.round(seconds * 10) / 10.0);
-    problems.forEach(json.withArray("problems")::add);
+    json.put("seconds", millis / 100 / 10.0);
+    problems(run).forEach(json.putArray("problems")::add);
     return json;
   }
 }

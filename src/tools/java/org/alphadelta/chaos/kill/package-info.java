@@ -1,6 +1,6 @@
 /**
- * {@code adn chaos kill} kills real validators under load and checks for double signatures and lost
- * blocks. Read first: {@link org.alphadelta.chaos.kill.KillRun}.
+ * {@code adn chaos kill} generates a scenario that kills real validators under load, and runs it.
+ * Read first: {@link org.alphadelta.chaos.kill.KillPlan}.
  */
 @NullMarked
 package org.alphadelta.chaos.kill;

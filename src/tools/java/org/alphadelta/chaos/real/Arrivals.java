@@ -1,16 +1,22 @@
 package org.alphadelta.chaos.real;
 
+import com.google.common.collect.Comparators;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
 
 /**
  * Starts the joiners, and holds the chain back for nodes whose JVM is starting. In the simulator a
  * start takes no time. Here it would otherwise decide whether a node meets the rules aimed at it.
+ * The same goes for the time that a signal takes.
  */
 record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule) {
   private static final long MOST_START_MILLIS = 60_000;
@@ -23,6 +29,7 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
 
   /** Call this whenever a node or the height of a chain may have changed. */
   void update() {
+    run.scenario().faults().forEach(this::aim);
     for (Scenario.Joiner joiner : run.scenario().joiners()) {
       NodeProcess node = nodes.get(joiner.name());
       if (node.isHeldDownBy(Nodes.UNBORN)
@@ -36,9 +43,27 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
         String reason = node.home().name() + " on " + chain;
         lastHeight(node, chain)
             .ifPresentOrElse(
-                height -> brake.hold(reason, chain, height), () -> brake.release(reason));
+                height -> brake.hold(reason, new Brake.AtHeight(chain, height)),
+                () -> brake.release(reason));
       }
     }
+  }
+
+  /** Prepares for a host fault that waits for its node's vote at a height. */
+  private void aim(Rule rule) {
+    Optional<SigningStep> step =
+        rule.at()
+            .filter(at -> at.height().isPresent() && at.by().or(rule::node).equals(rule.node()))
+            .flatMap(Trigger::signs)
+            .filter(signs -> signs != SigningStep.PROPOSAL);
+    if (step.isEmpty() || rule.node().isEmpty() || !schedule.isWaiting(rule)) {
+      brake.release(rule.id());
+      return;
+    }
+    ChainName chain = rule.window().counted();
+    Position before = new Position(RuleSchedule.firstHeight(rule), 0, SigningStep.NONE);
+    Position signed = Comparators.max(before, nodes.get(rule.node().get()).lastSigned(chain));
+    brake.hold(rule.id(), new Brake.BeforeVote(rule.node().get(), chain, step.get(), signed));
   }
 
   private OptionalLong lastHeight(NodeProcess node, ChainName chain) {

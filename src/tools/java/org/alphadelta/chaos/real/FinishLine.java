@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -27,6 +29,9 @@ final class FinishLine {
   private final Set<YesVote> votes = new HashSet<>();
   private Optional<Hash> approved = Optional.empty();
 
+  /** The Delta block that shows that Delta, too, decides again in the calm period. */
+  private long deltaGoal;
+
   FinishLine(RunContext run, Nodes nodes) {
     this.run = run;
     this.nodes = nodes;
@@ -35,7 +40,17 @@ final class FinishLine {
   }
 
   private void follow(Event event) {
-    if (event instanceof Event.BlockStored stored
+    if (event instanceof Event.CalmStarted
+        && run.scenario().upgrade().isEmpty()
+        && run.scenario().rules().stream().noneMatch(Rule::outlastsCalm)) {
+      long delta =
+          nodes.all().stream()
+              .filter(node -> !node.home().node().byzantine())
+              .mapToLong(node -> node.record().heights().getOrDefault(ChainName.DELTA, 0L))
+              .max()
+              .orElse(0);
+      deltaGoal = delta == 0 ? 0 : delta + 1;
+    } else if (event instanceof Event.BlockStored stored
         && stored.chain() == ChainName.ALPHA
         && roster.isHonest(stored.node())) {
       Block block = stored.block().block();
@@ -58,20 +73,24 @@ final class FinishLine {
   private boolean isAwaited(NodeProcess node) {
     return !node.home().node().byzantine()
         && !nodes.isGone(node)
-        && nodes.faultsOf(node).stream()
-            .noneMatch(
-                rule ->
-                    rule.duration().isEmpty() && rule.window().heights().last() == Long.MAX_VALUE);
+        && nodes.faultsOf(node).stream().noneMatch(rule -> rule.isOpenEnded() && !actsAtCalm(rule));
+  }
+
+  private boolean actsAtCalm(Rule rule) {
+    return rule.does().equals(HostFault.RESTORED_DISK.label())
+        && !rule.outlastsCalm()
+        && run.scenario().calm().isPresent();
   }
 
   private boolean hasFinished(NodeProcess node) {
     Scenario.End end = run.scenario().end();
     Map<ChainName, Long> heights = node.record().heights();
-    if (!node.isUp()) {
+    if (!node.isUp() || nodes.faultsOf(node).stream().anyMatch(this::actsAtCalm)) {
       return false;
     }
     if (!moves(node.home().node())) {
-      return heights.getOrDefault(ChainName.ALPHA, -1L) >= end.height();
+      return heights.getOrDefault(ChainName.ALPHA, -1L) >= end.height()
+          && heights.getOrDefault(ChainName.DELTA, 0L) >= deltaGoal;
     }
     return Stream.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA)
         .allMatch(chain -> heights.getOrDefault(chain, -1L) >= end.heightAfterUpgrade());

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -51,13 +51,11 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
     return FREEZE + scenario.network().members().size();
   }
 
-  /** Returns the keys of the clients' accounts. Anybody can derive them. */
+  /** Returns the keys of the clients' accounts. */
   List<KeyPair> clients() {
     long count =
         Math.min(MOST_CLIENTS, (long) scenario.transfersPerSecond() * SECONDS_BETWEEN_TRANSFERS);
-    return LongStream.range(0, count)
-        .mapToObj(i -> KeyPair.ofSeed(Sha256.plain(Bytes.utf8("chaos client " + i)).bytes()))
-        .toList();
+    return LongStream.range(0, count).mapToObj(i -> Roster.keysOf("client " + i)).toList();
   }
 
   Map<PairName, GenesisPair> create(NetworkId network) {

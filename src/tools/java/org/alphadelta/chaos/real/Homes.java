@@ -18,7 +18,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -62,7 +62,7 @@ record Homes(
   static Homes create(Scenario scenario, Path directory, Map<String, ListenAddress> relays) {
     List<String> names = names(scenario);
     List<Integer> ports = Ports.free(2 * names.size(), (int) (ProcessHandle.current().pid() * 16));
-    List<LiveMember> members =
+    List<NodeHome> nodes =
         IntStream.range(0, names.size())
             .parallel()
             .mapToObj(
@@ -72,12 +72,6 @@ record Homes(
                         directory.resolve(names.get(i)),
                         ports.subList(2 * i, 2 * i + 2),
                         relays))
-            .toList();
-    List<NodeHome> nodes =
-        members.parallelStream()
-            .map(
-                member ->
-                    describe(scenario, member, members.get(names.indexOf(original(member.name())))))
             .toList();
     GenesisFiles genesis = new GenesisFiles(scenario, directory, nodes);
     Homes homes = new Homes(directory, nodes, genesis.create(NETWORK), genesis.clients());
@@ -104,7 +98,7 @@ record Homes(
         : Roster.Part.JOINER;
   }
 
-  private static LiveMember init(
+  private static NodeHome init(
       Scenario scenario, Path home, List<Integer> ports, Map<String, ListenAddress> relays) {
     String name = String.valueOf(home.getFileName());
     List<String> options = new ArrayList<>(role(scenario, name));
@@ -119,9 +113,17 @@ record Homes(
         });
     int p2p = ports.getFirst();
     int rest = ports.getLast();
-    String address =
-        HomeSetup.QUIET.init(home, NETWORK, HomeSetup.loopback(p2p), rest, List.of(), options);
-    return LiveMember.of(name, home, p2p, rest, address);
+    HomeSetup.QUIET.init(home, NETWORK, HomeSetup.loopback(p2p), rest, List.of(), options);
+    Roster.Part part = part(scenario, name);
+    KeyPair keys = Roster.keysOf(original(name));
+    if (part != Roster.Part.JOINER) {
+      replaceValidatorKey(new HomeLayout(home), keys);
+    }
+    LiveMember member =
+        LiveMember.of(name, home, p2p, rest, new Address(NETWORK, keys.publicKey()).toString());
+    boolean byzantine = scenario.byzantine().contains(original(name));
+    return new NodeHome(
+        new Roster.Node(name, part, keys.publicKey(), byzantine), member, member.nodeKeys());
   }
 
   /** Everybody dials the members. Only a joiner also dials outsiders, and nobody dials a joiner. */
@@ -144,25 +146,13 @@ record Homes(
         : List.of("--observer");
   }
 
-  private static NodeHome describe(Scenario scenario, LiveMember member, LiveMember original) {
-    Roster.Part part = part(scenario, member.name());
-    KeyPair nodeKey = member.nodeKeys();
-    if (!member.equals(original)) {
-      copyValidatorKey(original, member);
-    }
-    PublicKey key = part == Roster.Part.JOINER ? nodeKey.publicKey() : original.key();
-    boolean byzantine = scenario.byzantine().contains(original.name());
-    return new NodeHome(new Roster.Node(member.name(), part, key, byzantine), member, nodeKey);
-  }
-
-  private static void copyValidatorKey(LiveMember from, LiveMember to) {
-    HomeLayout home = new HomeLayout(to.home());
+  private static void replaceValidatorKey(HomeLayout home, KeyPair keys) {
     try {
       Passphrase passphrase = Passphrase.read(home.validatorKey().resolveSibling("passphrase"));
       Files.delete(home.validatorKey());
-      KeyFile.write(home.validatorKey(), from.validatorKeys(), passphrase, new SecureRandom());
+      KeyFile.write(home.validatorKey(), keys, passphrase, new SecureRandom());
     } catch (IOException | KeyFileException e) {
-      throw new IllegalStateException("cannot copy the key of " + from.name(), e);
+      throw new IllegalStateException("cannot write " + home.validatorKey(), e);
     }
   }
 

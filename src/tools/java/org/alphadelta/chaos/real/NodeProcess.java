@@ -1,7 +1,9 @@
 package org.alphadelta.chaos.real;
 
+import com.google.common.collect.Comparators;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,7 @@ final class NodeProcess {
   private final Set<String> heldDownBy = new HashSet<>();
   private final Set<String> frozenBy = new HashSet<>();
   private final Queue<Runnable> diskWork = new ArrayDeque<>();
+  private final Map<ChainName, Position> lastSigned = new EnumMap<>(ChainName.class);
   private State state = State.DOWN;
   private StopCause orderedCause = StopCause.PLANNED;
   private Optional<Process> process = Optional.empty();
@@ -55,7 +58,6 @@ final class NodeProcess {
   private List<StoredChain> onDisk = List.of();
   private int starts;
   private long sinceMillis;
-  private boolean hasSigned;
 
   NodeProcess(RunContext run, NodeHome home, Launcher launcher, Coroner coroner) {
     this.run = run;
@@ -100,7 +102,12 @@ final class NodeProcess {
 
   /** Returns whether the current process has sent a proposal or vote of its own. */
   boolean hasSigned() {
-    return hasSigned;
+    return !lastSigned.isEmpty();
+  }
+
+  /** Returns the newest proposal or vote that the current process has sent on a chain. */
+  Position lastSigned(ChainName chain) {
+    return lastSigned.getOrDefault(chain, Position.NONE);
   }
 
   /** Returns the number of processes that were started. */
@@ -172,7 +179,7 @@ final class NodeProcess {
   }
 
   void signs(ChainName chain, Position position) {
-    hasSigned = true;
+    lastSigned.merge(chain, position, Comparators::max);
     long height = position.height() - (position.step() == SigningStep.PRECOMMIT ? 0 : 1);
     watcher.ifPresent(current -> current.expect(chain, height));
   }
@@ -196,11 +203,21 @@ final class NodeProcess {
             });
   }
 
-  /** Reads all blocks from the stopped node's disk, and records those that are new or differ. */
+  /**
+   * Reads all blocks from the stopped node's disk, and records those that are new or differ. The
+   * chains are recorded as opened, so that the checker sees what a restart would find.
+   */
   void audit() {
     Map<ChainName, Long> from = record.heights();
     from.replaceAll((chain, height) -> 1L);
-    List<StoredChain> unused = readDisk(from);
+    List<StoredChain> found = readDisk(from);
+    run.loop()
+        .execute(
+            () -> {
+              found.forEach(
+                  stored -> record.opened(stored.chain(), stored.height(), stored.lastSigned()));
+              from.keySet().forEach(lost -> record.opened(lost, 0, Optional.empty()));
+            });
   }
 
   /** Stops following the node, because the run is over. */
@@ -236,7 +253,7 @@ final class NodeProcess {
     }
     onDisk = chains;
     starts++;
-    hasSigned = false;
+    lastSigned.clear();
     Process started = launcher.start(home);
     process = Optional.of(started);
     enter(State.STARTING);

@@ -115,7 +115,14 @@ final class Nodes implements Machines {
     NodeProcess node = get(rule.node().orElseThrow());
     active.put(rule, fault);
     switch (fault) {
-      case KILL, POWER_LOSS -> {
+      case POWER_LOSS,
+          DATABASE_RESTART,
+          DATABASE_ROLLBACK,
+          DATABASE_WRITE_ERROR,
+          DATABASE_RESTORE,
+          STANDBY_POWER_LOSS ->
+          throw new IllegalStateException(fault.label() + " runs only in the simulator");
+      case KILL -> {
         node.holdDown(rule.id());
         node.kill();
         fired(rule, "kills the process");

@@ -71,7 +71,7 @@ final class Operators {
       due.forEach(node -> attempt(step, node));
       first = due.isEmpty() || hasWaitedEnough(step, height) ? first : step;
     }
-    brake.hold(HOLD, ChainName.ALPHA, lastHeight(first));
+    brake.hold(HOLD, new Brake.AtHeight(ChainName.ALPHA, lastHeight(first)));
     run.loop().after(TICK_MILLIS, this::begin);
   }
 

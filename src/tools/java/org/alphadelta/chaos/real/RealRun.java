@@ -12,9 +12,12 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.scenario.Mode;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 
 /**
@@ -50,15 +53,13 @@ public final class RealRun {
           "'network.clustered' runs only in the simulator. 'adn chaos cluster' tests a clustered"
               + " validator on real processes.");
     }
-    scenario.faults().stream()
-        .filter(rule -> rule.does().equals(HostFault.POWER_LOSS.label()))
-        .forEach(
-            rule ->
-                refusals.add(
-                    "'"
-                        + rule.id()
-                        + "' runs only in the simulator, because the kernel keeps what a"
-                        + " killed process has written. Use 'kill' or 'torn-write'."));
+    for (Rule rule : scenario.faults()) {
+      if (Labeled.of(HostFault.class, rule.does())
+          .filter(fault -> !fault.entry().runsOn().contains(Mode.REAL))
+          .isPresent()) {
+        refusals.add("'" + rule.id() + "' runs only in the simulator. Remove it, or use --on sim.");
+      }
+    }
     BuildInfo.Kind build = BuildInfo.ofJar(List.of()).kind();
     scenario
         .upgrade()

@@ -44,7 +44,7 @@ final class SlowStarters {
 
   private void hold(Rule rule) {
     ChainName chain = rule.window().counted();
-    brake.hold(reason(rule.id()), chain, schedule.height(chain) - 1);
+    brake.hold(reason(rule.id()), new Brake.AtHeight(chain, schedule.height(chain) - 1));
     run.loop().after(PATIENCE_MILLIS, () -> release(rule.id()));
   }
 

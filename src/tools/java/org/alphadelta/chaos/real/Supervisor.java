@@ -65,7 +65,7 @@ final class Supervisor implements AutoCloseable {
     startNodes(stop);
     try (Clients clients = new Clients(run, nodes)) {
       loop.startClock();
-      plan.begin();
+      plan.begin(() -> waitedMillis);
       if (run.scenario().upgrade().isPresent()) {
         new Operators(run, nodes, brake, plan.schedule()).begin();
       }

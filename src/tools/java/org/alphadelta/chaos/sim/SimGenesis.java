@@ -10,15 +10,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -73,8 +72,7 @@ final class SimGenesis {
 
   /** Returns the key of a node or client. It depends only on the name. */
   KeyPair key(String name) {
-    return keys.computeIfAbsent(
-        name, any -> KeyPair.ofSeed(Sha256.tagged("sim/key", Bytes.utf8(name)).bytes()));
+    return keys.computeIfAbsent(name, Roster::keysOf);
   }
 
   KeyPair client(int number) {

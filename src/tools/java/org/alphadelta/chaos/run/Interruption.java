@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.cli;
+package org.alphadelta.chaos.run;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
@@ -9,14 +9,14 @@ import java.util.function.BooleanSupplier;
  * Turns Ctrl-C and SIGTERM into a request to stop. The process stays alive until {@link #close}, so
  * that the command can stop its nodes, close the history and print what it has found.
  */
-final class Interruption implements BooleanSupplier, AutoCloseable {
+public final class Interruption implements BooleanSupplier, AutoCloseable {
   private static final Duration LONGEST_CLEANUP = Duration.ofMinutes(1);
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread hook = new Thread(this::awaitCleanup, "end-chaos-run");
   private volatile boolean requested;
 
-  Interruption() {
+  public Interruption() {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
