@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisSource;
+import org.alphadelta.chaos.attack.Attacks;
+import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests joining over real sockets. The joiner pins seven governors, of whom five must agree. Each
@@ -288,6 +291,49 @@ class ByzantineGenesisIT {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The liar runs a behaviour of the catalogue. The honest peer waits until it has been asked. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "forged-genesis",
+        "split-genesis",
+        "slow-genesis",
+        "huge-genesis",
+        "withheld-genesis",
+        "lying-governors",
+        "rogue-delta"
+      })
+  void noLieOfTheCatalogueMisleadsAJoiner(String lie) throws IOException {
+    GenesisPair pair = FakeHost.GENESIS;
+    List<SignedAttestation> attestations = Pairs.attestations(pair, 1, 4);
+    FakeHost host =
+        new FakeHost(
+            "v4", "joiners = [j1], byzantine.v4 = [{ does = " + lie + " }]", Attacks.behaviors());
+    AtomicInteger lies = new AtomicInteger();
+    peer(
+        (request, joiner) -> {
+          List<PeerMessage> answers;
+          synchronized (host) {
+            GenesisPeer.answers(pair, attestations)
+                .apply(request)
+                .ifPresent(truth -> host.says("j1", truth));
+            answers = host.takeSent(PeerMessage.class);
+            lies.set(host.fired.size());
+          }
+          for (PeerMessage answer : answers) {
+            joiner.send(answer);
+          }
+        });
+    peer(
+        GenesisPeer.holding(
+            PeerMessage.class,
+            () -> lies.get() > 0,
+            GenesisPeer.honest(pair, attestations.subList(0, 3))));
+    try (SocketJoiner joiner = joiner(pair)) {
+      assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(pair);
     }
   }
 

@@ -11,13 +11,16 @@ import java.net.Socket;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -65,23 +68,31 @@ public final class GenesisPeer implements AutoCloseable {
 
   /** Serves a pair and its attestations as a node does. */
   public static Conduct honest(GenesisPair pair, List<SignedAttestation> attestations) {
+    Function<PeerMessage, Optional<PeerMessage>> answers = answers(pair, attestations);
+    return (message, joiner) -> {
+      Optional<PeerMessage> answer = answers.apply(message);
+      if (answer.isPresent()) {
+        joiner.send(answer.get());
+      }
+    };
+  }
+
+  static Function<PeerMessage, Optional<PeerMessage>> answers(
+      GenesisPair pair, List<SignedAttestation> attestations) {
     Bytes alpha = pair.alpha().canonical();
     Bytes delta = pair.delta().canonical();
-    return (message, joiner) -> {
-      if (message instanceof GenesisMessage.AttestationsRequest) {
-        joiner.send(new GenesisMessage.Attestations(attestations));
-      } else if (message instanceof GenesisMessage.GenesisChunkRequest ask) {
-        Bytes content =
-            switch (ask.chain()) {
-              case ALPHA -> alpha;
-              case DELTA -> delta;
-            };
+    return message -> {
+      if (message instanceof GenesisMessage.GenesisChunkRequest ask) {
+        Bytes content = ask.chain() == ChainKind.ALPHA ? alpha : delta;
         int from = Math.min(content.length(), ask.index() * Manifest.CHUNK_BYTES);
         int to = Math.min(content.length(), from + Manifest.CHUNK_BYTES);
-        joiner.send(
+        return Optional.of(
             new GenesisMessage.GenesisChunk(
                 ask.pair().alpha(), ask.chain(), ask.index(), content.slice(from, to)));
       }
+      return message instanceof GenesisMessage.AttestationsRequest
+          ? Optional.of(new GenesisMessage.Attestations(attestations))
+          : Optional.empty();
     };
   }
 

@@ -32,10 +32,10 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.wire.PeerMessage;
 
 /** The validator v4 of four. The test plays its honest node, its peers and the clock. */
-final class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
-  static final List<String> PEERS = List.of("v1", "v2", "v3");
+public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
+  public static final List<String> PEERS = List.of("v1", "v2", "v3");
 
-  private static final GenesisPair GENESIS = Pairs.testnet(4);
+  public static final GenesisPair GENESIS = Pairs.testnet(4);
   private static final TestChains CHAINS = Pairs.chains(GENESIS);
 
   static {
@@ -43,25 +43,27 @@ final class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   }
 
   /** The height at which v4 proposes in round 0. */
-  static final long OWN = 1 + Math.floorMod(GENESIS.committee().keys().indexOf(Actors.v(4)) - 1, 4);
+  public static final long OWN =
+      1 + Math.floorMod(GENESIS.committee().keys().indexOf(Actors.v(4)) - 1, 4);
 
   /** The height at which v3 proposes in round 0. */
-  static final long OF_V3 =
+  public static final long OF_V3 =
       1 + Math.floorMod(GENESIS.committee().keys().indexOf(Actors.v(3)) - 1, 4);
 
   private record Timer(long millis, Runnable action) {}
 
-  final List<Transmission> wire = new ArrayList<>();
-  final List<Transmission> delivered = new ArrayList<>();
-  final List<Event.RuleFired> fired = new ArrayList<>();
-  final RuleSchedule schedule;
-  final Adversary adversary;
+  public final List<Transmission> wire = new ArrayList<>();
+  public final List<Transmission> delivered = new ArrayList<>();
+  public final List<Event.RuleFired> fired = new ArrayList<>();
+  public final List<Event.DefenceTested> defences = new ArrayList<>();
+  public final RuleSchedule schedule;
+  public final Adversary adversary;
   private final String name;
   private final Roster roster;
   private final List<Timer> timers = new ArrayList<>();
   private long now;
 
-  FakeHost(String name, String text, Behaviors behaviors) {
+  public FakeHost(String name, String text, Behaviors behaviors) {
     this.name = name;
     Scenario scenario = ScenarioReader.read("test", text, new Catalog(behaviors.entries()));
     roster =
@@ -82,65 +84,77 @@ final class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   }
 
   /** Returns a v4 with these rules of the catalogue. */
-  static FakeHost with(String... rules) {
+  public static FakeHost with(String... rules) {
     return new FakeHost(
         "v4", "byzantine.v4 = [{" + String.join("}, {", rules) + "}]", Behaviors.consensus());
   }
 
-  static Block block(long height) {
+  public static Block block(long height) {
     return certified(height).block();
   }
 
-  static CertifiedBlock certified(long height) {
+  public static CertifiedBlock certified(long height) {
     return CHAINS.alphaBlocks.get((int) height - 1);
   }
 
   /** Returns the parent of the block at a height. */
-  static ChainHead before(long height) {
+  public static ChainHead before(long height) {
     return CHAINS.alphaHeads.get((int) height - 1);
   }
 
-  static Forger signerOf(String node) {
+  public static Forger signerOf(String node) {
     return new Forger(GENESIS.id().chain(ChainKind.ALPHA), Actors.pair(node.charAt(1) - '0'));
   }
 
-  static VoteMessage vote(String node, VoteType type, long height) {
+  public static VoteMessage vote(String node, VoteType type, long height) {
     return signerOf(node).vote(type, height, 0, Optional.of(block(height).hash()));
   }
 
-  static PeerMessage frame(ConsensusMessage message) {
+  public static PeerMessage frame(ConsensusMessage message) {
     return new PeerMessage.ConsensusFrame(ChainKind.ALPHA, message);
   }
 
   /** Lets the honest node broadcast. */
-  void says(ConsensusMessage message) {
+  public void says(ConsensusMessage message) {
     PEERS.forEach(peer -> says(peer, frame(message)));
   }
 
-  void says(String peer, PeerMessage message) {
+  public void says(String peer, PeerMessage message) {
     adversary.sending(new Transmission(name, peer, PairName.SOURCE, message));
   }
 
-  void hears(String peer, ConsensusMessage message) {
-    adversary.receiving(new Transmission(peer, name, PairName.SOURCE, frame(message)));
+  public void hears(String peer, ConsensusMessage message) {
+    hears(peer, frame(message));
+  }
+
+  public void hears(String peer, PeerMessage message) {
+    adversary.receiving(new Transmission(peer, name, PairName.SOURCE, message));
   }
 
   /** Lets the honest node propose, prevote and precommit its block. */
-  void playsOwnRound() {
+  public void playsOwnRound() {
     schedule.reached(ChainName.ALPHA, OWN);
     says(signerOf("v4").proposal(0, block(OWN)));
     says(vote("v4", VoteType.PREVOTE, OWN));
     says(vote("v4", VoteType.PRECOMMIT, OWN));
   }
 
-  List<ConsensusMessage> sentTo(String peer) {
+  public List<ConsensusMessage> sentTo(String peer) {
     return wire.stream()
         .filter(sent -> sent.to().equals(peer))
         .flatMap(sent -> sent.consensus().stream())
         .toList();
   }
 
-  void waits(long millis) {
+  /** Returns the messages of one type that have left for any peer, and forgets all messages. */
+  public <M extends PeerMessage> List<M> takeSent(Class<M> type) {
+    List<M> sent =
+        wire.stream().map(Transmission::message).filter(type::isInstance).map(type::cast).toList();
+    wire.clear();
+    return sent;
+  }
+
+  public void waits(long millis) {
     long until = now + millis;
     timers.sort(Comparator.comparingLong(Timer::millis));
     while (!timers.isEmpty() && timers.getFirst().millis() <= until) {
@@ -199,7 +213,11 @@ final class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
 
   @Override
   public void record(Event event) {
-    fired.add((Event.RuleFired) event);
+    if (event instanceof Event.DefenceTested defence) {
+      defences.add(defence);
+    } else {
+      fired.add((Event.RuleFired) event);
+    }
   }
 
   @Override

@@ -1,0 +1,170 @@
+package org.alphadelta.chaos.attack;
+
+import static org.alphadelta.chaos.behavior.FakeHost.GENESIS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.chaos.behavior.FakeHost;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.AttestationTally;
+import org.alphadelta.genesis.DoubleAttestation;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.StateMessage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JoiningAttacksTest {
+  private static final List<SignedAttestation> TRUE = Pairs.attestations(GENESIS, 1, 4);
+  private static final GenesisMessage.Attestations ATTESTATIONS =
+      new GenesisMessage.Attestations(TRUE);
+
+  private static FakeHost host(String does) {
+    return new FakeHost(
+        "v4", "joiners = [j1, j2], byzantine.v4 = [{ does = " + does + " }]", Attacks.behaviors());
+  }
+
+  private static GenesisMessage.GenesisChunk chunk(ChainKind kind) {
+    return new GenesisMessage.GenesisChunk(
+        GENESIS.id().alpha(), kind, 0, GENESIS.of(kind).canonical());
+  }
+
+  private static List<SignedAttestation> attestedTo(String peer, FakeHost host) {
+    host.says(peer, ATTESTATIONS);
+    return host.takeSent(GenesisMessage.Attestations.class).getFirst().attestations();
+  }
+
+  private static GenesisPair servedTo(String peer, FakeHost host) {
+    Stream.of(ChainKind.values()).forEach(kind -> host.says(peer, chunk(kind)));
+    List<Genesis> both =
+        host.takeSent(GenesisMessage.GenesisChunk.class).stream()
+            .map(chunk -> Genesis.CODEC.decode(chunk.content()).orThrow())
+            .toList();
+    return new GenesisPair(both.getFirst(), both.getLast());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "forged-genesis",
+        "split-genesis",
+        "huge-genesis",
+        "lying-governors",
+        "rogue-delta",
+        "slow-genesis",
+        "withheld-genesis"
+      })
+  void aValidatorGetsTheTruthAndNothingFires(String does) {
+    FakeHost host = host(does);
+    assertThat(attestedTo("v1", host)).isEqualTo(TRUE);
+    assertThat(servedTo("v1", host)).isEqualTo(GENESIS);
+    assertThat(host.fired).isEmpty();
+  }
+
+  @Test
+  void forgedGenesisHidesAValidGenesisBehindTheTrueAttestations() {
+    FakeHost host = host("forged-genesis");
+    assertThat(attestedTo("j1", host)).isEqualTo(TRUE);
+    assertThat(host.fired).isEmpty();
+    GenesisPair served = servedTo("j1", host);
+    assertThat(served).isNotEqualTo(GENESIS);
+    assertThat(GenesisGenerator.check(served, Pairs.pins(GENESIS))).isEmpty();
+    assertThat(host.fired).hasSize(2);
+  }
+
+  @Test
+  void splitGenesisAttestsAndServesAnotherGenesisToEachJoiner() {
+    FakeHost host = host("split-genesis");
+    Set<GenesisPair> shown = new HashSet<>(Set.of(GENESIS));
+    for (String joiner : List.of("j1", "j2")) {
+      List<SignedAttestation> attested = attestedTo(joiner, host);
+      GenesisPair served = servedTo(joiner, host);
+      assertThat(attested).containsExactly(Pairs.attestation(served, 4));
+      assertThat(shown.add(served)).isTrue();
+    }
+  }
+
+  @Test
+  void hugeGenesisAttestsTheLargestFiles() {
+    assertThat(attestedTo("j1", host("huge-genesis")))
+        .singleElement()
+        .matches(signed -> signed.verify(TestChains.VERIFIER))
+        .matches(signed -> signed.attestation().delta().size() == Manifest.MAX_SIZE);
+  }
+
+  @Test
+  void lyingGovernorsWouldConvinceAJoinerThatVerifiesNothing() {
+    List<SignedAttestation> lies = attestedTo("j1", host("lying-governors"));
+    AttestationTally empty = AttestationTally.of(Pairs.pins(GENESIS));
+    assertThat(empty.withAll(lies, (key, message, signature) -> true).result())
+        .isInstanceOfSatisfying(
+            AttestationTally.Result.Agreed.class,
+            agreed -> assertThat(agreed.pair()).isNotEqualTo(GENESIS.id()));
+    assertThat(empty.withAll(lies, TestChains.VERIFIER).counted()).hasSize(1);
+  }
+
+  @Test
+  void rogueDeltaKeepsTheTrueAlpha() {
+    GenesisPair served = servedTo("j1", host("rogue-delta"));
+    assertThat(served.alpha()).isEqualTo(GENESIS.alpha());
+    assertThat(served.delta().header().anchor().orElseThrow().hash())
+        .isNotEqualTo(GENESIS.alpha().hash());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"slow-genesis", "withheld-genesis"})
+  void aStallerSendsTheAttestationsAtOnceAndTheChunkLateOrNever(String does) {
+    FakeHost host = host(does);
+    assertThat(attestedTo("j1", host)).isEqualTo(TRUE);
+    host.says("j1", chunk(ChainKind.ALPHA));
+    host.waits(9_999);
+    assertThat(host.wire).isEmpty();
+    host.waits(1);
+    assertThat(host.wire).hasSize(does.equals("slow-genesis") ? 1 : 0);
+  }
+
+  @Test
+  void onlyItsSignaturesGiveAForgedSnapshotAway() {
+    FakeHost host = host("forged-snapshot");
+    host.hears("j1", new StateMessage.SnapshotRequest(GENESIS.id()));
+    host.says("j1", new StateMessage.SnapshotResponse(Bytes.EMPTY));
+    PairSnapshot offered =
+        PairSnapshot.CODEC
+            .decode(host.takeSent(StateMessage.SnapshotResponse.class).getFirst().content())
+            .orThrow();
+    assertThat(offered.check(GENESIS.id(), GENESIS.committee(), (key, message, signature) -> true))
+        .isEmpty();
+    assertThat(offered.check(GENESIS.id(), GENESIS.committee(), TestChains.VERIFIER)).isPresent();
+  }
+
+  @Test
+  void doubleAttestationJudgesEachPeerByWhetherItKeepsTheEvidence() {
+    FakeHost host = host("double-attestation");
+    host.waits(0);
+    GenesisMessage.Attestations both = host.takeSent(GenesisMessage.Attestations.class).getFirst();
+    assertThat(
+            new DoubleAttestation(both.attestations().getFirst(), both.attestations().getLast())
+                .proves(TestChains.VERIFIER))
+        .isTrue();
+    host.hears("v1", both);
+    for (int answers = 0; answers < 31; answers++) {
+      host.hears("v2", ATTESTATIONS);
+    }
+    host.hears("v3", ATTESTATIONS);
+    assertThat(host.defences)
+        .extracting(seen -> seen.node() + " " + seen.held())
+        .containsExactly("v1 true", "v2 false");
+  }
+}
