@@ -2,14 +2,9 @@ package org.alphadelta.chaos.check;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.alphadelta.chaos.history.Event;
-import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.consensus.message.ConsensusMessage;
-import org.alphadelta.consensus.message.Vote;
-import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.wire.PeerMessage;
 
 /**
  * Checks consensus rule 30. The simulator shows exactly when each block became final. Real nodes
@@ -49,29 +44,23 @@ final class MinBlockInterval extends NamedProperty {
   }
 
   @Override
-  public void onEvent(Event event, RunFacts run, Findings findings) {
+  public void onSignature(Sighting sighting, RunFacts run, Findings findings) {
+    ChainFacts chain = run.chain(sighting.chain());
     if (run.isSimulated()
-        || !(event instanceof Event.MessageSent(long id, Transmission sent))
-        || !(sent.message() instanceof PeerMessage.ConsensusFrame frame)
-        || !(frame.message() instanceof ConsensusMessage.VoteMessage message)
-        || message.vote().vote().type() != VoteType.PRECOMMIT
-        || !run.has(sent.chain().orElseThrow())) {
+        || least(chain) == 0
+        || sighting.message().position().step() != SigningStep.PRECOMMIT) {
       return;
     }
-    Vote vote = message.vote().vote();
-    ChainFacts chain = run.chain(sent.chain().orElseThrow());
-    if (least(chain) == 0 || vote.height() > chain.frontier() + 1) {
-      return;
-    }
-    firstPrecommitMillis.putIfAbsent(new Height(chain.name(), vote.height()), run.millis());
-    Long before = firstPrecommitMillis.get(new Height(chain.name(), vote.height() - 1));
+    long height = sighting.height();
+    firstPrecommitMillis.putIfAbsent(new Height(chain.name(), height), run.millis());
+    Long before = firstPrecommitMillis.get(new Height(chain.name(), height - 1));
     if (before != null
-        && vote.value().isPresent()
-        && run.isHonest(sent.from())
-        && isUndisturbed(chain, vote.height(), run)) {
+        && sighting.value().isPresent()
+        && sighting.shownBy().isPresent()
+        && isUndisturbed(chain, height, run)) {
       findings.checked();
       if (run.millis() - before < REAL_TOLERANCE * least(chain)) {
-        report(chain, vote.height(), run.millis() - before, sent.from(), findings);
+        report(chain, height, run.millis() - before, sighting.shownBy().get(), findings);
       }
     }
   }
