@@ -77,7 +77,7 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
         rules.add(rule);
         backAt.put(
             rule.node().orElseThrow(),
-            height + BLOCKS_TO_RETURN * (rule.duration().orElseThrow().isZero() ? 1 : 3));
+            height + BLOCKS_TO_RETURN * (rule.does().equals(HostFault.KILL.label()) ? 1 : 3));
       }
       boolean pair = !running.isEmpty() && draws.of("pair").below(PAIR_IN) == 0;
       height += pair ? 0 : 1 + draws.of("blocks").below(MOST_BLOCKS_BETWEEN);
@@ -108,7 +108,7 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
                 signs,
                 Optional.empty(),
                 Optional.empty())),
-        Optional.of(early ? EARLY.multipliedBy(3).dividedBy(2) : Duration.ZERO),
+        Optional.of(early ? EARLY.multipliedBy(3).dividedBy(2) : Duration.ofMillis(1)),
         1,
         early ? node.with("every", new Arguments.Time(EARLY)) : node);
   }

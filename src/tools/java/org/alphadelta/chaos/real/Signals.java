@@ -23,7 +23,8 @@ final class Signals implements AutoCloseable {
       [ -z "$alive" ] || kill -s KILL $alive
       """;
 
-  private final Writer shell;
+  private final Process shell;
+  private final Writer commands;
   private final Set<Long> alive = new LinkedHashSet<>();
 
   Signals() throws IOException {
@@ -31,8 +32,8 @@ final class Signals implements AutoCloseable {
         new ProcessBuilder("sh", "-c", SCRIPT)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start()
-            .outputWriter(StandardCharsets.US_ASCII);
+            .start();
+    commands = shell.outputWriter(StandardCharsets.US_ASCII);
   }
 
   void started(Process process) {
@@ -56,8 +57,8 @@ final class Signals implements AutoCloseable {
 
   private void send(String line) {
     try {
-      shell.write(line + "\n");
-      shell.flush();
+      commands.write(line + "\n");
+      commands.flush();
     } catch (IOException e) {
       throw new UncheckedIOException("the shell that signals the nodes has ended", e);
     }
@@ -65,6 +66,7 @@ final class Signals implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    shell.close();
+    commands.close();
+    shell.onExit().join();
   }
 }

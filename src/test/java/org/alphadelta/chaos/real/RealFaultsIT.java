@@ -1,0 +1,46 @@
+package org.alphadelta.chaos.real;
+
+import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.run.ChaosRun;
+import org.alphadelta.chaos.scenario.Mode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every fault fires on real processes, and leaves the network valid. */
+@Tag("full")
+class RealFaultsIT {
+  static Stream<String> faults() {
+    return Stream.concat(
+        Stream.of(NetworkFault.values())
+            .map(
+                fault ->
+                    fault.label() + (fault == NetworkFault.PARTITION ? ", sides = [[v2]]" : "")),
+        Stream.of(HostFault.values())
+            .filter(fault -> fault.entry().runsOn().contains(Mode.REAL))
+            .map(fault -> fault.label() + ", node = v2"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void firesAlone(String fault) {
+    ChaosRun.text("faults = [{ does = " + fault + ", at.height = 5, for = 3s }]")
+        .on(Mode.REAL)
+        .assertValid();
+  }
+
+  @Test
+  void aValidatorDiesInAnUpgradeThatAJoinerFollows() {
+    ChaosRun.text(
+            """
+            upgrade { activation-height = 25, yes = [v1, v2, v3], no = [v4] }
+            joiners = [{ name = j1, at.height = 8 }]
+            faults = [{ does = kill, node = v2, at.step = alpha-started, for = 1s }]
+            """)
+        .on(Mode.REAL)
+        .assertValid();
+  }
+}
