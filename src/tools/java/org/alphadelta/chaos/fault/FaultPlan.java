@@ -48,6 +48,10 @@ public final class FaultPlan implements RuleSchedule.Listener {
   private final Set<String> injected = new HashSet<>();
   private final Map<List<String>, Long> linkBusyUntilMillis = new HashMap<>();
   private final Map<ChainName, Map<String, Long>> storedHeights = new HashMap<>();
+
+  /** The message faults that can apply now. A long scenario has many, and few at a time. */
+  private List<MessageFault> current = List.of();
+
   private Roster roster = new Roster(List.of());
 
   /** Creates the plan and subscribes it to the history, which must still be empty. */
@@ -61,6 +65,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
       Labeled.of(NetworkFault.class, rule.does())
           .ifPresent(fault -> messageFaults.add(new MessageFault(fault, rule, draws(rule))));
     }
+    selectCurrent();
     history.subscribe(entry -> follow(entry.event()));
   }
 
@@ -159,6 +164,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
 
   @Override
   public void started(Rule rule) {
+    selectCurrent();
     Draws draws = draws(rule).of(starts.merge(rule.id(), 1, Integer::sum));
     Optional<HostFault> fault = hostFault(rule);
     if (fault.isPresent() && !draws.chance(rule.chance())) {
@@ -177,10 +183,15 @@ public final class FaultPlan implements RuleSchedule.Listener {
 
   @Override
   public void ended(Rule rule) {
+    selectCurrent();
     if (injected.remove(rule.id())) {
       history.record(new Event.RuleEnded(rule.id()));
       hostFault(rule).ifPresent(kind -> machines.lift(kind, rule));
     }
+  }
+
+  private void selectCurrent() {
+    current = messageFaults.stream().filter(fault -> schedule.mayApply(fault.rule())).toList();
   }
 
   private static Optional<HostFault> hostFault(Rule rule) {
@@ -198,7 +209,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
    */
   public Route route(Transmission transmission, long key) {
     Route route = Route.UNDISTURBED;
-    for (MessageFault candidate : messageFaults) {
+    for (MessageFault candidate : current) {
       Rule rule = candidate.rule();
       if (schedule.applies(rule, transmission)
           && selects(candidate, transmission)

@@ -14,7 +14,7 @@ import org.alphadelta.consensus.message.ConsensusMessage;
  */
 public final class MessageKeys {
   /** The counts are forgotten at this size. By then, nearly all of them belong to past heights. */
-  private static final int MOST_COUNTS = 100_000;
+  private static final int MOST_COUNTS = 16_384;
 
   private final Map<Long, Integer> counts = new HashMap<>();
 

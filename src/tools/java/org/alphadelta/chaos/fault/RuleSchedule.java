@@ -37,6 +37,7 @@ public final class RuleSchedule {
   }
 
   private final List<Rule> rules;
+  private final List<Rule> awaitingSignatures;
   private final Scheduler scheduler;
   private final Listener listener;
   private final Map<String, State> states = new HashMap<>();
@@ -46,6 +47,14 @@ public final class RuleSchedule {
 
   public RuleSchedule(List<Rule> rules, Scheduler scheduler, Listener listener) {
     this.rules = List.copyOf(rules);
+    this.awaitingSignatures =
+        rules.stream()
+            .filter(
+                rule ->
+                    rule.at()
+                        .filter(at -> at.signs().isPresent() || at.round().isPresent())
+                        .isPresent())
+            .toList();
     this.scheduler = scheduler;
     this.listener = listener;
     rules.forEach(rule -> states.put(rule.id(), State.WAITING));
@@ -74,8 +83,7 @@ public final class RuleSchedule {
    * is judged by its own height, so that a window is exact even for a node that is ahead or behind.
    */
   public boolean applies(Rule rule, Transmission transmission) {
-    boolean timed = rule.at().isPresent() || rule.duration().isPresent();
-    if ((calm && !rule.outlastsCalm()) || (timed && !isOn(rule))) {
+    if (!mayApply(rule)) {
       return false;
     }
     Window window = rule.window();
@@ -95,6 +103,15 @@ public final class RuleSchedule {
             .map(ConsensusMessage::height)
             .orElseGet(() -> height(window.counted()));
     return inRound && window.heights().contains(height);
+  }
+
+  /**
+   * Returns whether a rule can apply to any message. That changes only when a rule starts or ends,
+   * or the calm period begins.
+   */
+  boolean mayApply(Rule rule) {
+    boolean timed = rule.at().isPresent() || rule.duration().isPresent();
+    return (!calm || rule.outlastsCalm()) && (!timed || isOn(rule));
   }
 
   /** Reports that a chain is deciding this height. Lower heights than before are ignored. */
@@ -121,9 +138,9 @@ public final class RuleSchedule {
 
   /** Reports that a node has sent a proposal or vote of its own. */
   public void signed(String node, ChainName chain, Position position) {
-    for (Rule rule : rules) {
-      if (rule.at().isPresent()
-          && rule.window().counted() == chain
+    for (Rule rule : awaitingSignatures) {
+      if (rule.window().counted() == chain
+          && rule.window().heights().contains(position.height())
           && states.get(rule.id()) == State.WAITING
           && isTriggeredBy(rule, node, position)) {
         lastTriggers.put(rule.id(), position);
@@ -134,11 +151,9 @@ public final class RuleSchedule {
 
   private boolean isTriggeredBy(Rule rule, String node, Position position) {
     Trigger at = rule.at().orElseThrow();
-    return (at.signs().isPresent() || at.round().isPresent())
-        && at.signs().orElse(position.step()) == position.step()
+    return at.signs().orElse(position.step()) == position.step()
         && position.round() >= at.round().orElse(0)
         && position.height() >= firstHeight(rule)
-        && rule.window().heights().contains(position.height())
         && position.compareTo(lastTriggers.getOrDefault(rule.id(), Position.NONE)) > 0
         && counts(rule, node);
   }

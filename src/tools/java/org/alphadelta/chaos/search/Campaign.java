@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Result;
@@ -51,7 +52,7 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
 
   /** Returns the scenario of a seed. */
   public Scenario scenario(long seed) {
-    return new ScenarioGenerator(Behaviors.consensus().entries()).scenario(seed, shape);
+    return new ScenarioGenerator(behaviors().entries()).scenario(seed, shape);
   }
 
   public Totals run(long firstSeed, int seeds) {
@@ -72,7 +73,11 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
     return new SeedRun(seed, result.violated(), tally.counts(), uncachedHash);
   }
 
+  private Behaviors behaviors() {
+    return shape.upgrade() ? Behaviors.consensus().and(Attacks.behaviors()) : Behaviors.consensus();
+  }
+
   private Runner runner(boolean caching) {
-    return new SimulatedRunner(Behaviors.consensus(), List::of, engines, caching);
+    return new SimulatedRunner(behaviors(), List::of, engines, caching);
   }
 }

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -22,6 +23,7 @@ import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Turns a seed into an ordinary scenario that a correct node must survive.
@@ -141,14 +143,16 @@ public final class ScenarioGenerator {
     Scenario.Network network =
         new Scenario.Network(
             governors, others, List.of(), n.blockInterval(), n.minBlockInterval(), gate);
+    // In every other seed, another build runs the new chains.
+    Optional<NetworkId> target =
+        Optional.of(NetworkId.TESTNET).filter(any -> quiet.seed() % 2 == 0);
     long activation = Defaults.earliestActivation(network) + dice.between(0, 4);
     return Draft.of(
         quiet,
         d -> {
           d.network = network;
           d.upgrade =
-              Optional.of(
-                  new Scenario.Upgrade(Optional.empty(), activation, yes, no, dice.between(1, 3)));
+              Optional.of(new Scenario.Upgrade(target, activation, yes, no, dice.between(1, 3)));
           d.end =
               new Scenario.End(activation + HEIGHTS_AFTER_UPGRADE, HEIGHTS_AFTER_UPGRADE, PATIENCE);
         });
@@ -249,6 +253,15 @@ public final class ScenarioGenerator {
     List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), scenario, dice);
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
+    if (scenario.upgrade().isPresent()
+        && scenario.faults().stream().noneMatch(Tolerance::forgets)
+        && dice.oneIn(2)) {
+      // Delta starts late, often after Alpha has passed the activation height.
+      total = dice.millis(1_000, 20_000);
+      Window delta = new Window(Optional.of(ChainName.DELTA), Span.ALL, Span.ALL);
+      Rule late = new RuleDraft(NetworkFault.DROP).in(delta).lasting(total).build();
+      stormy = stormy.withRules(RuleDraft.join(stormy.rules(), List.of(late)));
+    }
     for (Window window : stormWindows(scenario, dice)) {
       Duration length = dice.millis(3_000, 18_000);
       for (Storm.Kind kind : dice.some(dice.between(2, 4), kinds)) {

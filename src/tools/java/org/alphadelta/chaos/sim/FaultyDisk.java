@@ -40,23 +40,8 @@ public final class FaultyDisk implements Disk {
    * node's code does not catch it.
    */
   public static final class Crash extends Error {
-    private final boolean powerLoss;
-
     public Crash(String operation) {
-      this(operation, false);
-    }
-
-    private Crash(String operation, boolean powerLoss) {
       super(operation);
-      this.powerLoss = powerLoss;
-    }
-
-    /**
-     * Returns true if the caller must simulate this crash as a power loss, which can lose unsynced
-     * data. If false, the caller may choose between a power loss and a killed process.
-     */
-    boolean isPowerLoss() {
-      return powerLoss;
     }
   }
 
@@ -81,8 +66,6 @@ public final class FaultyDisk implements Disk {
   private long faultAt = -1;
   private Fault fault = Fault.CRASH_BEFORE;
   private long freeBytes = Long.MAX_VALUE;
-  private Path struck = Path.of("");
-  private int syncsLeft;
   private boolean losesAll;
   private boolean dead;
   private Interference interference = (operation, file) -> Optional.empty();
@@ -108,16 +91,6 @@ public final class FaultyDisk implements Disk {
   public FaultyDisk strike(long operation, Fault kind) {
     faultAt = operation;
     fault = kind;
-    return this;
-  }
-
-  /**
-   * Schedules a power loss right after {@code syncs} more syncs of this file. The file's content
-   * survives, and all unsynced data in other files is lost.
-   */
-  public FaultyDisk strikeAfterSync(Path file, int syncs) {
-    struck = file;
-    syncsLeft = syncs;
     return this;
   }
 
@@ -352,10 +325,6 @@ public final class FaultyDisk implements Disk {
       Optional<Crash> crash = enter("sync", file, 0);
       content.sync();
       leave(crash);
-      if (file.equals(struck) && --syncsLeft == 0) {
-        losesAll = true;
-        throw new Crash("power loss after syncing " + file, true);
-      }
     }
 
     @Override

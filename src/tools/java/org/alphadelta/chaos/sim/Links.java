@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import java.util.Optional;
 import org.alphadelta.chaos.fault.MessageKeys;
 import org.alphadelta.chaos.fault.Route;
@@ -9,6 +11,7 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.wire.Envelope;
+import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.PeerMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,10 @@ final class Links {
   private static final int REDIAL_MILLIS = 250;
 
   private static final int DIAL_EVERY_MILLIS = 200;
+
+  /** These frames cannot exceed a limit, and their constructors check all that a decoder does. */
+  private static final ImmutableSet<FrameKind> FIXED_SIZE =
+      Sets.immutableEnumSet(FrameKind.VOTE, FrameKind.HEIGHT_QUERY, FrameKind.CHAIN_STATUS);
 
   /** One node's end of a connection. The other node learns of a close only after a delay. */
   static final class End {
@@ -170,7 +177,7 @@ final class Links {
   /** Passes a message through the real encoder and decoder, once for a whole broadcast. */
   @SuppressWarnings("ReferenceEquality") // Comparing the contents would cost as much as decoding.
   private boolean isDecodable(PeerMessage message) {
-    if (message != lastDecoded) {
+    if (message != lastDecoded && !FIXED_SIZE.contains(message.frameKind())) {
       Bytes bytes = new Envelope(message).canonical();
       if (Envelope.decode(message.frameKind(), bytes).toOptional().isEmpty()) {
         return false;

@@ -15,16 +15,11 @@ import org.alphadelta.store.disk.DiskFile;
  * A block and its certificate on a simulated disk. A chain's blocks are kept in one file, each with
  * its length and a checksum.
  */
-public record StoredBlock(Bytes body, CommitCertificate certificate) {
+record StoredBlock(Bytes body, CommitCertificate certificate) {
   private static final int HEADER = 3 * Integer.BYTES;
 
   static StoredBlock of(CertifiedBlock block) {
     return new StoredBlock(block.block().canonical(), block.certificate());
-  }
-
-  /** Returns the height and a short form of the block hash. */
-  String brief() {
-    return certificate.height() + " " + certificate.value().brief();
   }
 
   /** Appends a block to the file and syncs it. */

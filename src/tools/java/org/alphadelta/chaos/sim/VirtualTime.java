@@ -33,10 +33,6 @@ final class VirtualTime implements Scheduler {
     events.add(new Event(now + Math.max(0, millis), scheduled++, action));
   }
 
-  boolean step() {
-    return stepUntil(Long.MAX_VALUE);
-  }
-
   /** Runs the next event. Returns false if there is none up to this time. */
   boolean stepUntil(long limitMillis) {
     Event next = events.poll();

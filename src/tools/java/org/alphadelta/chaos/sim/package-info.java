@@ -1,15 +1,10 @@
 /**
- * A deterministic simulator that runs the real consensus engine and ledger in virtual time ({@code
- * adn chaos simulate}).
+ * A deterministic simulator that runs a scenario on the real consensus engine and ledger, in
+ * virtual time. It supplies clocks, links and disks, and only records a history.
  *
- * <p>A simulation alternates between periods in which the network, disks and clocks fail (storms)
- * and fault-free periods (calms). The classes named Oracle check safety and liveness from outside
- * the nodes. A seed determines the whole simulation, so changing the order of random draws changes
- * what each seed does.
- *
- * <p>Read {@link org.alphadelta.chaos.sim.Simulation} first, then {@link
- * org.alphadelta.chaos.sim.Observer}. {@link org.alphadelta.chaos.sim.SplitSimulation} simulates an
- * upgrade.
+ * <p>Read {@link org.alphadelta.chaos.sim.Simulator} first, then {@link
+ * org.alphadelta.chaos.sim.SimNode}, {@link org.alphadelta.chaos.sim.Links} and {@link
+ * org.alphadelta.chaos.sim.SimFaults}.
  */
 @NullMarked
 package org.alphadelta.chaos.sim;

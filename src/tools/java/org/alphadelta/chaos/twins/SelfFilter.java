@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.sim;
+package org.alphadelta.chaos.twins;
 
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusMessage;
@@ -11,7 +11,7 @@ import org.alphadelta.core.PublicKey;
  * that a Byzantine node receives. The node's honest consensus engine would otherwise stop when it
  * saw its own key on a message that it did not sign.
  */
-public final class SelfFilter {
+final class SelfFilter {
   private SelfFilter() {}
 
   public static Optional<ConsensusMessage> without(ConsensusMessage message, PublicKey key) {

@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.sim;
+package org.alphadelta.chaos.twins;
 
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -9,7 +9,7 @@ import org.alphadelta.core.Sha256;
  * A minimal stand-in for a block in the Twins test. It has a height, a parent, a nonce that makes
  * it unique, and a validity flag.
  */
-public record SimValue(long height, Hash parent, long nonce, long anchor, boolean valid) {
+record SimValue(long height, Hash parent, long nonce, long anchor, boolean valid) {
   private static final int HEADER = 1 + Long.BYTES + Hash.LENGTH + Long.BYTES + Long.BYTES;
 
   public static final Hash GENESIS = Sha256.tagged("sim/genesis");

@@ -1,4 +1,4 @@
-package org.alphadelta.chaos.sim;
+package org.alphadelta.chaos.twins;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -15,12 +15,12 @@ import org.alphadelta.core.chain.ChainId;
  * An in-memory write-ahead log and signing state that never fail. Nodes that are not subject to
  * disk faults use them.
  */
-public final class MemoryPorts implements ConsensusLog, SignState {
+final class MemoryPorts implements ConsensusLog, SignState {
   private final List<LogEntry> entries = new ArrayList<>();
   private long height;
   private SignRecord record;
 
-  public MemoryPorts(ChainId chain, PublicKey key) {
+  MemoryPorts(ChainId chain, PublicKey key) {
     record = SignRecord.fresh(chain, key);
   }
 
