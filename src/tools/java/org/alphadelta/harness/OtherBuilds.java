@@ -5,12 +5,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Builds command lines for nodes that run a different build of adn than this process, such as the
  * mainnet build. The commands use the {@code adn} launcher script, as an operator would.
  */
 public record OtherBuilds(Path launcher, String javaOptions) {
+  /** Returns whether this process's build cannot run a network. */
+  public static boolean isNeededFor(NetworkId network) {
+    return !BuildInfo.ofJar(List.of()).kind().runs(network);
+  }
+
   public static OtherBuilds of(Launch launch) {
     return new OtherBuilds(
         Path.of(launch.launcher()),

@@ -27,17 +27,25 @@ final class EventLoop implements Scheduler, Executor {
       new PriorityQueue<>(
           Comparator.comparingLong(Timer::dueMillis).thenComparingLong(Timer::number));
   private OptionalLong startNanos = OptionalLong.empty();
+  private long latestMillis = Long.MAX_VALUE;
   private long timerCount;
 
   void startClock() {
     startNanos = OptionalLong.of(System.nanoTime());
   }
 
+  /** Keeps the time where it is, so that the nodes' shutdown does not count either. */
+  void stopClock() {
+    latestMillis = nowMillis();
+  }
+
   @Override
   public long nowMillis() {
     return startNanos.isEmpty()
         ? 0
-        : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos.getAsLong());
+        : Math.min(
+            latestMillis,
+            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos.getAsLong()));
   }
 
   @Override

@@ -15,10 +15,10 @@ import org.alphadelta.chaos.history.History;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.OtherBuilds;
 
 /**
  * Runs a scenario on real node processes and records its history. Honest nodes are the unchanged
@@ -60,11 +60,11 @@ public final class RealRun {
         refusals.add("'" + rule.id() + "' runs only in the simulator. Remove it, or use --on sim.");
       }
     }
-    BuildInfo.Kind build = BuildInfo.ofJar(List.of()).kind();
+
     scenario
         .upgrade()
         .flatMap(Scenario.Upgrade::target)
-        .filter(target -> !build.runs(target))
+        .filter(target -> OtherBuilds.isNeededFor(target))
         .ifPresent(
             target ->
                 refusals.add(

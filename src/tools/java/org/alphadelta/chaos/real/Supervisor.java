@@ -79,6 +79,7 @@ final class Supervisor implements AutoCloseable {
     traffic.end();
     nodes.endFaults();
     loop.runUntil(JOURNAL_LAG, () -> false);
+    loop.stopClock();
     stopNodes();
     audit();
     run.record(new Event.RunEnded(cause));
