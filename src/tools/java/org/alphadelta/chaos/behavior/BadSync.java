@@ -38,6 +38,10 @@ final class BadSync extends BuiltIn {
   @Override
   public void tick(Context context) {
     for (Chain chain : context.chains()) {
+      if (chain.height() == 1) {
+        continue; // There is no block to forge from yet, and an empty answer would end the peer's
+                  // trust.
+      }
       Draws draws = context.draws().of(count++);
       long claim =
           draws.chance(0.5)

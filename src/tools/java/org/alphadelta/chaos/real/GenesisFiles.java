@@ -34,7 +34,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
   static final long INCLUSION_BLOCKS = 6;
 
   /** A Delta gate that no run reaches. */
-  private static final long NEVER = 1_000_000_000;
+  private static final long NEVER = 900_000;
 
   private static final long CREDITS = 1_000_000_000_000L;
   private static final int MOST_CLIENTS = 2_000;

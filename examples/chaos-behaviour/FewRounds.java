@@ -1,0 +1,26 @@
+import org.alphadelta.chaos.check.FinalBlock;
+import org.alphadelta.chaos.check.Findings;
+import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.check.RunFacts;
+
+/** A property is checked in every run that is given its jar. */
+public final class FewRounds implements Property {
+  @Override
+  public String name() {
+    return "few-rounds";
+  }
+
+  @Override
+  public String description() {
+    return "Every block is decided within five rounds.";
+  }
+
+  @Override
+  public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
+    findings.checked();
+    int rounds = block.certified().certificate().round() + 1;
+    if (rounds > 5) {
+      findings.violation(block.chain(), block.height(), "A block took " + rounds + " rounds.");
+    }
+  }
+}

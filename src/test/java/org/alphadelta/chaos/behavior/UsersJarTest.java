@@ -1,0 +1,113 @@
+package org.alphadelta.chaos.behavior;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.run.ChaosRun;
+import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.core.OperatorError;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UsersJarTest {
+  private static final Path EXAMPLE = Path.of("examples/chaos-behaviour");
+
+  @TempDir Path directory;
+
+  /** Builds the example as its README says, without a services file. */
+  static Path exampleJar(Path directory) {
+    String classes = directory.resolve("classes").toString();
+    String path =
+        System.getProperty("adn.classes")
+            + File.pathSeparator
+            + System.getProperty("adn.tools.classes");
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(
+                    null,
+                    null,
+                    null,
+                    "-proc:none",
+                    "-nowarn",
+                    "-cp",
+                    path,
+                    "-d",
+                    classes,
+                    EXAMPLE.resolve("LatePrecommits.java").toString(),
+                    EXAMPLE.resolve("FewRounds.java").toString()))
+        .isZero();
+    Path jar = directory.resolve("late.jar");
+    assertThat(
+            java.util.spi.ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(
+                    System.out,
+                    System.err,
+                    "--create",
+                    "--file",
+                    jar.toString(),
+                    "-C",
+                    classes,
+                    "."))
+        .isZero();
+    return jar;
+  }
+
+  static ChaosRun example(Path directory) {
+    return ChaosRun.file(EXAMPLE.resolve("late-precommits.conf")).withJar(exampleJar(directory));
+  }
+
+  @Test
+  @Tag("slow")
+  void theExampleCompilesFiresAndIsChecked() {
+    Result result = example(directory).assertValid();
+
+    assertThat(result.properties()).anyMatch(p -> p.name().equals("few-rounds") && p.checked() > 0);
+  }
+
+  /** Users' jars find it through a services file. */
+  public static final class Listed implements Behavior {}
+
+  @Test
+  void findsAClassThatAServicesFileNames() throws IOException {
+    services(Listed.class.getName());
+
+    assertThat(Behaviors.load(List.of(directory)).entries())
+        .extracting(CatalogEntry::name)
+        .containsExactly("listed");
+  }
+
+  @Test
+  void namesAMissingClassOfAServicesFile() throws IOException {
+    services("com.example.Gone");
+
+    assertThatThrownBy(() -> Behaviors.load(List.of(directory)))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContaining("com.example.Gone");
+  }
+
+  @Test
+  void namesAFileThatIsMissingOrNotAJar() throws IOException {
+    for (Path jar :
+        List.of(
+            directory.resolve("gone.jar"),
+            Files.writeString(directory.resolve("text.jar"), "text"))) {
+      assertThatThrownBy(() -> Behaviors.load(List.of(jar)))
+          .isInstanceOf(OperatorError.class)
+          .hasMessageContaining(jar.toString());
+    }
+  }
+
+  private void services(String className) throws IOException {
+    Path services = Files.createDirectories(directory.resolve("META-INF/services"));
+    Files.writeString(services.resolve(Behavior.class.getName()), className);
+  }
+}
