@@ -39,6 +39,7 @@ public final class Simulator {
   private final World world;
   private final BooleanSupplier stop;
   private final Finish finish;
+  private final List<Adversary> adversaries = new ArrayList<>();
   private boolean progressed;
 
   private Simulator(World world, BooleanSupplier stop) {
@@ -65,7 +66,9 @@ public final class Simulator {
     }
     Simulator simulator = new Simulator(new World(scenario, history, options), options.stop());
     simulator.start(behaviors);
-    history.record(new Event.RunEnded(simulator.loop()));
+    Event.EndCause cause = simulator.loop();
+    simulator.adversaries.forEach(Adversary::stop);
+    history.record(new Event.RunEnded(cause));
   }
 
   private void start(Behaviors behaviors) {
@@ -85,6 +88,7 @@ public final class Simulator {
             new Adversary(
                 new SimHost(world, node), world.scenario, behaviors, world.plan.schedule());
         node.interceptBy(adversary);
+        adversaries.add(adversary);
         world.time.after(0, adversary::start);
       }
     }
