@@ -215,8 +215,8 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   public void record(Event event) {
     if (event instanceof Event.DefenceTested defence) {
       defences.add(defence);
-    } else {
-      fired.add((Event.RuleFired) event);
+    } else if (event instanceof Event.RuleFired acted) {
+      fired.add(acted);
     }
   }
 

@@ -94,6 +94,7 @@ public final class ChaosNode {
       RecordingSigner signer = new RecordingSigner(key, watermarks);
       NodeHost host = host(new NodeHost.Identity(config, nodeKey, signer));
       Guest guest = new Guest(host, scenario(behaviors), behaviors, signer);
+      host.watch(guest::record);
       followers.add(guest::follow);
       return new Interception(host, guest);
     }

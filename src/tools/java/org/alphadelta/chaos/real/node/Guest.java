@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.behavior.Host;
 import org.alphadelta.chaos.behavior.Interceptor;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Event;
@@ -25,7 +26,7 @@ import org.alphadelta.wire.PeerMessage;
  * network upgrades, the node is honest on the new chains.
  */
 final class Guest implements Interceptor, RuleSchedule.Listener {
-  private final NodeHost host;
+  private final Host host;
   private final Scenario scenario;
   private final Behaviors behaviors;
   private final RecordingSigner signer;
@@ -38,12 +39,11 @@ final class Guest implements Interceptor, RuleSchedule.Listener {
   private boolean calm;
   private long messages;
 
-  Guest(NodeHost host, Scenario scenario, Behaviors behaviors, RecordingSigner signer) {
+  Guest(Host host, Scenario scenario, Behaviors behaviors, RecordingSigner signer) {
     this.host = host;
     this.scenario = scenario;
     this.behaviors = behaviors;
     this.signer = signer;
-    host.watch(this::record);
   }
 
   void follow(Event event) {
@@ -113,7 +113,8 @@ final class Guest implements Interceptor, RuleSchedule.Listener {
     }
   }
 
-  private void record(Transmission message) {
+  /** Records a message that has arrived or has been put on the wire. */
+  void record(Transmission message) {
     if (adversary.isPresent()
         && message.pair() == PairName.SOURCE
         && host.roster().find(message.from()).isPresent()

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code adn chaos join} among three ordinary validators. */
-class JoinIT {
+class ChaosJoinIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @Test
@@ -50,7 +50,7 @@ class JoinIT {
       assertThat(Joining.chaos("replay", result.path("directory").asText(), "--check-only"))
           .extracting(Joining::exitCode)
           .isEqualTo(ExitCode.DONE);
-      await().atMost(PATIENCE).until(() -> others.stream().anyMatch(JoinIT::hasEvidence));
+      await().atMost(PATIENCE).until(() -> others.stream().anyMatch(ChaosJoinIT::hasEvidence));
 
       network.start(own);
       network.kill(others.getLast());
