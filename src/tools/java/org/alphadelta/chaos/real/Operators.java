@@ -9,16 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.GovernanceApi.ProposalJson;
-import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.chaos.fault.RuleSchedule;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
 
 /**
  * Proposes the scenario's upgrade and votes on it with the commands that operators use. The chain
@@ -39,6 +42,9 @@ final class Operators {
     DONE
   }
 
+  /** The proposal, and the height of the block that holds it. */
+  private record Submitted(Hash id, long height) {}
+
   private final RunContext run;
   private final Scenario.Upgrade upgrade;
   private final Nodes nodes;
@@ -48,7 +54,7 @@ final class Operators {
   private final Map<Step, Set<String>> done = new EnumMap<>(Step.class);
   private final Map<Step, Long> heldSinceMillis = new EnumMap<>(Step.class);
   private final Set<String> complaints = new HashSet<>();
-  private Optional<ProposalJson> proposal = Optional.empty();
+  private Optional<Submitted> proposal = Optional.empty();
 
   Operators(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule) {
     this.run = run;
@@ -56,6 +62,24 @@ final class Operators {
     this.nodes = nodes;
     this.brake = brake;
     this.schedule = schedule;
+    run.subscribe(this::follow);
+  }
+
+  private void follow(Event event) {
+    if (!(event instanceof Event.BlockStored stored) || stored.chain() != ChainName.ALPHA) {
+      return;
+    }
+    PublicKey proposer = run.homes().node(upgrade.yes().getFirst()).node().key();
+    for (SignedTransaction signed : stored.block().block().transactions()) {
+      Transaction sent = signed.transaction();
+      if (proposal.isEmpty()
+          && sent.sender().equals(proposer)
+          && sent.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
+          && terms.alphaExpectedHash().equals(run.homes().pair(PairName.TARGET).alpha())) {
+        Hash id = terms.id(run.homes().id(ChainName.ALPHA), proposer, sent.sequence());
+        proposal = Optional.of(new Submitted(id, stored.block().block().height()));
+      }
+    }
   }
 
   /** Acts now, and again and again until the activation height. */
@@ -100,9 +124,7 @@ final class Operators {
     return switch (step) {
       case PROPOSE -> gate() + 1;
       case VOTE ->
-          proposal
-              .map(ProposalJson::createdAtHeight)
-              .orElse(gate() + 1 + GenesisFiles.INCLUSION_BLOCKS);
+          proposal.map(Submitted::height).orElse(gate() + 1 + GenesisFiles.INCLUSION_BLOCKS);
       case GET_READY -> upgrade.activationHeight() - GenesisFiles.notice(run.scenario()) - 1;
       case DONE -> Long.MAX_VALUE;
     };
@@ -126,31 +148,31 @@ final class Operators {
             && (step != Step.VOTE || proposal.isPresent())
             && (step != Step.GET_READY || doneWith(Step.VOTE).contains(name));
     if (possible && busy.add(name)) {
-      Optional<ProposalJson> known = proposal;
-      run.loop().inBackground("operator of " + name, () -> work(step, node.home(), known));
+      Optional<Hash> id = proposal.map(Submitted::id);
+      run.loop().inBackground("operator of " + name, () -> work(step, node.home(), id));
     }
   }
 
-  private void work(Step step, NodeHome node, Optional<ProposalJson> known) {
+  private void work(Step step, NodeHome node, Optional<Hash> id) {
     Runnable outcome;
     try {
-      Optional<ProposalJson> found = known.or(() -> find(node));
+
       boolean complete =
           switch (step) {
-            case PROPOSE -> found.isPresent() || propose(node);
-            case VOTE -> found.isPresent() && vote(node, found.get().proposalId());
+            case PROPOSE -> propose(node);
+            case VOTE -> vote(node, id.orElseThrow());
             case GET_READY, DONE -> node.member().has(Streams.GOVERNOR, "readiness-attested");
           };
-      outcome = () -> worked(step, node.name(), found, complete);
+      outcome = () -> worked(step, node.name(), complete);
     } catch (IllegalStateException refused) {
       outcome = () -> refused(node.name(), String.valueOf(refused.getMessage()));
     }
     run.loop().execute(outcome);
   }
 
-  private void worked(Step step, String name, Optional<ProposalJson> found, boolean complete) {
+  private void worked(Step step, String name, boolean complete) {
     busy.remove(name);
-    proposal = proposal.or(() -> found);
+
     if (complete && doneWith(step).add(name) && step != Step.GET_READY) {
       run.say(name + (step == Step.PROPOSE ? " proposes the upgrade" : " votes " + ballot(name)));
     }
@@ -161,16 +183,6 @@ final class Operators {
     if (complaints.add(name)) {
       run.say("the operator of " + name + " will try again: " + why.strip());
     }
-  }
-
-  private Optional<ProposalJson> find(NodeHome node) {
-    PublicKey proposer = run.homes().node(upgrade.yes().getFirst()).node().key();
-    Hash target = run.homes().pair(PairName.TARGET).alpha();
-    return node.member().ask("/v1/proposals", ProposalsJson.class).stream()
-        .flatMap(json -> json.proposals().stream())
-        .filter(json -> json.proposer().key().equals(proposer))
-        .filter(json -> json.terms().alphaExpectedHash().equals(target))
-        .findFirst();
   }
 
   private boolean propose(NodeHome node) {
