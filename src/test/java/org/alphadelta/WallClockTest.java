@@ -54,6 +54,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.log.LogAppender", "the time of a line that counts other lines"),
           Map.entry("org.alphadelta.actor.peer.PeerRoster", "when a peer came or left, for people"),
           Map.entry("org.alphadelta.api.http.Answer", "the Date field of an answer"),
+          Map.entry("org.alphadelta.chaos.real.node.InjectedFaults", "makes a node's clock jump"),
           Map.entry("org.alphadelta.app.NodeWiring", "hands the machine's clock to those above"),
           Map.entry("org.alphadelta.app.NodeProcess", "whether a certificate has expired"),
           Map.entry("org.alphadelta.chaos.flood.SimulatedChain", "the time of a block"),

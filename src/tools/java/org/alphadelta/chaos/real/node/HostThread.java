@@ -9,7 +9,7 @@ import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.core.MonotonicClock;
 
 /** One thread that runs actions in real time. Any thread may schedule an action. */
-public final class HostThread implements Scheduler, AutoCloseable {
+final class HostThread implements Scheduler {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("chaos-host").factory());
@@ -17,7 +17,7 @@ public final class HostThread implements Scheduler, AutoCloseable {
   private final Consumer<Throwable> failed;
 
   /** Creates the thread. {@code failed} receives whatever an action throws. */
-  public HostThread(Consumer<Throwable> failed) {
+  HostThread(Consumer<Throwable> failed) {
     this.failed = failed;
   }
 
@@ -37,10 +37,5 @@ public final class HostThread implements Scheduler, AutoCloseable {
     } catch (RuntimeException | Error e) {
       failed.accept(e);
     }
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }
