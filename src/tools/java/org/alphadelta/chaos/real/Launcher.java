@@ -28,6 +28,10 @@ import org.alphadelta.harness.OperatorCommands;
 final class Launcher implements AutoCloseable {
   private static final int LAST_WORDS_BYTES = 8 * 1024;
 
+  /** These faults can end a start early, which would leave an archive of too few classes. */
+  private static final Set<HostFault> DAMAGING =
+      Set.of(HostFault.FLIPPED_BIT, HostFault.RESTORED_DISK);
+
   private final Launch launch = Launch.ofBuiltJar();
   private final Signals signals = new Signals();
   private final Map<String, NodeAgent> agents = new HashMap<>();
@@ -42,7 +46,7 @@ final class Launcher implements AutoCloseable {
     List<NodeHome> nodes = run.homes().nodes();
     List<ProcessHost.Contact> contacts = nodes.stream().map(NodeHome::contact).toList();
     for (NodeHome node : nodes) {
-      if (node.node().byzantine() || hasFaultInside(run.scenario(), node.name())) {
+      if (node.node().byzantine() || suffers(run.scenario(), node.name(), NodeAgent.FAULTS)) {
         NodeAgent agent =
             NodeAgent.open(
                 new NodeSetup(node.name(), node.member().home(), run.scenario(), contacts, jars),
@@ -51,14 +55,18 @@ final class Launcher implements AutoCloseable {
         run.subscribe(agent::follow);
       }
     }
-    archivist = nodes.stream().filter(node -> !agents.containsKey(node.name())).findFirst();
+    archivist =
+        nodes.stream()
+            .filter(node -> !agents.containsKey(node.name()))
+            .filter(node -> !suffers(run.scenario(), node.name(), DAMAGING))
+            .findFirst();
   }
 
-  private static boolean hasFaultInside(Scenario scenario, String node) {
+  private static boolean suffers(Scenario scenario, String node, Set<HostFault> faults) {
     return scenario.faults().stream()
         .filter(rule -> rule.node().equals(Optional.of(node)))
         .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())
-        .anyMatch(NodeAgent.FAULTS::contains);
+        .anyMatch(faults::contains);
   }
 
   Optional<NodeAgent> agent(String node) {

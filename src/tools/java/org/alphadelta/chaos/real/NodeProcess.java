@@ -136,10 +136,10 @@ final class NodeProcess {
     order(StopCause.KILLED, Process::destroyForcibly);
   }
 
-  /** Sends SIGTERM, if the node runs. */
+  /** Sends SIGTERM. A node that is still starting is killed, so it writes no class-data archive. */
   void stop() {
     List.copyOf(frozenBy).forEach(this::thaw);
-    order(StopCause.PLANNED, Process::destroy);
+    order(StopCause.PLANNED, isUp() ? Process::destroy : Process::destroyForcibly);
   }
 
   private void order(StopCause cause, Consumer<Process> signal) {
