@@ -113,6 +113,14 @@ class ScenarioReaderTest {
     assertThat(calm.atLatest()).isBetween(Duration.ofSeconds(80), scenario.end().atMost());
   }
 
+  @Test
+  void aScenarioThatJudgesTheCalmPeriodGoesOnUntilThen() {
+    Scenario scenario =
+        read("faults = [{ does = drop, for = 10s }], expect.after-calm.all-caught-up = 5s");
+
+    assertThat(scenario.calm().orElseThrow().height()).isBetween(50L, scenario.end().height());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -73,6 +73,15 @@ public record Defaults(
 
   /** Returns a calm period that begins shortly before the end, but cuts no rule short. */
   public Scenario.Calm calm(Scenario.End end) {
+    long height = Math.max(end.height() - CALM_HEIGHTS + 1, earliestCalm());
+    Duration half = Duration.ofMillis(end.atMost().toMillis() / 2);
+    Duration time =
+        wholeSeconds(timeForRules().plus(network.blockInterval().multipliedBy(3 * end.height())));
+    return new Scenario.Calm(height, time.compareTo(half) < 0 ? time : half);
+  }
+
+  /** Returns a height at which all rules with an end are over, even at full speed. */
+  long earliestCalm() {
     long interval = Math.max(1, network.minBlockInterval().toMillis());
     long busyUntil =
         rules.stream()
@@ -81,11 +90,7 @@ public record Defaults(
                 rule ->
                     lastNamed(rule) + rule.duration().orElse(Duration.ZERO).toMillis() / interval)
             .reduce(lastNamed(PairName.SOURCE), Math::max);
-    long height = Math.max(end.height() - CALM_HEIGHTS, busyUntil + CALM_HEIGHTS) + 1;
-    Duration half = Duration.ofMillis(end.atMost().toMillis() / 2);
-    Duration time =
-        wholeSeconds(timeForRules().plus(network.blockInterval().multipliedBy(3 * end.height())));
-    return new Scenario.Calm(height, time.compareTo(half) < 0 ? time : half);
+    return busyUntil + CALM_HEIGHTS + 1;
   }
 
   private Duration timeForRules() {

@@ -221,7 +221,8 @@ public final class ScenarioReader {
 
   private Scenario.End end(Defaults defaults) {
     Field end = root.get("end").block(List.of("height", "height-after-upgrade", "at-most"));
-    long calmHeight = calmHeight(root.get("calm")).orElse(0L);
+    boolean judgesCalm = root.get("expect").get("after-calm").isGiven();
+    long calmHeight = calmHeight(root.get("calm")).orElse(judgesCalm ? defaults.earliestCalm() : 0);
     long height =
         end.get("height")
             .number(1, Limits.HEIGHT)
