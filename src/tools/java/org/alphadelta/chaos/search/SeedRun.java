@@ -19,7 +19,7 @@ public record SeedRun(
     Tally.Counts tally,
     Optional<String> uncachedHash) {
   private static final String DOUBLE_SIGNATURE = "no-double-signature";
-  private static final Set<String> LIVENESS = Set.of("decides-within-rounds");
+  private static final Set<String> LIVENESS = Set.of("progress", "decides-within-rounds");
 
   public SeedRun {
     violated = List.copyOf(violated);
