@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.search;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,12 @@ public final class Explorer {
 
   /** One in this many runs is a new scenario rather than a variation. */
   private static final int FRESH_EVERY = 3;
+
+  /** At first, one in this many runs tries a single behaviour on a healthy network. */
+  private static final int SOLO_EVERY = 4;
+
+  /** How often each behaviour is tried alone on each network. */
+  private static final int SOLO_TURNS = 2;
 
   /**
    * The work done so far.
@@ -56,6 +64,7 @@ public final class Explorer {
   private final Dice dice;
   private final Variations variations;
   private final Map<String, Discovery> discoveries = new LinkedHashMap<>();
+  private final Deque<Scenario> solos = new ArrayDeque<>();
   private long runs;
   private long heights;
 
@@ -71,6 +80,9 @@ public final class Explorer {
     this.given = given;
     this.dice = new Dice(seed);
     this.variations = new Variations(generator, dice);
+    for (int turn = 0; turn < SOLO_TURNS; turn++) {
+      solos.addAll(generator.solos(given, dice));
+    }
   }
 
   public Progress progress() {
@@ -122,6 +134,9 @@ public final class Explorer {
   }
 
   private Scenario next() {
+    if (!solos.isEmpty() && dice.oneIn(SOLO_EVERY)) {
+      return solos.remove();
+    }
     if (discoveries.isEmpty() || dice.oneIn(FRESH_EVERY)) {
       return fresh();
     }

@@ -8,9 +8,11 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.fault.RuleSchedule;
+import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Defaults;
@@ -50,6 +52,7 @@ public final class ScenarioGenerator {
   /** A node with an old disk learns its signatures from peers, so no storm may be this near. */
   private static final int QUIET_HEIGHTS = 5;
 
+  private static final String EXPLORED = "explored";
   private static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
 
@@ -96,7 +99,27 @@ public final class ScenarioGenerator {
   /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
   Scenario brief(Dice dice) {
     Shape shape = Shape.plain(dice.between(1, 3));
-    return attacked(quiet("explored", dice.seed(), dice.among(SMALL_SIZES), shape), dice);
+    return attacked(quiet(EXPLORED, dice.seed(), dice.among(SMALL_SIZES), shape), dice);
+  }
+
+  /**
+   * Returns a scenario for each behaviour, in which it acts alone on a healthy network.
+   *
+   * @param frame the network to use. Without it, each small committee gets a run in which every
+   *     validator proposes once.
+   */
+  List<Scenario> solos(Optional<Scenario> frame, Dice dice) {
+    Stream<Scenario> small =
+        SMALL_SIZES.stream().distinct().map(size -> quiet(EXPLORED, 0, size, Shape.plain(size)));
+    List<Scenario> solos = new ArrayList<>();
+    for (Scenario network : frame.map(List::of).orElseGet(small::toList)) {
+      for (CatalogEntry kind : usableIn(network)) {
+        Scenario healthy = network.withRules(List.of()).withSeed(dice.seed());
+        Scenario solo = withFaulty(healthy, dice, node -> behaviour(kind, node));
+        solos.add(calmed(solo, new Scenario.Calm(1, Duration.ZERO)));
+      }
+    }
+    return dice.shuffled(solos);
   }
 
   private static Scenario quiet(String name, long seed, int size, Shape shape) {
@@ -117,7 +140,7 @@ public final class ScenarioGenerator {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        new Scenario.End(shape.heights(), HEIGHTS_AFTER_UPGRADE, PATIENCE),
+        new Scenario.End(shape.heights(), Defaults.HEIGHT_AFTER_UPGRADE, PATIENCE),
         Scenario.Expectations.NONE);
   }
 
@@ -181,7 +204,7 @@ public final class ScenarioGenerator {
   private Scenario withFaultyValidators(Scenario frame, Dice dice) {
     Scenario scenario = frame.withRules(List.of());
     if (dice.oneIn(isShort(frame) ? 12 : 5)) {
-      scenario = withFaulty(scenario, dice, node -> damagedDisk(frame, node, dice));
+      scenario = withDamagedDisk(scenario, dice);
     }
     int most = Tolerance.of(frame.network().members().size());
     List<CatalogEntry> kinds = dice.some(dice.oneIn(3) ? most : 1, usableIn(frame));
@@ -225,13 +248,27 @@ public final class ScenarioGenerator {
     return scenario;
   }
 
-  private static Rule damagedDisk(Scenario frame, String node, Dice dice) {
-    long height = dice.between(1, (int) Math.max(1, frame.end().height() - 2));
-    return new RuleDraft(dice.oneIn(4) ? HostFault.FLIPPED_BIT : HostFault.RESTORED_DISK)
-        .on(node)
-        .at(Trigger.atHeight(height))
-        .lasting(dice.millis(10, 1_500))
-        .build();
+  /**
+   * Makes one validator forget its newest signatures. Lost precommits of the other validators keep
+   * that height open, so that it has the chance to sign there again.
+   */
+  private static Scenario withDamagedDisk(Scenario scenario, Dice dice) {
+    long height = dice.between(1, (int) scenario.end().height());
+    RuleDraft damage =
+        new RuleDraft(dice.oneIn(4) ? HostFault.FLIPPED_BIT : HostFault.RESTORED_DISK)
+            .at(Trigger.atHeight(height))
+            .lasting(dice.millis(10, 1_500));
+    Scenario damaged = withFaulty(scenario, dice, node -> damage.on(node).build());
+    if (damaged.equals(scenario) || dice.oneIn(4)) {
+      return damaged;
+    }
+    Rule loss =
+        new RuleDraft(NetworkFault.DROP)
+            .with("kind", List.of(MessageKind.PRECOMMIT.label()))
+            .with("from", honest(damaged))
+            .heights(new Span(height, height))
+            .build();
+    return damaged.withRules(RuleDraft.join(damaged.rules(), List.of(loss)));
   }
 
   /** Returns the validators that are not faulty. */
