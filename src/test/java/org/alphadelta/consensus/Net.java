@@ -1,7 +1,6 @@
 package org.alphadelta.consensus;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.chaos.twins.Trial;
@@ -30,33 +29,9 @@ public enum Net implements Callable<List<String>> {
         return List.of("throws " + e.getMessage());
       }
     }
-  },
-
-  /** Reports the first simulation seed that fails. */
-  SIMULATION {
-    @Override
-    public List<String> call() {
-      for (int seed = 1; seed <= SEEDS; seed++) {
-        Optional<String> trouble = trouble(seed);
-        if (trouble.isPresent()) {
-          return List.of(seed + " seeds: " + trouble.get());
-        }
-      }
-      return List.of();
-    }
-
-    private Optional<String> trouble(int seed) {
-      try {
-        return Trial.simulate(seed, HEIGHTS, Engines.REAL);
-      } catch (RuntimeException e) {
-        return Optional.of("throws " + e.getMessage());
-      }
-    }
   };
 
   private static final int TWINS_STEP = 97;
-  private static final int SEEDS = Integer.getInteger("seeded-bugs.seeds", 24);
-  private static final int HEIGHTS = Integer.getInteger("seeded-bugs.heights", 20);
 
   /** Returns the failures that this suite finds in the edited code. */
   public List<String> notices(EditedProduct product) {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.alphadelta.chaos.behavior.Behaviors;
+import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.consensus.engine.EditedProduct;
@@ -51,8 +51,9 @@ public enum BugHunt implements Function<long[], List<Object>> {
 
   @Override
   public List<Object> apply(long[] arguments) {
-    Runner runner = SimulatedRunner.of(Behaviors.consensus(), List::of);
-    ScenarioGenerator generator = new ScenarioGenerator(Behaviors.consensus().entries());
+    Runner runner = ChaosCatalog.builtIn().simulator();
+    ScenarioGenerator generator =
+        new ScenarioGenerator(ChaosCatalog.builtIn().behaviors().entries());
     Optional<Failure> found = Optional.empty();
     long heights = 0;
     if (this == EXPLORE) {
@@ -64,7 +65,7 @@ public enum BugHunt implements Function<long[], List<Object>> {
         this == SIMULATE && found.isEmpty() && heights < arguments[1];
         seed++) {
       ConsensusStates states = new ConsensusStates();
-      Scenario scenario = generator.scenario(seed, ScenarioGenerator.Shape.plain(HEIGHTS));
+      Scenario scenario = new Campaign(ScenarioGenerator.Shape.plain(HEIGHTS)).scenario(seed);
       found = Failure.of(scenario, runner, states, property -> true, () -> false);
       heights += states.heights();
     }

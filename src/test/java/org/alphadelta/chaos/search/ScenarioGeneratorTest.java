@@ -34,7 +34,10 @@ class ScenarioGeneratorTest {
         .extracting(s -> s.network().members().size())
         .contains(1, 2, 3, 4, 5, 6, 7, 10, 13);
     Set<String> used =
-        PLAIN.stream().flatMap(s -> s.rules().stream()).map(Rule::does).collect(Collectors.toSet());
+        Stream.concat(PLAIN.stream(), UPGRADES.stream())
+            .flatMap(s -> s.rules().stream())
+            .map(Rule::does)
+            .collect(Collectors.toSet());
     assertThat(used)
         .containsAll(FakeRunner.behaviours().stream().map(CatalogEntry::name).toList())
         .containsAll(Stream.of(NetworkFault.values()).map(Labeled::label).toList())

@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.search.BugHunt;
+import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.consensus.Net;
 import org.alphadelta.consensus.SourceEdit;
 import org.alphadelta.consensus.engine.EditedProduct;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -36,13 +39,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SeededBugsTest {
   private static final String ONLY = System.getProperty("seeded-bugs.only", "");
   private static final String OUT = System.getProperty("seeded-bugs.out", "");
-  private static final int SHORT = 140;
+  private static final long HEIGHTS = Long.getLong("seeded-bugs.heights", 5_000);
+  private static final long FEW_HEIGHTS = 2_000;
+  private static final int MOST_RULES = 5;
+
+  /** The simulator cannot see these bugs, or a generated scenario does not reach their rule. */
+  private static final Set<SeededBugs> ONLY_IN_STORIES =
+      EnumSet.of(
+          SeededBugs.LOCKS_IN_ANY_STEP,
+          SeededBugs.DECIDES_ONLY_HERE,
+          SeededBugs.NOT_EVALUATED_AGAIN,
+          SeededBugs.DUPLICATE_SIGNERS,
+          SeededBugs.AHEAD_OF_LEDGER,
+          SeededBugs.MARK_OFF_BY_ONE,
+          SeededBugs.NO_PAUSE,
+          SeededBugs.PROPOSAL_ENDS_PAUSE,
+          SeededBugs.POLKA_DOES_NOT_END_PAUSE);
 
   private record Row(
       SeededBugs bug,
       Optional<String> storyboard,
       Optional<String> twins,
-      Optional<String> simulation) {
+      Optional<BugHunt.Catch> explored) {
     static Row of(SeededBugs bug) {
       EditedProduct product = bug.product();
       List<String> stories = Net.STORYBOARDS.notices(product);
@@ -50,29 +68,29 @@ class SeededBugsTest {
           bug,
           stories.stream().filter(bug::breaksRuleOf).findFirst().or(stories.stream()::findFirst),
           Net.TWINS.notices(product).stream().findFirst(),
-          Net.SIMULATION.notices(product).stream().findFirst());
-    }
-
-    boolean caught() {
-      return storyboard.isPresent() || twins.isPresent() || simulation.isPresent();
+          ONLY_IN_STORIES.contains(bug)
+              ? Optional.empty()
+              : BugHunt.EXPLORE.in(product, 1, HEIGHTS, Shrinker.TIME_LIMIT));
     }
 
     String line() {
-      return "| "
-          + bug.rule()
-          + " | "
-          + bug.mistake()
-          + " | "
-          + storyboard.map(s -> "`" + s + "`").orElse("-")
-          + " | "
-          + twins.map(Row::shortened).orElse("-")
-          + " | "
-          + simulation.map(Row::shortened).orElse("-")
-          + " |";
-    }
-
-    private static String shortened(String text) {
-      return text.length() <= SHORT ? text : text.substring(0, SHORT) + "...";
+      return String.join(
+          " | ",
+          "| " + bug.rule(),
+          bug.mistake(),
+          storyboard.map(story -> "`" + story + "`").orElse("-"),
+          twins.orElse("-"),
+          explored
+                  .map(
+                      c ->
+                          String.join(
+                              " | ",
+                              "" + c.heights(),
+                              "" + c.rules(),
+                              "" + c.shrinking().toSeconds(),
+                              c.violation()))
+                  .orElse("- | - | - | -")
+              + " |");
     }
   }
 
@@ -97,7 +115,23 @@ class SeededBugsTest {
         "NO_REPLAY"
       })
   void theSimulationNotices(SeededBugs bug) {
-    assertThat(Net.SIMULATION.notices(bug.product())).isNotEmpty();
+    assertThat(BugHunt.SIMULATE.in(bug.product(), 1, FEW_HEIGHTS, Duration.ZERO)).isPresent();
+  }
+
+  /**
+   * Random storms of 40 heights once needed 597 and 422 seeds for these bugs. Most searches must
+   * find them in a fifth of those heights.
+   */
+  @ParameterizedTest
+  @CsvSource({"ANY_POLKA_UNLOCKS, 4776", "LATE_POLKA_IGNORED, 3376"})
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void exploringFindsTheRarestBugsInAFifthOfTheHeights(SeededBugs bug, long heights) {
+    EditedProduct product = bug.product();
+    assertThat(
+            LongStream.rangeClosed(1, 5)
+                .mapToObj(seed -> BugHunt.EXPLORE.in(product, seed, heights, Duration.ZERO)))
+        .filteredOn(found -> found.isPresent() && found.get().heights() < heights)
+        .hasSizeGreaterThanOrEqualTo(3);
   }
 
   static boolean isTableWanted() {
@@ -107,31 +141,22 @@ class SeededBugsTest {
   @Test
   @EnabledIf("isTableWanted")
   @Timeout(value = 2, unit = TimeUnit.HOURS)
-  void everyMistakeIsCaught() throws IOException, InterruptedException, ExecutionException {
-    List<Future<Row>> rows = new ArrayList<>();
-    try (ExecutorService pool =
-        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-      for (SeededBugs bug : chosen()) {
-        rows.add(pool.submit(() -> Row.of(bug)));
-      }
-    }
+  void everyMistakeIsCaughtAndShrinksToAFewRules() throws IOException {
+    // One bug after the other, because exploring and shrinking use all cores.
+    List<Row> rows = chosen().stream().map(Row::of).toList();
     List<String> table = new ArrayList<>();
     table.add(
-        "| rule | mistake | storyboard that fails | twins: schedules until noticed | simulation:"
-            + " seeds until noticed |");
-    table.add("|---|---|---|---|---|");
-    List<SeededBugs> missed = new ArrayList<>();
-    for (Future<Row> row : rows) {
-      table.add(row.get().line());
-      if (!row.get().caught()) {
-        missed.add(row.get().bug());
-      }
-    }
+        "| rule | bug | scenario that fails | twins schedules | explored heights | rules | seconds | violation |");
+    table.add("|---|---|---|---|---|---|---|---|");
+    rows.forEach(row -> table.add(row.line()));
     table.forEach(System.out::println);
     if (!OUT.isEmpty()) {
       Files.write(Path.of(OUT), table);
     }
-    assertThat(missed).isEmpty();
+    assertThat(rows).allMatch(row -> row.storyboard().isPresent());
+    assertThat(rows)
+        .filteredOn(row -> !ONLY_IN_STORIES.contains(row.bug()))
+        .allMatch(row -> row.explored().filter(found -> found.rules() <= MOST_RULES).isPresent());
   }
 
   @Test
@@ -140,6 +165,9 @@ class SeededBugsTest {
     EditedProduct product = EditedProduct.of(List.of(new SourceEdit(VoteKeeper.class, same, same)));
     for (Net net : Net.values()) {
       assertThat(net.notices(product)).as("%s", net).isEmpty();
+    }
+    for (BugHunt hunt : BugHunt.values()) {
+      assertThat(hunt.in(product, 1, FEW_HEIGHTS, Duration.ZERO)).as("%s", hunt).isEmpty();
     }
   }
 

@@ -125,7 +125,7 @@ public final class Explorer {
   private void learn(Run run) {
     runs++;
     heights += run.states().heights();
-    Scenario parent = ScenarioGenerator.calmed(run.scenario());
+    Scenario parent = Storms.calmed(run.scenario());
     run.states()
         .reached()
         .forEach(

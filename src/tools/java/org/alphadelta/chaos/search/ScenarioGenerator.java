@@ -2,28 +2,25 @@ package org.alphadelta.chaos.search;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
-import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Defaults;
-import org.alphadelta.chaos.scenario.Limits;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
-import org.alphadelta.chaos.scenario.Window;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -43,23 +40,9 @@ public final class ScenarioGenerator {
   /** One in this many seeds has only one to three validators, all of them honest. */
   private static final int TINY_EVERY = 10;
 
-  /** Up to this many heights, a run has a single storm that lasts until the calm period. */
-  private static final int SHORT_RUN = 6;
-
-  /** Above this many heights, storms lie further apart, so that the rules still fit in a file. */
-  private static final int LONG_RUN = 100;
-
-  /** A node with an old disk learns its signatures from peers, so no storm may be this near. */
-  private static final int QUIET_HEIGHTS = 5;
-
   private static final String EXPLORED = "explored";
   private static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
-
-  /** The virtual time that a run gets for its calm period, besides the time for each height. */
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
-
-  private static final Duration PATIENCE_PER_HEIGHT = Duration.ofSeconds(10);
 
   /**
    * What all scenarios of a campaign have in common.
@@ -93,7 +76,18 @@ public final class ScenarioGenerator {
             : SIZES.get(Math.floorMod(seed, SIZES.size()));
     Scenario quiet = quiet("seed-" + seed, seed, size, shape);
     Scenario faulty = withFaultyValidators(shape.upgrade() ? upgraded(quiet, dice) : quiet, dice);
-    return stormy(shape.clustered() ? clustered(faulty) : faulty, dice);
+    Scenario hurried = shape.minBlockInterval().isZero() ? faulty : hurrying(faulty);
+    return Storms.addTo(shape.clustered() ? clustered(hurried) : hurried, dice);
+  }
+
+  /** Lets every Byzantine validator ignore the minimum block interval. */
+  private Scenario hurrying(Scenario scenario) {
+    List<Rule> more =
+        behaviours.stream()
+            .filter(kind -> kind.name().equals("hurry"))
+            .flatMap(kind -> scenario.byzantine().stream().map(node -> behaviour(kind, node)))
+            .toList();
+    return scenario.withRules(RuleDraft.join(scenario.rules(), more));
   }
 
   /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
@@ -115,8 +109,8 @@ public final class ScenarioGenerator {
     for (Scenario network : frame.map(List::of).orElseGet(small::toList)) {
       for (CatalogEntry kind : usableIn(network)) {
         Scenario healthy = network.withRules(List.of()).withSeed(dice.seed());
-        Scenario solo = withFaulty(healthy, dice, node -> behaviour(kind, node));
-        solos.add(calmed(solo, new Scenario.Calm(1, Duration.ZERO)));
+        Scenario solo = withByzantine(healthy, kind, dice, rule -> rule);
+        solos.add(Storms.calmed(solo, new Scenario.Calm(1, Duration.ZERO)));
       }
     }
     return dice.shuffled(solos);
@@ -132,7 +126,7 @@ public final class ScenarioGenerator {
             members,
             List.of(),
             List.of(),
-            BLOCK_INTERVAL,
+            Collections.max(List.of(BLOCK_INTERVAL, shape.minBlockInterval())),
             shape.minBlockInterval(),
             OptionalLong.empty()),
         0,
@@ -140,7 +134,7 @@ public final class ScenarioGenerator {
         Optional.empty(),
         List.of(),
         Optional.empty(),
-        new Scenario.End(shape.heights(), Defaults.HEIGHT_AFTER_UPGRADE, PATIENCE),
+        new Scenario.End(shape.heights(), Defaults.HEIGHT_AFTER_UPGRADE, Storms.PATIENCE),
         Scenario.Expectations.NONE);
   }
 
@@ -177,7 +171,8 @@ public final class ScenarioGenerator {
           d.upgrade =
               Optional.of(new Scenario.Upgrade(target, activation, yes, no, dice.between(1, 3)));
           d.end =
-              new Scenario.End(activation + HEIGHTS_AFTER_UPGRADE, HEIGHTS_AFTER_UPGRADE, PATIENCE);
+              new Scenario.End(
+                  activation + HEIGHTS_AFTER_UPGRADE, HEIGHTS_AFTER_UPGRADE, Storms.PATIENCE);
         });
   }
 
@@ -198,29 +193,20 @@ public final class ScenarioGenerator {
 
   /** Replaces the rules, the calm period and the expectations of a scenario with random ones. */
   Scenario attacked(Scenario frame, Dice dice) {
-    return stormy(withFaultyValidators(frame, dice), dice);
+    return Storms.addTo(withFaultyValidators(frame, dice), dice);
   }
 
   private Scenario withFaultyValidators(Scenario frame, Dice dice) {
     Scenario scenario = frame.withRules(List.of());
-    if (dice.oneIn(isShort(frame) ? 12 : 5)) {
+    if (dice.oneIn(Storms.isShort(frame) ? 12 : 5)) {
       scenario = withDamagedDisk(scenario, dice);
     }
     int most = Tolerance.of(frame.network().members().size());
     List<CatalogEntry> kinds = dice.some(dice.oneIn(3) ? most : 1, usableIn(frame));
     for (int i = dice.oneIn(4) ? dice.between(0, most) : most; i > 0 && !kinds.isEmpty(); i--) {
-      CatalogEntry kind = dice.among(kinds);
-      scenario = withFaulty(scenario, dice, node -> behaviour(kind, node));
+      scenario = withByzantine(scenario, dice.among(kinds), dice, rule -> rule);
     }
     return scenario;
-  }
-
-  private static Scenario stormy(Scenario scenario, Dice dice) {
-    return isShort(scenario) ? withOneStorm(scenario, dice) : withStorms(scenario, dice);
-  }
-
-  private static boolean isShort(Scenario scenario) {
-    return scenario.end().height() <= SHORT_RUN;
   }
 
   /** Returns the behaviours that can act in this scenario. */
@@ -236,9 +222,24 @@ public final class ScenarioGenerator {
     return new RuleDraft(kind.name()).by(node).flag(Rule.THROUGH_CALM).build();
   }
 
-  /** Makes one more validator faulty, if the committee tolerates that. */
-  static Scenario withFaulty(Scenario scenario, Dice dice, Function<String, Rule> fault) {
-    for (String node : dice.shuffled(honest(scenario))) {
+  /** Makes one more validator Byzantine, if the committee tolerates that. */
+  static Scenario withByzantine(
+      Scenario scenario, CatalogEntry kind, Dice dice, UnaryOperator<Rule> change) {
+    List<String> able =
+        honest(scenario).stream().filter(node -> isAble(node, kind, scenario)).toList();
+    return withFaulty(scenario, dice.shuffled(able), node -> change.apply(behaviour(kind, node)));
+  }
+
+  private static boolean isAble(String node, CatalogEntry kind, Scenario scenario) {
+    List<String> yes = scenario.upgrade().map(Scenario.Upgrade::yes).orElse(List.of());
+    return (!kind.needs().contains(CatalogEntry.Need.GOVERNOR)
+            || scenario.network().governors().contains(node))
+        && (!kind.needs().contains(CatalogEntry.Need.YES_VOTE) || yes.contains(node));
+  }
+
+  private static Scenario withFaulty(
+      Scenario scenario, List<String> nodes, Function<String, Rule> fault) {
+    for (String node : nodes) {
       Scenario more =
           scenario.withRules(RuleDraft.join(scenario.rules(), List.of(fault.apply(node))));
       if (Tolerance.holds(more) && !scenario.network().clustered().contains(node)) {
@@ -258,7 +259,8 @@ public final class ScenarioGenerator {
         new RuleDraft(dice.oneIn(4) ? HostFault.FLIPPED_BIT : HostFault.RESTORED_DISK)
             .at(Trigger.atHeight(height))
             .lasting(dice.millis(10, 1_500));
-    Scenario damaged = withFaulty(scenario, dice, node -> damage.on(node).build());
+    Scenario damaged =
+        withFaulty(scenario, dice.shuffled(honest(scenario)), node -> damage.on(node).build());
     if (damaged.equals(scenario) || dice.oneIn(4)) {
       return damaged;
     }
@@ -275,110 +277,5 @@ public final class ScenarioGenerator {
   static List<String> honest(Scenario scenario) {
     Set<String> faulty = Tolerance.faulty(scenario.rules());
     return scenario.network().members().stream().filter(node -> !faulty.contains(node)).toList();
-  }
-
-  private static Scenario withOneStorm(Scenario scenario, Dice dice) {
-    Scenario stormy = scenario;
-    for (Storm.Kind kind : Storm.kinds(dice.between(2, 4), scenario, dice)) {
-      stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
-    }
-    return calmed(
-        stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(1_000, 25_000)));
-  }
-
-  private static Scenario withStorms(Scenario scenario, Dice dice) {
-    List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), scenario, dice);
-    Scenario stormy = scenario;
-    Duration total = Duration.ZERO;
-    if (scenario.upgrade().isPresent()
-        && scenario.faults().stream().noneMatch(Tolerance::forgets)
-        && dice.oneIn(2)) {
-      // Delta starts late, often after Alpha has passed the activation height.
-      total = dice.millis(1_000, 20_000);
-      Window delta = new Window(Optional.of(ChainName.DELTA), Span.ALL, Span.ALL);
-      Rule late = new RuleDraft(NetworkFault.DROP).in(delta).lasting(total).build();
-      stormy = stormy.withRules(RuleDraft.join(stormy.rules(), List.of(late)));
-    }
-    for (Window window : stormWindows(scenario, dice)) {
-      Duration length = dice.millis(3_000, 18_000);
-      for (Storm.Kind kind : dice.some(dice.between(2, 4), kinds)) {
-        stormy = withFault(stormy, kind, window, Optional.of(length), dice);
-      }
-      total = total.plus(length);
-    }
-    long last = scenario.end().height();
-    Duration paced = scenario.network().minBlockInterval().plus(BLOCK_INTERVAL).multipliedBy(last);
-    // A calm period that begins in the middle of a storm tests the recovery from that storm.
-    Duration atLatest = paced.plusMillis(total.toMillis() / 100 * dice.between(60, 120));
-    return calmed(
-        stormy, new Scenario.Calm(scenario.upgrade().isPresent() ? last : last - 1, atLatest));
-  }
-
-  /** Spreads storms over the heights, and over the first blocks of the chains of an upgrade. */
-  private static List<Window> stormWindows(Scenario scenario, Dice dice) {
-    List<Window> windows = new ArrayList<>();
-    long first = dice.between(1, 3);
-    while (first < scenario.end().height() - 1) {
-      long last = first + dice.between(0, 3);
-      windows.add(new Window(Optional.empty(), new Span(first, last), Span.ALL));
-      first = last + dice.between(2, 6) * Math.ceilDiv(scenario.end().height(), LONG_RUN);
-    }
-    if (scenario.upgrade().isPresent()) {
-      long activation = scenario.upgrade().get().activationHeight();
-      windows.add(new Window(Optional.empty(), new Span(activation - 1, activation + 1), Span.ALL));
-      for (ChainName chain :
-          dice.some(dice.between(0, 2), List.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA))) {
-        windows.add(new Window(Optional.of(chain), new Span(1, 2), Span.ALL));
-      }
-    }
-    return windows;
-  }
-
-  /** Adds the rules of one kind of fault, unless a disk is damaged near that window. */
-  static Scenario withFault(
-      Scenario scenario, Storm.Kind kind, Window window, Optional<Duration> length, Dice dice) {
-    List<String> honest = honest(scenario);
-    if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
-      return scenario;
-    }
-    Storm storm = new Storm(scenario.network(), honest, window, length, dice);
-    List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
-    return rules.size() > Limits.RULES ? scenario : scenario.withRules(rules);
-  }
-
-  private static boolean needsQuiet(Rule rule, Window window) {
-    long height = RuleSchedule.firstHeight(rule);
-    return Tolerance.forgets(rule)
-        && (window.chain().isPresent()
-            || (window.heights().first() <= height + 2 * QUIET_HEIGHTS
-                && window.heights().last() >= height - QUIET_HEIGHTS));
-  }
-
-  /** Prepares a user's scenario for other rules, which its own expectations may not fit. */
-  static Scenario calmed(Scenario scenario) {
-    return calmed(
-        scenario, scenario.calm().orElseGet(() -> Defaults.of(scenario).calm(scenario.end())));
-  }
-
-  /** Sets the calm period, and expects of it only what consensus promises. */
-  static Scenario calmed(Scenario scenario, Scenario.Calm calm) {
-    int rounds = 2 * Tolerance.of(scenario.network().members().size()) + 2;
-    Scenario.End end = scenario.end();
-    Duration perHeight =
-        PATIENCE_PER_HEIGHT
-            .plus(scenario.network().minBlockInterval())
-            .plus(scenario.network().blockInterval());
-    Duration atMost = calm.atLatest().plus(PATIENCE).plus(perHeight.multipliedBy(end.height()));
-    return Draft.of(
-        scenario,
-        d -> {
-          d.calm = Optional.of(calm);
-          d.end =
-              new Scenario.End(
-                  end.height(), end.heightAfterUpgrade(), Duration.ofMinutes(atMost.toMinutes()));
-          d.expect =
-              new Scenario.Expectations(
-                  List.of(), List.of(), OptionalInt.of(rounds), Optional.empty());
-        });
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -63,7 +63,7 @@ final class Variations {
 
   private Scenario withFault(Scenario scenario, Window window) {
     Storm.Kind kind = dice.among(Storm.kinds(1, scenario, dice));
-    return ScenarioGenerator.withFault(scenario, kind, window, Optional.empty(), dice);
+    return Storms.withFault(scenario, kind, window, Optional.empty(), dice);
   }
 
   /** Makes one more validator Byzantine, or gives a Byzantine node another behaviour. */
@@ -73,12 +73,8 @@ final class Variations {
       return scenario;
     }
     CatalogEntry kind = dice.among(kinds);
-    Function<String, Rule> behaviour =
-        node -> {
-          Rule rule = ScenarioGenerator.behaviour(kind, node);
-          return from.map(place -> startingAt(rule, place)).orElse(rule);
-        };
-    Scenario more = ScenarioGenerator.withFaulty(scenario, dice, behaviour);
+    UnaryOperator<Rule> timed = rule -> from.map(place -> startingAt(rule, place)).orElse(rule);
+    Scenario more = ScenarioGenerator.withByzantine(scenario, kind, dice, timed);
     if (!more.equals(scenario) || scenario.byzantine().isEmpty()) {
       return more;
     }
@@ -88,7 +84,8 @@ final class Variations {
         dice.some(
             from.isPresent() && scenario.rulesOf(node).size() == 1 ? 0 : 1,
             scenario.rulesOf(node)));
-    return scenario.withRules(RuleDraft.join(kept, List.of(behaviour.apply(node))));
+    return scenario.withRules(
+        RuleDraft.join(kept, List.of(timed.apply(ScenarioGenerator.behaviour(kind, node)))));
   }
 
   private static Rule startingAt(Rule rule, ConsensusStates.Place place) {
@@ -105,6 +102,6 @@ final class Variations {
   /** Begins the calm period right after the state, to test that the chain recovers from it. */
   private Scenario calmAt(Scenario scenario, ConsensusStates.Place place) {
     Duration time = Duration.ofMillis(place.millis()).plus(dice.millis(10, 1_500));
-    return ScenarioGenerator.calmed(scenario, new Scenario.Calm(scenario.end().height() + 1, time));
+    return Storms.calmed(scenario, new Scenario.Calm(scenario.end().height() + 1, time));
   }
 }

@@ -1,0 +1,80 @@
+package org.alphadelta.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.alphadelta.core.ExitCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class SearchCommandsTest {
+  private static final String QUIET =
+      "network.delta-starts-at = never, load.transfers-per-second = 0, end.height = 5\n";
+
+  private final ChaosTerminal terminal = new ChaosTerminal();
+
+  @Test
+  void twoEquivocatorsAmongNoiseShrinkToAFileThatStillForks(@TempDir Path directory)
+      throws IOException {
+    Path noisy =
+        Files.writeString(
+            directory.resolve("noisy.conf"),
+            QUIET
+                + """
+            byzantine.v3 = [
+              { does = equivocate-proposals, sides = [[v1], [v2]] }
+              { does = equivocate-votes, sides = [[v1], [v2]] }
+            ]
+            byzantine.v4 = [
+              { does = equivocate-proposals, sides = [[v1], [v2]] }
+              { does = equivocate-votes, sides = [[v1], [v2]] }
+            ]
+            faults = [
+              { does = duplicate, chance = 0.2 }
+              { does = reorder, within = 10ms }
+              { does = clock-jump, node = v1, by = 1s }
+            ]
+            """);
+
+    JsonNode shrunk =
+        terminal.json(
+            ExitCode.DONE, "shrink", noisy, "--for", "4m", "--out", directory.resolve("a"));
+
+    assertThat(shrunk.path("rules").findValuesAsText("does"))
+        .hasSizeBetween(2, 3)
+        .allMatch(does -> does.startsWith("equivocate-"));
+    JsonNode again =
+        terminal.json(
+            ExitCode.NO,
+            "run",
+            shrunk.path("smallest").asText(),
+            "--no-shrink",
+            "--out",
+            directory.resolve("b"));
+    assertThat(again.path("summary")).isEqualTo(shrunk.path("summary"));
+    assertThat(again.path("culprits")).extracting(JsonNode::asText).containsExactly("v3", "v4");
+  }
+
+  @Test
+  void exploreReportsAFailureWithTheSameKeysAsNone(@TempDir Path directory) throws IOException {
+    Path failing =
+        Files.writeString(directory.resolve("a.conf"), QUIET + "expect.evidence-against = [v4]");
+
+    JsonNode found =
+        terminal.json(
+            ExitCode.NO, "explore", failing, "--for", "4m", "--out", directory.resolve("a"));
+    JsonNode none = terminal.json(ExitCode.CANNOT_TELL, "explore", "--for", "1ns");
+
+    assertThat(Path.of(found.path("report").asText())).exists();
+    assertThat(none.properties())
+        .extracting(Map.Entry::getKey)
+        .containsExactlyInAnyOrderElementsOf(found::fieldNames);
+    terminal.type("explore", "--for", "10").exitsWith(ExitCode.USAGE);
+  }
+}

@@ -1,0 +1,149 @@
+package org.alphadelta.chaos.search;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.alphadelta.chaos.fault.NetworkFault;
+import org.alphadelta.chaos.fault.RuleSchedule;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Limits;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.chaos.scenario.Span;
+import org.alphadelta.chaos.scenario.Window;
+
+/** Lays out the storms of a generated scenario, and the calm period that follows them. */
+final class Storms {
+  /** Up to this many heights, a run has a single storm that lasts until the calm period. */
+  private static final int SHORT_RUN = 6;
+
+  /** Above this many heights, storms lie further apart, so that the rules still fit in a file. */
+  private static final int LONG_RUN = 100;
+
+  /** A node with an old disk learns its signatures from peers, so no storm may be this near. */
+  private static final int QUIET_HEIGHTS = 5;
+
+  /** The virtual time that a run gets for its calm period, besides the time for each height. */
+  static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  private static final Duration PATIENCE_PER_HEIGHT = Duration.ofSeconds(10);
+
+  private Storms() {}
+
+  /** Adds random storms and a calm period. */
+  static Scenario addTo(Scenario scenario, Dice dice) {
+    return isShort(scenario) ? withOneStorm(scenario, dice) : withStorms(scenario, dice);
+  }
+
+  static boolean isShort(Scenario scenario) {
+    return scenario.end().height() <= SHORT_RUN;
+  }
+
+  private static Scenario withOneStorm(Scenario scenario, Dice dice) {
+    Scenario stormy = scenario;
+    for (Storm.Kind kind : Storm.kinds(dice.between(2, 4), scenario, dice)) {
+      stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
+    }
+    return calmed(
+        stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(1_000, 25_000)));
+  }
+
+  private static Scenario withStorms(Scenario scenario, Dice dice) {
+    List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), scenario, dice);
+    Scenario stormy = scenario;
+    Duration total = Duration.ZERO;
+    if (scenario.upgrade().isPresent()
+        && scenario.faults().stream().noneMatch(Tolerance::forgets)
+        && dice.oneIn(2)) {
+      // Delta starts late, often after Alpha has passed the activation height.
+      total = dice.millis(1_000, 20_000);
+      Window delta = new Window(Optional.of(ChainName.DELTA), Span.ALL, Span.ALL);
+      Rule late = new RuleDraft(NetworkFault.DROP).in(delta).lasting(total).build();
+      stormy = stormy.withRules(RuleDraft.join(stormy.rules(), List.of(late)));
+    }
+    for (Window window : stormWindows(scenario, dice)) {
+      Duration length = dice.millis(3_000, 18_000);
+      for (Storm.Kind kind : dice.some(dice.between(2, 4), kinds)) {
+        stormy = withFault(stormy, kind, window, Optional.of(length), dice);
+      }
+      total = total.plus(length);
+    }
+    long last = scenario.end().height();
+    Duration paced = scenario.network().blockInterval().multipliedBy(last);
+    // A calm period that begins in the middle of a storm tests the recovery from that storm.
+    Duration atLatest = paced.plusMillis(total.toMillis() / 100 * dice.between(60, 120));
+    return calmed(
+        stormy, new Scenario.Calm(scenario.upgrade().isPresent() ? last : last - 1, atLatest));
+  }
+
+  /** Spreads storms over the heights, and over the first blocks of the chains of an upgrade. */
+  private static List<Window> stormWindows(Scenario scenario, Dice dice) {
+    List<Window> windows = new ArrayList<>();
+    long first = dice.between(1, 3);
+    while (first < scenario.end().height() - 1) {
+      long last = first + dice.between(0, 3);
+      windows.add(new Window(Optional.empty(), new Span(first, last), Span.ALL));
+      first = last + dice.between(2, 6) * Math.ceilDiv(scenario.end().height(), LONG_RUN);
+    }
+    if (scenario.upgrade().isPresent()) {
+      long activation = scenario.upgrade().get().activationHeight();
+      windows.add(new Window(Optional.empty(), new Span(activation - 1, activation + 1), Span.ALL));
+      for (ChainName chain :
+          dice.some(dice.between(0, 2), List.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA))) {
+        windows.add(new Window(Optional.of(chain), new Span(1, 2), Span.ALL));
+      }
+    }
+    return windows;
+  }
+
+  /** Adds the rules of one kind of fault, unless a disk is damaged near that window. */
+  static Scenario withFault(
+      Scenario scenario, Storm.Kind kind, Window window, Optional<Duration> length, Dice dice) {
+    List<String> honest = ScenarioGenerator.honest(scenario);
+    if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
+      return scenario;
+    }
+    Storm storm = new Storm(scenario.network(), honest, window, length, dice);
+    List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
+    return rules.size() > Limits.RULES ? scenario : scenario.withRules(rules);
+  }
+
+  private static boolean needsQuiet(Rule rule, Window window) {
+    long height = RuleSchedule.firstHeight(rule);
+    return Tolerance.forgets(rule)
+        && (window.chain().isPresent()
+            || (window.heights().first() <= height + 2 * QUIET_HEIGHTS
+                && window.heights().last() >= height - QUIET_HEIGHTS));
+  }
+
+  /** Prepares a user's scenario for other rules, which its own expectations may not fit. */
+  static Scenario calmed(Scenario scenario) {
+    return calmed(
+        scenario, scenario.calm().orElseGet(() -> Defaults.of(scenario).calm(scenario.end())));
+  }
+
+  /** Sets the calm period, and expects of it only what consensus promises. */
+  static Scenario calmed(Scenario scenario, Scenario.Calm calm) {
+    int rounds = 2 * Tolerance.of(scenario.network().members().size()) + 2;
+    Scenario.End end = scenario.end();
+    Duration perHeight =
+        PATIENCE_PER_HEIGHT
+            .plus(scenario.network().minBlockInterval())
+            .plus(scenario.network().blockInterval());
+    Duration atMost = calm.atLatest().plus(PATIENCE).plus(perHeight.multipliedBy(end.height()));
+    return Draft.of(
+        scenario,
+        d -> {
+          d.calm = Optional.of(calm);
+          d.end =
+              new Scenario.End(
+                  end.height(), end.heightAfterUpgrade(), Duration.ofMinutes(atMost.toMinutes()));
+          d.expect =
+              new Scenario.Expectations(
+                  List.of(), List.of(), OptionalInt.of(rounds), Optional.empty());
+        });
+  }
+}
