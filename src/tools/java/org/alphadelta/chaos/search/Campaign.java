@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.search;
 
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,6 +11,8 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.chaos.sim.Parallel;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Sha256;
 
 /**
  * Simulates the generated scenarios of many seeds, in parallel. The result does not depend on the
@@ -44,9 +44,9 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
 
     /** Returns a hash over the histories of all runs. */
     public String traceHash() {
-      Hasher all = Hashing.sha256().newHasher();
-      runs.forEach(run -> all.putUnencodedChars(run.tally().traceHash()));
-      return all.hash().toString();
+      Sha256.Running all = new Sha256.Running();
+      runs.forEach(run -> all.add(Bytes.ofHex(run.tally().traceHash())));
+      return all.finish().hex();
     }
   }
 

@@ -1,8 +1,7 @@
 package org.alphadelta.chaos.search;
 
 import com.google.common.collect.Sets;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,6 +11,8 @@ import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Sha256;
 
 /** Counts what happened in one history. */
 public final class Tally implements Consumer<Entry> {
@@ -36,7 +37,7 @@ public final class Tally implements Consumer<Entry> {
       String traceHash) {}
 
   private final Scenario scenario;
-  private final Hasher trace = Hashing.sha256().newHasher();
+  private final Sha256.Running trace = new Sha256.Running();
   private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
   private final Set<String> damaged = new HashSet<>();
   private final Set<String> stopped = new HashSet<>();
@@ -53,11 +54,11 @@ public final class Tally implements Consumer<Entry> {
   public void accept(Entry entry) {
     events++;
     Event event = entry.event();
-    trace.putLong(entry.millis()).putInt(event.getClass().getName().hashCode());
+    trace(entry.millis(), event.getClass().getName().hashCode());
     if (event instanceof Event.MessageDelivered(Event.MessageSent sent)) {
-      trace.putLong(sent.id()).putInt(sent.transmission().to().hashCode());
+      trace(sent.id(), sent.transmission().to().hashCode());
     } else if (event instanceof Event.BlockStored stored) {
-      trace.putBytes(stored.block().certificate().value().bytes().toArray());
+      trace.add(stored.block().certificate().value().bytes());
       heights.merge(stored.chain(), stored.block().certificate().height(), Math::max);
     } else if (event instanceof Event.NodeStarted(String node)) {
       takeovers += stopped.remove(node) && scenario.network().clustered().contains(node) ? 1 : 0;
@@ -84,6 +85,12 @@ public final class Tally implements Consumer<Entry> {
         damaged.size(),
         Sets.intersection(damaged, stopped).size(),
         takeovers,
-        trace.hash().toString());
+        trace.finish().hex());
+  }
+
+  private void trace(long number, int name) {
+    trace.add(
+        Bytes.of(
+            ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(number).putInt(name).array()));
   }
 }
