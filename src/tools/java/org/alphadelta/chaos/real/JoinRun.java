@@ -34,6 +34,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.wire.HandshakeResult;
@@ -52,6 +53,8 @@ public final class JoinRun {
   private static final Duration SETTLING_TIME = Duration.ofSeconds(15);
 
   private static final Duration STOPPING_TIME = Duration.ofSeconds(30);
+  private static final Duration PROBING_TIME = Duration.ofSeconds(20);
+  private static final Duration PROBING_PAUSE = Duration.ofSeconds(1);
   private static final Duration POLL = Duration.ofMillis(200);
 
   /** Ctrl-C reaches all processes of a terminal, but the node must stop only when it is told to. */
@@ -222,24 +225,37 @@ public final class JoinRun {
     }
   }
 
-  /** Connects once to each configured peer, to learn which node it is. */
+  /**
+   * Connects once to each configured peer, to learn which node it is. Peers may still be starting.
+   */
   private List<Contact> contacts() {
     List<Contact> contacts = new ArrayList<>();
-    Wanted pair = new Wanted.Pair(validator.genesis().id());
-    KeyPair stranger = KeyPair.generate(new SecureRandom());
-    for (PeerAddress peer : validator.config().p2p().peers()) {
-      InetSocketAddress to = new InetSocketAddress(peer.address().host(), peer.address().port());
-      try (WireClient client =
-          WireClient.dial(new Socket(), to, pair, stranger, Optional.empty())) {
-        HandshakeResult found = client.handshake();
-        if (peer.nodeKey().orElse(found.nodeKey()).equals(found.nodeKey())) {
-          String known = roster.nameOf(found.validatorKey().orElse(found.nodeKey()));
-          contacts.add(new Contact(known, found.nodeKey(), peer.address(), Optional.empty()));
-        }
-      } catch (IOException e) {
-        options.say().accept("The peer " + peer.address() + " does not answer, and is left alone.");
-      }
+    List<PeerAddress> silent = new ArrayList<>(validator.config().p2p().peers());
+    boolean unused =
+        Waiting.until(
+            PROBING_TIME,
+            PROBING_PAUSE,
+            () -> {
+              silent.removeIf(peer -> probe(peer).map(contacts::add).isPresent());
+              return silent.isEmpty() || options.stop().getAsBoolean();
+            });
+    for (PeerAddress peer : silent) {
+      options.say().accept("The peer " + peer.address() + " does not answer, and is left alone.");
     }
     return contacts;
+  }
+
+  private Optional<Contact> probe(PeerAddress peer) {
+    Wanted pair = new Wanted.Pair(validator.genesis().id());
+    KeyPair stranger = KeyPair.generate(new SecureRandom());
+    InetSocketAddress to = new InetSocketAddress(peer.address().host(), peer.address().port());
+    try (WireClient client = WireClient.dial(new Socket(), to, pair, stranger, Optional.empty())) {
+      HandshakeResult found = client.handshake();
+      String known = roster.nameOf(found.validatorKey().orElse(found.nodeKey()));
+      return Optional.of(new Contact(known, found.nodeKey(), peer.address(), Optional.empty()))
+          .filter(contact -> peer.nodeKey().orElse(found.nodeKey()).equals(found.nodeKey()));
+    } catch (IOException unreachable) {
+      return Optional.empty();
+    }
   }
 }
