@@ -63,6 +63,7 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   private final List<Timer> timers = new ArrayList<>();
   private long now;
 
+  @SuppressWarnings("this-escape") // The adversary calls no method that a subclass adds.
   public FakeHost(String name, String text, Behaviors behaviors) {
     this.name = name;
     Scenario scenario = ScenarioReader.read("test", text, new Catalog(behaviors.entries()));
