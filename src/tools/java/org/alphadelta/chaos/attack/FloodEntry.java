@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.flood.FloodKind;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
+import org.alphadelta.chaos.scenario.Rule;
 
 /** A kind of flood as the catalogue shows it. */
 record FloodEntry(String name, String description, String mustHold, List<Need> needs) {
-  private static final String PREFIX = "flood-";
   private static final String KEEP_SERVING =
       "The nodes stay within their budgets, keep deciding, and keep answering.";
 
@@ -96,11 +96,12 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
   }
 
   private static Optional<FloodEntry> anybody(FloodKind kind, String description) {
-    return Optional.of(new FloodEntry(PREFIX + kind, description, KEEP_SERVING, List.of()));
+    return Optional.of(
+        new FloodEntry(Rule.FLOOD_PREFIX + kind, description, KEEP_SERVING, List.of()));
   }
 
   private static Optional<FloodEntry> member(FloodKind kind, String description) {
     return Optional.of(
-        new FloodEntry(PREFIX + kind, description, KEEP_SERVING, List.of(Need.MEMBER)));
+        new FloodEntry(Rule.FLOOD_PREFIX + kind, description, KEEP_SERVING, List.of(Need.MEMBER)));
   }
 }

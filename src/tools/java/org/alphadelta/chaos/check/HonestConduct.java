@@ -8,6 +8,7 @@ import java.util.Map;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.PublicKey;
@@ -28,7 +29,7 @@ final class HonestConduct extends NamedProperty {
   HonestConduct() {
     super(
         "honest-conduct",
-        "Every signature of an honest validator is justified by earlier messages, such as a precommit by a polka. Only the simulator also checks the order of a validator's own signatures, blocks and restarts.");
+        "Every signature of an honest validator is justified by earlier messages, such as a precommit by a polka. Only the simulator also checks the order of a validator's own signatures, blocks and restarts. It is not checked if a validator floods.");
   }
 
   private ConductRules of(ChainName chain, RunFacts run) {
@@ -99,11 +100,15 @@ final class HonestConduct extends NamedProperty {
     if (sighting.shownBy().isEmpty()) {
       return;
     }
-    findings.checked();
     if (!sighting.valid()) {
+      findings.checked();
       report(sighting, "the signature is invalid", findings);
       return;
     }
+    if (hasUnseenVotes(run)) {
+      return;
+    }
+    findings.checked();
     ChainFacts chain = run.chain(sighting.chain());
     Committee committee = chain.committee(sighting.height());
     List<String> complaints = of(sighting.chain(), run).signed(sighting.message(), committee);
@@ -115,6 +120,15 @@ final class HonestConduct extends NamedProperty {
     } else if (!complaints.isEmpty()) {
       provisional.add(new Provisional(sighting, committee, complaints));
     }
+  }
+
+  /** The votes and proposals of a member's flood may justify a signature, and are not recorded. */
+  private static boolean hasUnseenVotes(RunFacts run) {
+    return !run.isSimulated()
+        && run.scenario().rules().stream()
+            .filter(Rule::isFlood)
+            .flatMap(rule -> rule.actor().stream())
+            .anyMatch(run.scenario().network().members()::contains);
   }
 
   @Override

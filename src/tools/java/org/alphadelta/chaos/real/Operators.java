@@ -145,7 +145,7 @@ final class Operators {
     boolean possible =
         node.isUp()
             && node.record().heights().getOrDefault(ChainName.ALPHA, 0L) > gate()
-            && (step != Step.VOTE || proposal.isPresent() || !doneWith(Step.PROPOSE).isEmpty())
+            && (step != Step.VOTE || proposal.isPresent())
             && (step != Step.GET_READY || doneWith(Step.VOTE).contains(name));
     if (possible && busy.add(name)) {
       Optional<Hash> id = proposal.map(Submitted::id);

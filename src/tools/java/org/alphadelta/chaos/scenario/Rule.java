@@ -26,6 +26,8 @@ public record Rule(
     Optional<Duration> duration,
     double chance,
     Arguments arguments) {
+  public static final String FLOOD_PREFIX = "flood-";
+
   /** The name of the flag that {@link #outlastsCalm} reads. Every rule accepts it. */
   public static final String THROUGH_CALM = "through-calm";
 
@@ -55,6 +57,14 @@ public record Rule(
   /** Returns whether the rule has neither a duration nor a last height. */
   public boolean isOpenEnded() {
     return duration.isEmpty() && window.heights().last() == Long.MAX_VALUE;
+  }
+
+  /**
+   * Returns whether this is a flood. Its messages take connections of their own, so they are not in
+   * the history.
+   */
+  public boolean isFlood() {
+    return does.startsWith(FLOOD_PREFIX);
   }
 
   /** Returns the node that this rule is about: its actor, or the {@code node} of a host fault. */
