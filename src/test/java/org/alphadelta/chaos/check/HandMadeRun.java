@@ -171,6 +171,19 @@ public final class HandMadeRun {
             arguments));
   }
 
+  void withBehaviour(String does, String node) {
+    rules.add(
+        new Rule(
+            does,
+            does,
+            Optional.of(node),
+            Window.EVERYWHERE,
+            Optional.empty(),
+            Optional.empty(),
+            1,
+            Arguments.NONE));
+  }
+
   public SignedVote vote(String node, ChainName chain, Position at, @Nullable Hash value) {
     VoteType type = at.step() == SigningStep.PREVOTE ? VoteType.PREVOTE : VoteType.PRECOMMIT;
     Vote vote = new Vote(type, at.height(), at.round(), Optional.ofNullable(value), key(node));

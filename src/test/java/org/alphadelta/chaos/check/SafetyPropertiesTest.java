@@ -181,6 +181,15 @@ class SafetyPropertiesTest {
     assertThat(run.violated()).containsExactly("no-crash");
   }
 
+  @ParameterizedTest
+  @CsvSource({"flood-future-round, VALID", "mute, INVALID"})
+  void onlyTheUnrecordedVotesOfAFloodMayExplainALaterRound(String does, Verdict verdict) {
+    HandMadeRun real = new HandMadeRun(Mode.REAL, "v4");
+    real.withBehaviour(does, "v4");
+    real.votes(ALPHA, HandMadeRun.prevote(1, 2), null, "v1");
+    assertThat(real.verdict("honest-conduct")).isEqualTo(verdict);
+  }
+
   @Test
   void aDefenceThatGivesWayIsAViolation() {
     run.add(new Event.DefenceTested("half-open", "v1", false, "kept the connection"));
