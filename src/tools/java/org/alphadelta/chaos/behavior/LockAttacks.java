@@ -165,6 +165,9 @@ final class LockAttacks {
     /** The only round of a height in which this node helps: that of its first proposal. */
     private final Map<ChainName, Position> helped = new EnumMap<>(ChainName.class);
 
+    /** The prevote is never repeated, so a validator that forgets it cannot get it back. */
+    private final Once shown = new Once();
+
     LonePolka() {
       super(
           "Lets exactly one validator see a polka for its block, and is otherwise silent.",
@@ -179,7 +182,8 @@ final class LockAttacks {
         Targets.narrow(context, message, proposal.get());
       } else if (prevote.isPresent()
           && helps(message)
-          && Targets.isVictim(context, message.chain(), prevote.get(), message.peer())) {
+          && Targets.isVictim(context, message.chain(), prevote.get(), message.peer())
+          && shown.first(message.chain(), prevote.get().height(), prevote.get().round())) {
         message.delay(Targets.lastMoment(message.chain()));
       } else if (Withholding.speaks(message)
           && !(message.consensus().orElse(null) instanceof HeightQuery)) {

@@ -31,7 +31,7 @@ public final class Explorer {
   private static final int FRESH_EVERY = 3;
 
   /** At first, one in this many runs tries a single behaviour on a healthy network. */
-  private static final int SOLO_EVERY = 4;
+  private static final int SOLO_EVERY = 3;
 
   /** How often each behaviour is tried alone on each network. */
   private static final int SOLO_TURNS = 2;

@@ -40,6 +40,9 @@ public final class ScenarioGenerator {
   /** One in this many seeds has only one to three validators, all of them honest. */
   private static final int TINY_EVERY = 10;
 
+  /** One in this many seeds of a campaign is given to {@link #loneLocks}. */
+  private static final int LONE_LOCK_EVERY = 12;
+
   private static final String EXPLORED = "explored";
   private static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
@@ -75,16 +78,37 @@ public final class ScenarioGenerator {
             ? 1 + Math.floorMod(seed / TINY_EVERY, 3)
             : SIZES.get(Math.floorMod(seed, SIZES.size()));
     Scenario quiet = quiet("seed-" + seed, seed, size, shape);
+    if (!shape.upgrade()
+        && !shape.clustered()
+        && size == 4
+        && Math.floorMod(seed, LONE_LOCK_EVERY) == 6) {
+      return loneLocks(quiet, dice);
+    }
     Scenario faulty = withFaultyValidators(shape.upgrade() ? upgraded(quiet, dice) : quiet, dice);
     Scenario hurried = shape.minBlockInterval().isZero() ? faulty : hurrying(faulty);
     return Storms.addTo(shape.clustered() ? clustered(hurried) : hurried, dice);
   }
 
+  /**
+   * Lets single validators lock, and then cuts their power or corrects the clocks. Nobody else has
+   * seen the polka, so the peers cannot make up for what the validator forgets.
+   */
+  private Scenario loneLocks(Scenario quiet, Dice dice) {
+    Scenario lying =
+        named("lone-polka")
+            .map(kind -> withByzantine(quiet, kind, dice, rule -> rule))
+            .orElse(quiet);
+    return Storms.aroundLocks(lying, dice);
+  }
+
+  private Optional<CatalogEntry> named(String behaviour) {
+    return behaviours.stream().filter(kind -> kind.name().equals(behaviour)).findFirst();
+  }
+
   /** Lets every Byzantine validator ignore the minimum block interval. */
   private Scenario hurrying(Scenario scenario) {
     List<Rule> more =
-        behaviours.stream()
-            .filter(kind -> kind.name().equals("hurry"))
+        named("hurry").stream()
             .flatMap(kind -> scenario.byzantine().stream().map(node -> behaviour(kind, node)))
             .toList();
     return scenario.withRules(RuleDraft.join(scenario.rules(), more));
@@ -92,6 +116,9 @@ public final class ScenarioGenerator {
 
   /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
   Scenario brief(Dice dice) {
+    if (dice.oneIn(4)) {
+      return loneLocks(quiet(EXPLORED, dice.seed(), 4, Shape.plain(1)), dice);
+    }
     Shape shape = Shape.plain(dice.between(1, 3));
     return attacked(quiet(EXPLORED, dice.seed(), dice.among(SMALL_SIZES), shape), dice);
   }

@@ -51,6 +51,8 @@ record Storm(
     NOISE,
     PARTITION,
     CRASHES,
+    /** The power fails after a precommit is signed, and before it is sent. */
+    CRASHES_AT_LOCKS,
     BLACKOUT,
     DISK_ERRORS,
     WRONG_CLOCKS,
@@ -95,6 +97,7 @@ record Storm(
           case NOISE -> List.of(noise());
           case PARTITION -> network.members().size() > 1 ? List.of(partition()) : List.of();
           case CRASHES -> dice.part(honest).stream().map(this::crash).toList();
+          case CRASHES_AT_LOCKS -> crashesAtLocks();
           case BLACKOUT -> blackout();
           case DISK_ERRORS -> List.of(diskError(dice.among(honest)));
           case WRONG_CLOCKS -> wrongClocks();
@@ -187,6 +190,34 @@ record Storm(
       case 6, 7 -> afterVotes(HostFault.POWER_LOSS, node);
       default -> afterVotes(HostFault.POWER_LOSS, node).flag("after-next-signature");
     };
+  }
+
+  /**
+   * Also restarts one validator after its prevote. Its questions make the others sync their logs,
+   * so that only the last prevote of the polka is in danger.
+   */
+  private List<RuleDraft> crashesAtLocks() {
+    List<RuleDraft> rules = new ArrayList<>();
+    for (String node : dice.shuffled(dice.some(3, honest))) {
+      rules.add(
+          rules.isEmpty() && honest.size() > 1
+              ? afterPrevotes(HostFault.KILL, node).lasting(dice.millis(50, 300))
+              : afterPrevotes(HostFault.POWER_LOSS, node)
+                  .lasting(dice.millis(600, 1_400))
+                  .flag("after-next-signature"));
+    }
+    return rules;
+  }
+
+  private RuleDraft afterPrevotes(HostFault fault, String node) {
+    Trigger prevote =
+        new Trigger(
+            OptionalLong.empty(),
+            OptionalInt.empty(),
+            Optional.of(SigningStep.PREVOTE),
+            Optional.empty(),
+            Optional.empty());
+    return afterVotes(fault, node).at(prevote).percent(70);
   }
 
   private Trigger inRound(int later) {

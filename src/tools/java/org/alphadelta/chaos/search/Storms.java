@@ -42,6 +42,21 @@ final class Storms {
     return scenario.end().height() <= SHORT_RUN;
   }
 
+  /** Adds short storms that strike a validator just as it locks, and a calm period. */
+  static Scenario aroundLocks(Scenario scenario, Dice dice) {
+    Scenario stormy = scenario;
+    long last = scenario.end().height();
+    for (long height = 1;
+        height <= last;
+        height += dice.between(1, 3) * Math.ceilDiv(last, LONG_RUN)) {
+      Storm.Kind kind = dice.oneIn(2) ? Storm.Kind.CRASHES_AT_LOCKS : Storm.Kind.WRONG_CLOCKS;
+      Window window = new Window(Optional.empty(), new Span(height, height), Span.ALL);
+      stormy = withFault(stormy, kind, window, Optional.of(dice.millis(500, 2_000)), dice);
+    }
+    return calmed(
+        stormy, new Scenario.Calm(last + 1, dice.millis(2_000, 8_000).multipliedBy(last)));
+  }
+
   private static Scenario withOneStorm(Scenario scenario, Dice dice) {
     Scenario stormy = scenario;
     for (Storm.Kind kind : Storm.kinds(dice.between(2, 4), scenario, dice)) {

@@ -32,8 +32,8 @@ final class Variations {
   }
 
   Scenario vary(Scenario parent, ConsensusStates.Place place) {
-    return switch (dice.between(1, 10)) {
-      case 1, 2 -> parent.withSeed(dice.seed());
+    return switch (dice.between(0, 10)) {
+      case 0, 1, 2 -> parent.withSeed(dice.seed());
       case 3 -> withoutRule(parent);
       case 4 -> withFault(trimmed(parent), Window.EVERYWHERE).withSeed(dice.seed());
       case 5, 6 -> withFault(trimmed(parent), from(place));
