@@ -28,7 +28,7 @@ public final class Explorer {
   private static final int BATCH = 16;
 
   /** One in this many runs is a new scenario rather than a variation. */
-  private static final int FRESH_EVERY = 3;
+  private static final int FRESH_EVERY = 2;
 
   /** At first, one in this many runs tries a single behaviour on a healthy network. */
   private static final int SOLO_EVERY = 3;

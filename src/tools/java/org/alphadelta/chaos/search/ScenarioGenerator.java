@@ -116,7 +116,7 @@ public final class ScenarioGenerator {
 
   /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
   Scenario brief(Dice dice) {
-    if (dice.oneIn(4)) {
+    if (dice.oneIn(2)) {
       return loneLocks(quiet(EXPLORED, dice.seed(), 4, Shape.plain(1)), dice);
     }
     Shape shape = Shape.plain(dice.between(1, 3));
