@@ -192,7 +192,6 @@ class ScenarioReaderTest {
           faults = [{ does = drop, kind = prevotes }]                   | prevote
           faults = [{ does = drop, to = [] }]                           | to
           faults = [{ does = drop, heights = "9-3" }]                   | heights
-          faults = [{ does = drop, heights = "30-" }], end.height = 20  | end.height
           faults = [{ does = drop, at.height = 9, heights = 3 }]        | at.height
           faults = [{ does = drop, at.step = activated }]               | upgrade
           faults = [{ does = drop, chain = new-alpha }]                 | upgrade

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.check;
 
 import java.util.List;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
 
 /** A rule that never acted has tested nothing. */
@@ -15,6 +16,23 @@ final class RulesFired extends NamedProperty {
   public void atEnd(RunFacts run, Findings findings) {
     run.scenario().rules().forEach(rule -> findings.checked());
     List<Rule> idle = run.scenario().rules().stream().filter(rule -> run.fired(rule) == 0).toList();
+    for (Rule rule : idle) {
+      long first =
+          Math.max(
+              rule.window().heights().first(),
+              rule.at().map(at -> at.height().orElse(0)).orElse(0L));
+      long last = run.scenario().end().height();
+      if (rule.window().counted() == ChainName.ALPHA && first > last) {
+        findings.unknown(
+            "The rule "
+                + rule.id()
+                + " never fired, because it starts at height "
+                + first
+                + " and the run ends at height "
+                + last
+                + "; start it earlier, or raise end.height.");
+      }
+    }
     if (!idle.isEmpty()) {
       findings.unknown(
           (idle.size() == 1 ? "The rule " : "The rules ")

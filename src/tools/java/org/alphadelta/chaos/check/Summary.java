@@ -13,7 +13,8 @@ final class Summary {
     List<Result.PropertyResult> deciding =
         properties.stream().filter(property -> property.verdict() == verdict).toList();
     return switch (verdict) {
-      case VALID -> valid(properties.size(), run);
+      case VALID ->
+          valid(properties.stream().filter(property -> property.checked() > 0).count(), run);
       case UNKNOWN -> reason(deciding.getFirst());
       case INVALID -> invalid(deciding);
     };
@@ -38,7 +39,7 @@ final class Summary {
         + ").";
   }
 
-  private static String valid(int properties, RunFacts run) {
+  private static String valid(long properties, RunFacts run) {
     long blocks = run.chains().stream().mapToLong(ChainFacts::height).sum();
     int rules = run.scenario().rules().size();
     long fired = run.scenario().rules().stream().mapToLong(run::fired).sum();
@@ -51,7 +52,7 @@ final class Summary {
             : ", while "
                 + Words.count(rules, "rule")
                 + " acted "
-                + Words.count(fired, "time")
+                + (fired == 1 ? "once" : Words.count(fired, "time"))
                 + ".");
   }
 }

@@ -165,7 +165,6 @@ public final class ScenarioReader {
     Defaults defaults =
         new Defaults(network, List.copyOf(rules.keySet()), upgrade, List.copyOf(joiners.keySet()));
     Scenario.End end = end(defaults);
-    rules.forEach((rule, field) -> checkStart(rule, field, end));
     joiners.forEach((joiner, field) -> checkStart(joiner.chain(), joiner.height(), field, end));
     return new Scenario(
         name,
@@ -270,14 +269,6 @@ public final class ScenarioReader {
         new Scenario.Calm(
             calmHeight(calm).orElse(standard.height()),
             calmTime(calm).orElse(standard.atLatest())));
-  }
-
-  private static void checkStart(Rule rule, Field field, Scenario.End end) {
-    ChainName chain = rule.window().counted();
-    checkStart(chain, rule.window().heights().first(), field.get("heights"), end);
-    rule.at()
-        .ifPresent(
-            at -> checkStart(chain, at.height().orElse(0), field.get("at").get("height"), end));
   }
 
   private static void checkStart(ChainName chain, long height, Field where, Scenario.End end) {

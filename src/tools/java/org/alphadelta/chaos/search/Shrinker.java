@@ -99,7 +99,14 @@ public final class Shrinker {
     }
     withOtherSeeds(Reductions::withoutNames, FEW_SEEDS);
     exhaust(Stream.<Reduction>concat(REMOVALS.stream(), Stream.of(Reductions::narrower)).toList());
-    return new Shrunk(best, tried.size(), !timeUp.getAsBoolean());
+    Scenario smallest =
+        Draft.of(
+            best.scenario(),
+            d -> d.about = "A small scenario that violates " + best.property() + ".");
+    return new Shrunk(
+        new Failure(smallest, best.result(), best.property(), best.reachedCalm()),
+        tried.size(),
+        !timeUp.getAsBoolean());
   }
 
   /** Applies reductions with the current seed until none of them keeps the failure. */
