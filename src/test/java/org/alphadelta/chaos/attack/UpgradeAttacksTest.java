@@ -152,6 +152,8 @@ class UpgradeAttacksTest {
             ProposalRules.checkTerms(
                 terms, GENESIS.id().chain(ChainKind.ALPHA), GENESIS.committee()))
         .isEmpty();
+    assertThat(ProposalRules.checkHeights(terms.activationHeight(), 1, TestChains.PARAMETERS, 4))
+        .isEmpty();
     assertThat(ProposalRules.checkHeights(terms.activationHeight(), 2, TestChains.PARAMETERS, 4))
         .isEmpty();
 

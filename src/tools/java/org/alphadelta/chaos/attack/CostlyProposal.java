@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.attack;
 
+import com.google.common.math.LongMath;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 import org.alphadelta.chaos.scenario.Parameter;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Payload;
@@ -68,7 +70,10 @@ final class CostlyProposal extends GovernanceAttack {
       GenesisPair source = turn.genesis();
       GenesisPair huge = Forgeries.successor(source, parameters -> parameters.with(ACCOUNTS));
       target = Optional.of(huge);
-      long activation = turn.height() + 1 + source.alpha().parameters().chain().horizon();
+      ChainParameters chain = source.alpha().parameters().chain();
+      // In the middle of the permitted heights, so that it is valid in earlier and later blocks.
+      long activation =
+          turn.height() + LongMath.mean(chain.votingPeriod() + chain.notice(), chain.horizon());
       turn.gossip(
           "proposes a genesis with a trillion accounts",
           List.of(new Payload.SubmitProposal(Forgeries.terms(source, huge, activation))));
