@@ -117,7 +117,9 @@ public sealed interface HandshakeMessage extends WireMessage
       return new Refusal(
           RefusalCode.WRONG_GENESIS,
           Text.sentence(wanted.pairId().map(Refusal::hashes).orElse(wanted.toString())),
-          Text.sentence(held.map(Refusal::hashes).orElse("no genesis, as this node has none")),
+          Text.sentence(
+              held.map(Refusal::hashes)
+                  .orElse("no genesis yet, as this node is still starting or joining")),
           held,
           Batches.first(certificates, Limits.MAX_CERTIFICATES, Limits.REFUSED_CERTIFICATES_BYTES));
     }

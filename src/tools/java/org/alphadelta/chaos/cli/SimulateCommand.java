@@ -2,13 +2,13 @@ package org.alphadelta.chaos.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.google.common.base.Strings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -184,7 +184,8 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
   }
 
   private static String text(JsonNode json) {
-    return Strings.lenientFormat(
+    return String.format(
+        Locale.ROOT,
         "%s seeds, %s heights, %s events in %s s: %s violations, %s undecided, %s "
             + "double signatures\ntrace hash %s (%s seeds repeated without the cache), %s "
             + "upgrades, %s restored backups (%s stopped their node), %s seat takeovers",
