@@ -40,6 +40,8 @@ record Storm(
     LOST_PROPOSALS,
     /** Few validators see a polka, so they hold locks that the others do not know. */
     HIDDEN_POLKAS,
+    /** Votes are split and no polka is passed on, so validators lock on different blocks. */
+    RIVAL_LOCKS,
     /** Many validators lock, but few or none decide. */
     LOST_PRECOMMITS,
     LOST_REPAIRS,
@@ -66,8 +68,13 @@ record Storm(
 
   /** Draws this many kinds. Clustered validators get their own kind in addition. */
   static List<Kind> kinds(int count, Scenario scenario, Dice dice) {
-    List<Kind> general = List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.CLUSTER_FAULTS)));
+    List<Kind> general =
+        List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.CLUSTER_FAULTS, Kind.RIVAL_LOCKS)));
     List<Kind> kinds = new ArrayList<>(dice.some(count, general));
+    if (dice.oneIn(2)) {
+      // Most rules of consensus matter only when locks outlive their round.
+      kinds.set(0, Kind.RIVAL_LOCKS);
+    }
     if (!scenario.network().clustered().isEmpty()) {
       kinds.add(Kind.CLUSTER_FAULTS);
     }
@@ -84,6 +91,11 @@ record Storm(
                   dice.oneIn(3)
                       ? aimed(MessageKind.PREVOTE)
                       : aimed(MessageKind.PREVOTE, MessageKind.POLKA));
+          case RIVAL_LOCKS ->
+              List.of(
+                  drop(MessageKind.POLKA),
+                  drop(MessageKind.PROPOSAL, MessageKind.PREVOTE, MessageKind.REPAIR)
+                      .percent(5 * dice.between(6, 10)));
           case LOST_PRECOMMITS -> List.of(aimed(MessageKind.PRECOMMIT));
           case LOST_REPAIRS ->
               List.of(

@@ -63,7 +63,7 @@ final class Storms {
       stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
     }
     return calmed(
-        stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(1_000, 25_000)));
+        stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(2_000, 40_000)));
   }
 
   private static Scenario withStorms(Scenario scenario, Dice dice) {
