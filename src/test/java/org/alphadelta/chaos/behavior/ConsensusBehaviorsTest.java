@@ -284,7 +284,9 @@ class ConsensusBehaviorsTest {
   @Test
   void badSyncClaimsAHigherHeightAndNeverServesTheTruth() {
     FakeHost host = FakeHost.with("does = bad-sync");
-    host.waits(0);
+    host.says(vote("v4", PREVOTE, 2));
+    host.wire.clear();
+    host.waits(1_000);
     assertThat(((PeerMessage.ChainStatus) host.wire.getFirst().message()).height())
         .isGreaterThan(2);
     PeerMessage truth =

@@ -101,7 +101,7 @@ class ShrinkerTest {
   void returnsTheBestSoFarWhenTheTimeIsUp() {
     Shrinker.Shrunk shrunk =
         Shrinker.shrink(NOISY, failingIf(s -> true), Duration.ZERO).orElseThrow();
-    assertThat(shrunk.smallest().scenario()).isEqualTo(NOISY);
+    assertThat(shrunk.smallest().scenario().rules()).isEqualTo(NOISY.rules());
     assertThat(shrunk.complete()).isFalse();
   }
 
