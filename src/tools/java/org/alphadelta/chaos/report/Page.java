@@ -236,7 +236,7 @@ final class Page {
     figure
         .add("figcaption")
         .text(
-            "Each row is a proposal, vote or polka. A dot marks its sender, an arrow a delivery, a red cross a loss, and a bar a message that was withheld. Shaded rows are the work of a Byzantine behaviour. "
+            "Each row is a proposal, vote or polka. A dot marks its sender, an arrow a delivery, a red cross a loss, and a bar a message that was withheld. A dotted line without an end was still under way when the run ended. Shaded rows are the work of a Byzantine behaviour.  "
                 + diagram.key());
   }
 
