@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.behavior.Behaviors;
 import org.alphadelta.chaos.flood.FloodKind;
+import org.alphadelta.chaos.scenario.CatalogEntry.Need;
 
 /** The catalogue of attacks on joining, governance, the swap, sockets and decoders. */
 public final class Attacks {
@@ -21,6 +22,12 @@ public final class Attacks {
         || Stream.of(FloodKind.values())
             .flatMap(kind -> FloodEntry.of(kind).stream())
             .anyMatch(flood -> flood.name().equals(does));
+  }
+
+  /** Returns whether the attack with this name acts only when a joiner asks its node. */
+  public static boolean aimsAtJoiners(String name) {
+    return behaviors().entries().stream()
+        .anyMatch(entry -> entry.name().equals(name) && entry.needs().contains(Need.JOINER));
   }
 
   /** Returns whether the attack with this name aims at the public HTTP ports of other nodes. */

@@ -19,13 +19,11 @@ import org.alphadelta.consensus.message.SigningStep;
  * The same goes for the time that a signal takes.
  */
 record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule) {
-  private static final long MOST_START_MILLIS = 60_000;
-
   /** How long a node that is up again may take to sign. A fault may keep it from signing. */
   private static final long MOST_CATCH_UP_MILLIS = 10_000;
 
   /** How long the chain stays held for a joiner that is up, and has no block yet. */
-  private static final long MOST_SEARCH_MILLIS = 15_000;
+  private static final long MOST_SEARCH_MILLIS = 40_000;
 
   /** Call this whenever a node or the height of a chain may have changed. */
   void update() {
@@ -95,7 +93,7 @@ record Arrivals(RunContext run, Nodes nodes, Brake brake, RuleSchedule schedule)
 
   private static boolean isArriving(NodeProcess node) {
     if (node.isStarting()) {
-      return node.ageMillis() < MOST_START_MILLIS;
+      return node.isAwaited();
     }
     if (!node.isUp()) {
       return false;

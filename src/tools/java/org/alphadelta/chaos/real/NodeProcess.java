@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.real;
 
 import com.google.common.collect.Comparators;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -29,6 +30,8 @@ import org.alphadelta.consensus.message.SigningStep;
  * </pre>
  */
 final class NodeProcess {
+  static final Duration START_PATIENCE = Duration.ofMinutes(5);
+
   private enum State {
     DOWN,
     PREPARING,
@@ -98,6 +101,11 @@ final class NodeProcess {
   /** Returns whether the node is on its way up, and nothing holds it down. */
   boolean isStarting() {
     return heldDownBy.isEmpty() && state != State.UP && state != State.DOWN;
+  }
+
+  /** Returns whether the node is starting, and has not used up {@link #START_PATIENCE}. */
+  boolean isAwaited() {
+    return isStarting() && ageMillis() < START_PATIENCE.toMillis();
   }
 
   /** Returns whether the current process has sent a proposal or vote of its own. */

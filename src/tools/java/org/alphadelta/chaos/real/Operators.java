@@ -30,6 +30,7 @@ import org.alphadelta.ledger.Transaction;
  */
 final class Operators {
   private static final String HOLD = "operators";
+  private static final String ERROR_PREFIX = "adn: ";
   private static final long TICK_MILLIS = 250;
 
   /** The longest time for which the chain is held for one step. A fault may prevent the step. */
@@ -181,8 +182,18 @@ final class Operators {
   private void refused(String name, String why) {
     busy.remove(name);
     if (complaints.add(name)) {
-      run.say("the operator of " + name + " will try again: " + why.strip());
+      run.say("the operator of " + name + " will try again: " + errorLine(why));
     }
+  }
+
+  /** Returns a failed command's own error, without its arguments, warnings and JSON. */
+  private static String errorLine(String output) {
+    int start = output.indexOf(ERROR_PREFIX);
+    return output
+        .substring(start < 0 ? 0 : start + ERROR_PREFIX.length())
+        .lines()
+        .findFirst()
+        .orElse("");
   }
 
   private boolean propose(NodeHome node) {

@@ -17,7 +17,6 @@ import org.alphadelta.harness.Directories;
 
 /** Takes a real network through one run: the start, the scenario, the stop and the audit. */
 final class Supervisor implements AutoCloseable {
-  private static final Duration START_PATIENCE = Duration.ofMinutes(5);
   private static final Duration STOP_PATIENCE = Duration.ofSeconds(45);
   private static final long TICK_MILLIS = 25;
 
@@ -63,16 +62,8 @@ final class Supervisor implements AutoCloseable {
         .pairs()
         .forEach((pair, genesis) -> run.record(new Event.GenesisCreated(pair, genesis)));
     startNodes(stop);
-    try (Clients clients = new Clients(run, nodes)) {
-      loop.startClock();
-      plan.begin(() -> waitedMillis);
-      if (run.scenario().upgrade().isPresent()) {
-        new Operators(run, nodes, brake, plan.schedule()).begin();
-      }
-      traffic.begin();
-      clients.begin();
-      tick();
-      loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
+    if (!stop.getAsBoolean()) {
+      play(stop);
     }
     EndCause cause = end.orElse(EndCause.VIOLATION);
     end = Optional.of(cause);
@@ -85,6 +76,20 @@ final class Supervisor implements AutoCloseable {
     run.record(new Event.RunEnded(cause));
   }
 
+  private void play(BooleanSupplier stop) throws InterruptedException {
+    try (Clients clients = new Clients(run, nodes)) {
+      loop.startClock();
+      plan.begin(() -> waitedMillis);
+      if (run.scenario().upgrade().isPresent()) {
+        new Operators(run, nodes, brake, plan.schedule()).begin();
+      }
+      traffic.begin();
+      clients.begin();
+      tick();
+      loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
+    }
+  }
+
   private void startNodes(BooleanSupplier cancelled) throws InterruptedException {
     List<NodeProcess> first =
         nodes.all().stream()
@@ -93,7 +98,7 @@ final class Supervisor implements AutoCloseable {
 
     first.forEach(node -> node.release(Nodes.UNBORN));
     loop.runUntil(
-        START_PATIENCE,
+        NodeProcess.START_PATIENCE,
         () ->
             cancelled.getAsBoolean()
                 || first.stream().anyMatch(nodes::isGone)
@@ -118,7 +123,7 @@ final class Supervisor implements AutoCloseable {
     }
     long now = loop.nowMillis();
     boolean starting =
-        nodes.all().stream().anyMatch(node -> node.isStarting() && nodes.faultsOf(node).isEmpty());
+        nodes.all().stream().anyMatch(node -> node.isAwaited() && nodes.faultsOf(node).isEmpty());
     waitedMillis += starting || brake.isHolding() ? now - tickedMillis : 0;
     tickedMillis = now;
     arrivals.update();

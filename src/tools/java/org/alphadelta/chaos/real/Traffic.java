@@ -1,9 +1,7 @@
 package org.alphadelta.chaos.real;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -21,7 +19,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.Hello;
 import org.alphadelta.wire.PeerMessage;
-import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
 
 /**
@@ -29,13 +26,8 @@ import org.alphadelta.wire.WireMessage;
  * bytes that are not a valid frame pass undisturbed and unrecorded.
  */
 final class Traffic implements Link.Listener {
-  /** How long a joiner hears only Byzantine peers, so that their lies come before the truth. */
-  private static final long HEAD_START_MILLIS = 2_000;
-
   private static final Set<GoodbyeReason> COMPLAINTS =
       Set.of(GoodbyeReason.MALFORMED, GoodbyeReason.OUT_OF_SCOPE, GoodbyeReason.MISBEHAVED);
-
-  private record Search(String joiner, Wanted wanted) {}
 
   private final RunContext run;
   private final FaultPlan plan;
@@ -45,7 +37,7 @@ final class Traffic implements Link.Listener {
   private final Optional<GenesisPairId> target;
   private final MessageKeys keys = new MessageKeys();
   private final List<Runnable> early = new ArrayList<>();
-  private final Map<Search, Long> headStartEndsMillis = new HashMap<>();
+  private final HeadStart headStart;
   private boolean flowing;
   private boolean over;
   private long count;
@@ -55,6 +47,7 @@ final class Traffic implements Link.Listener {
     this.plan = plan;
     this.brake = brake;
     this.nodes = nodes;
+    this.headStart = new HeadStart(run, plan.schedule());
     this.roster = run.homes().roster();
     this.target = run.scenario().upgrade().map(upgrade -> run.homes().pair(PairName.TARGET));
   }
@@ -89,7 +82,7 @@ final class Traffic implements Link.Listener {
       send(new Transmission(link.from(), link.to(), pair, content), link, frame);
     } else if (message instanceof Hello hello) {
       nodes.get(link.from()).greets();
-      after(headStartMillis(link, hello), () -> pass(link, frame));
+      headStart.pass(link, hello, () -> pass(link, frame));
     } else {
       pass(link, frame);
     }
@@ -98,18 +91,6 @@ final class Traffic implements Link.Listener {
   private static void pass(Link link, Link.Frame frame) {
     link.write(frame);
     link.release(frame);
-  }
-
-  private long headStartMillis(Link link, Hello hello) {
-    if (run.scenario().byzantine().isEmpty()
-        || run.homes().node(link.from()).node().part() != Roster.Part.JOINER) {
-      return 0;
-    }
-    long now = run.loop().nowMillis();
-    long end =
-        headStartEndsMillis.computeIfAbsent(
-            new Search(link.from(), hello.wanted()), first -> now + HEAD_START_MILLIS);
-    return roster.isHonest(link.to()) ? end - now : 0;
   }
 
   private void send(Transmission message, Link link, Link.Frame frame) {
