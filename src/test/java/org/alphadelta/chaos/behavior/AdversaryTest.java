@@ -40,7 +40,7 @@ class AdversaryTest {
   static final class Broken implements Behavior {
     @Override
     public void sending(Message message, Context context) {
-      throw new IllegalStateException("boom");
+      throw new Error("boom");
     }
   }
 

@@ -170,7 +170,7 @@ class ExpectationsTest {
         new NamedProperty("broken", "") {
           @Override
           public void onEvent(Event event, RunFacts facts, Findings findings) {
-            throw new IllegalStateException("a bug");
+            throw new AssertionError("a bug");
           }
         };
     assertThat(run.result(Event.EndCause.FINISHED, oneBlock).verdict()).isEqualTo(Verdict.INVALID);

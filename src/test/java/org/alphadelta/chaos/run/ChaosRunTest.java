@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.behavior.Context;
@@ -42,6 +44,18 @@ class ChaosRunTest {
       if (message.kind() == MessageKind.PRECOMMIT) {
         message.drop();
       }
+    }
+  }
+
+  private static final class Restless implements Behavior {
+    @Override
+    public void start(Context context) {
+      context.fired("starts");
+      again(context);
+    }
+
+    private static void again(Context context) {
+      context.after(Duration.ZERO, () -> again(context));
     }
   }
 
@@ -88,6 +102,46 @@ class ChaosRunTest {
             String.valueOf(failure.getMessage()).replaceAll("(?s).*\nReport +([^\n]+).*", "$1"));
     assertThat(report).isRegularFile();
     Directories.delete(report.resolveSibling(""));
+  }
+
+  @Test
+  void aSingleValidatorThatRestartsIsValid() {
+    ChaosRun.text(
+            "network.governors = 1, end.height = 6\n"
+                + "faults = [{ does = kill, node = v1, at.height = 4, for = 1s }]")
+        .assertValid();
+  }
+
+  @Test
+  void aCalmPeriodThatComesBeforeARuleIsNamedAsTheCause(@TempDir Path directory)
+      throws IOException {
+    Outcome run =
+        ChaosRun.text(TINY + "calm.at-latest = 1ms, faults = [{ does = drop, at.height = 3 }]")
+            .run(directory);
+
+    assertThat(run.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(run.result().summary()).contains("calm.at-latest");
+  }
+
+  @Test
+  void aTimerThatRepeatsAtOnceDoesNotStopVirtualTime() {
+    ChaosRun.text(TINY + "byzantine.v4 = [{ does = restless }]").with(Restless::new).assertValid();
+  }
+
+  @Test
+  void codeThatDoesNotReturnIsAnError() {
+    Semaphore never = new Semaphore(0);
+
+    assertThatThrownBy(
+            () ->
+                Watchdog.watch(
+                    Duration.ofMillis(10),
+                    step -> {
+                      never.acquireUninterruptibly();
+                      return 0;
+                    }))
+        .isInstanceOf(OperatorError.class);
+    never.release();
   }
 
   @Test

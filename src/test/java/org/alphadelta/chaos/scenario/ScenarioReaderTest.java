@@ -113,6 +113,19 @@ class ScenarioReaderTest {
     assertThat(calm.atLatest()).isBetween(Duration.ofSeconds(80), scenario.end().atMost());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"at.step = activated", "chain = new-alpha, at.height = 8"})
+  void theDefaultCalmWaitsForRulesAfterTheSwap(String when) {
+    Scenario scenario =
+        read(
+            "upgrade { activation-height = 40, no = [v4] }\n"
+                + "faults = [{ does = kill, node = v1, for = 4s, "
+                + when
+                + " }]");
+
+    assertThat(scenario.calm().orElseThrow().height()).isGreaterThan(40 + 8 + 20);
+  }
+
   @Test
   void aScenarioThatJudgesTheCalmPeriodGoesOnUntilThen() {
     Scenario scenario =

@@ -27,6 +27,9 @@ public final class Context {
   private final Draws draws;
   private final Map<ChainName, Chain> chains = new EnumMap<>(ChainName.class);
 
+  /** A timer that sets itself again without a delay would stop virtual time. */
+  private boolean inTimer;
+
   Context(Adversary adversary, Rule rule, Behavior behavior) {
     this.adversary = adversary;
     this.rule = rule;
@@ -104,10 +107,12 @@ public final class Context {
     host()
         .scheduler()
         .after(
-            Math.max(0, time.toMillis()),
+            Math.max(inTimer ? 1 : 0, time.toMillis()),
             () -> {
               if (adversary.mayAttack(rule())) {
+                inTimer = true;
                 call("a timer", action);
+                inTimer = false;
               }
             });
   }
@@ -141,7 +146,7 @@ public final class Context {
       code.run();
     } catch (OperatorError e) {
       throw e;
-    } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+    } catch (Exception | Error e) {
       throw Extensions.failure(
           "behaviour", behavior.getClass(), "in " + place + " on " + self(), e);
     }

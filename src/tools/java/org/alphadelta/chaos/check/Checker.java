@@ -163,12 +163,12 @@ public final class Checker implements Consumer<Entry> {
       for (int i = 0; i < news.blocks().size(); i++) {
         watch.property.onBlock(news.blocks().get(i), run, watch.findings);
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       watch.giveUp(failure(watch.property, e));
     }
   }
 
-  private static String failure(Property property, RuntimeException e) {
+  private static String failure(Property property, Throwable e) {
     return "The check of " + property.name() + " failed: " + e + ".";
   }
 
@@ -196,7 +196,7 @@ public final class Checker implements Consumer<Entry> {
     if (watch.active) {
       try {
         watch.property.atEnd(run, findings);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | Error e) {
         findings.unknown(failure(watch.property, e));
       }
     }

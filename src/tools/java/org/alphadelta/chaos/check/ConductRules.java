@@ -99,6 +99,9 @@ final class ConductRules {
       wrong.add("it is not a committee member at that height");
       return wrong;
     }
+    if (committee.size() == 1) {
+      return wrong; // It decides without messages, so the votes that justify this one are unseen.
+    }
     PublicKey proposer = proposers.proposer(at.height(), at.round(), committee);
     SignatureClaim claim = new SignatureClaim(message, proposer, history, committee, observed);
     if (checksOrder) {

@@ -215,6 +215,9 @@ final class Progress extends NamedProperty {
   }
 
   private String hint(List<Duty> open, RunFacts run) {
+    if (run.honestNodes().isEmpty()) {
+      return "no node is honest, so add a validator without behaviours";
+    }
     for (Duty duty : open) {
       List<String> absent = absent(duty, run);
       if (!canDecide(duty, run) && !absent.isEmpty()) {

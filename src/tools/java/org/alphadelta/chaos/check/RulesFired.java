@@ -1,11 +1,14 @@
 package org.alphadelta.chaos.check;
 
 import java.util.List;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
 
 /** A rule that never acted has tested nothing. */
 final class RulesFired extends NamedProperty {
+  private long heightAtCalm;
+
   RulesFired() {
     super(
         "every-rule-fired",
@@ -13,14 +16,33 @@ final class RulesFired extends NamedProperty {
   }
 
   @Override
+  public void onEvent(Event event, RunFacts run, Findings findings) {
+    if (event instanceof Event.CalmStarted && run.has(ChainName.ALPHA)) {
+      heightAtCalm = run.chain(ChainName.ALPHA).height() + 1;
+    }
+  }
+
+  /** Returns whether the calm period began by the clock, before the heights of all these rules. */
+  private boolean calmCameEarly(RunFacts run, List<Rule> idle) {
+    return heightAtCalm > 0
+        && run.scenario().calm().filter(calm -> heightAtCalm < calm.height()).isPresent()
+        && idle.stream()
+            .allMatch(
+                rule ->
+                    rule.window().counted() == ChainName.ALPHA && firstHeight(rule) > heightAtCalm);
+  }
+
+  private static long firstHeight(Rule rule) {
+    return Math.max(
+        rule.window().heights().first(), rule.at().map(at -> at.height().orElse(0)).orElse(0L));
+  }
+
+  @Override
   public void atEnd(RunFacts run, Findings findings) {
     run.scenario().rules().forEach(rule -> findings.checked());
     List<Rule> idle = run.scenario().rules().stream().filter(rule -> run.fired(rule) == 0).toList();
     for (Rule rule : idle) {
-      long first =
-          Math.max(
-              rule.window().heights().first(),
-              rule.at().map(at -> at.height().orElse(0)).orElse(0L));
+      long first = firstHeight(rule);
       long last = run.scenario().end().height();
       if (rule.window().counted() == ChainName.ALPHA && first > last) {
         findings.unknown(
@@ -33,7 +55,15 @@ final class RulesFired extends NamedProperty {
                 + "; start it earlier, or raise end.height.");
       }
     }
-    if (!idle.isEmpty()) {
+    if (!idle.isEmpty() && calmCameEarly(run, idle)) {
+      findings.unknown(
+          Words.list(idle.stream().map(Rule::id).toList())
+              + " never fired, because the calm period began after "
+              + Words.seconds(run.calmSinceMillis().orElseThrow())
+              + ", when the chain had only reached "
+              + Words.at(ChainName.ALPHA, heightAtCalm)
+              + "; raise calm.at-latest, or give a 'for' to a rule that stalls the chain.");
+    } else if (!idle.isEmpty()) {
       findings.unknown(
           (idle.size() == 1 ? "The rule " : "The rules ")
               + Words.list(idle.stream().map(Rule::id).toList())

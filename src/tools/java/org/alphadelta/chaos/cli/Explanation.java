@@ -141,8 +141,10 @@ final class Explanation {
         .ifPresent(
             calm ->
                 add(
-                    "Attacks and faults stop at height ",
-                    calm.height(),
+                    "Attacks and faults stop ",
+                    calm.height() > end.height() && scenario.upgrade().isEmpty()
+                        ? "with the run"
+                        : "at height " + calm.height(),
                     ", or after ",
                     calm.atLatest()));
     String after =

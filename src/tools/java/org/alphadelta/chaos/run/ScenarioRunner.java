@@ -36,6 +36,8 @@ public record ScenarioRunner(
     Consumer<Entry> watcher,
     BooleanSupplier interrupted,
     Consumer<String> notes) {
+  private static final Duration LONGEST_STEP = Duration.ofSeconds(20);
+
   public static ScenarioRunner of(ChaosCatalog catalog) {
     return new ScenarioRunner(catalog, entry -> {}, () -> false, line -> {});
   }
@@ -53,7 +55,7 @@ public record ScenarioRunner(
       Consumer<Entry> reader = entry -> file.andThen(watcher).accept(withTrueCause(entry));
       result =
           switch (mode) {
-            case SIM -> catalog.simulator().run(scenario, reader, interrupted);
+            case SIM -> simulate(scenario, reader);
             case REAL -> launch(scenario, reader, directory);
           };
     }
@@ -72,6 +74,24 @@ public record ScenarioRunner(
     Report.write(directory.path(), subject, directory.history());
     Files.writeString(directory.result(), run.json().toPrettyString() + "\n");
     return run;
+  }
+
+  private Result simulate(Scenario scenario, Consumer<Entry> reader) {
+    if (catalog.jars().isEmpty()) {
+      return catalog.simulator().run(scenario, reader, interrupted);
+    }
+    return Watchdog.watch(
+        LONGEST_STEP,
+        step ->
+            catalog
+                .simulator()
+                .run(
+                    scenario,
+                    reader,
+                    () -> {
+                      step.run();
+                      return interrupted.getAsBoolean();
+                    }));
   }
 
   private Result launch(Scenario scenario, Consumer<Entry> reader, RunDirectory directory) {

@@ -32,6 +32,9 @@ public record Defaults(
   /** The Alpha blocks in which an upgrade is proposed and voted on, and the two frozen ones. */
   private static final long UPGRADE_BLOCKS = 18;
 
+  /** The blocks that the old Alpha may add while the others go through the steps of the swap. */
+  private static final long SWAP_BLOCKS = 20;
+
   private static final long SPARE_UPGRADE_BLOCKS = 15;
   private static final Duration SPARE_TIME = Duration.ofSeconds(30);
 
@@ -85,12 +88,24 @@ public record Defaults(
     long interval = Math.max(1, network.minBlockInterval().toMillis());
     long busyUntil =
         rules.stream()
-            .filter(rule -> rule.window().counted().pair() == PairName.SOURCE)
             .mapToLong(
                 rule ->
-                    lastNamed(rule) + rule.duration().orElse(Duration.ZERO).toMillis() / interval)
+                    heightsBefore(rule)
+                        + lastNamed(rule)
+                        + rule.duration().orElse(Duration.ZERO).toMillis() / interval)
             .reduce(lastNamed(PairName.SOURCE), Math::max);
     return busyUntil + CALM_HEIGHTS + 1;
+  }
+
+  /** No voters keep the old Alpha growing while a rule waits for a step or for a new chain. */
+  private long heightsBefore(Rule rule) {
+    boolean waitsForSwap =
+        rule.window().counted().pair() == PairName.TARGET
+            || rule.at().flatMap(Trigger::step).isPresent();
+    return upgrade
+        .filter(any -> waitsForSwap)
+        .map(swap -> swap.activationHeight() + swap.deltaGate() + SWAP_BLOCKS)
+        .orElse(0L);
   }
 
   private Duration timeForRules() {
