@@ -65,6 +65,18 @@ class ExpectationsTest {
     assertThat(real.result(Event.EndCause.TIME_LIMIT).verdict()).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"5000, UNKNOWN", "60000, INVALID"})
+  void aStallCountsOnlyFromTheLastOverloadOfTheMachine(long quietMillis, Verdict verdict) {
+    HandMadeRun real = new HandMadeRun(Mode.REAL);
+    real.votes(ALPHA, prevote(1, 0), null, "v1", "v2", "v3", "v4");
+    real.pass(60_000);
+    real.add(new Event.Overloaded(3_000));
+    real.pass(quietMillis);
+    real.send("v1", PairName.SOURCE, new PeerMessage.Ping(1));
+    assertThat(real.result(Event.EndCause.TIME_LIMIT).verdict()).isEqualTo(verdict);
+  }
+
   @Test
   void aRunThatStillDecidesHasNotStalled() {
     run.pass(60_000);

@@ -96,6 +96,7 @@ class HistoryFileTest {
             new Event.RuleEnded("drop"),
             new Event.DefenceTested("half-open", "v1", true, "closed it"),
             new Event.CalmStarted(),
+            new Event.Overloaded(700),
             new Event.ClientRequested(
                 1, "v1", ALPHA, run.transaction("v1", 0, new Payload.TransferPublic(key("j"), 1))),
             new Event.ClientAnswered(1, OptionalLong.of(2), "final"),

@@ -15,10 +15,10 @@ import org.alphadelta.core.chain.Committee;
 /**
  * The expectation {@code after-calm.decides-within-rounds}.
  *
- * <p>Rounds do not count before the calm period, or while an honest member is not running the
- * chain. On Delta, rounds also do not count while an honest member lags behind on Alpha. Such a
- * member prevotes nil, because it cannot validate a Delta block that refers to an Alpha block it
- * lacks.
+ * <p>Rounds do not count before the calm period, on an overloaded machine, or while an honest
+ * member is not running the chain. On Delta, rounds also do not count while an honest member lags
+ * behind on Alpha. Such a member prevotes nil, because it cannot validate a Delta block that refers
+ * to an Alpha block it lacks.
  */
 final class DecidesWithinRounds extends NamedProperty {
   /** A shorter lag on Alpha is below the propose timeout, so it cannot make a Delta round fail. */
@@ -48,6 +48,8 @@ final class DecidesWithinRounds extends NamedProperty {
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.ChainOpened opened) {
       open.add(new Copy(opened.node(), opened.chain()));
+      newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
+    } else if (event instanceof Event.Overloaded) {
       newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
     } else if (event instanceof Event.NodeStopped stopped) {
       open.removeIf(copy -> copy.node().equals(stopped.node()));

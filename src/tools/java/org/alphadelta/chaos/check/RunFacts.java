@@ -87,7 +87,8 @@ public final class RunFacts {
   /**
    * Returns for how long the network has been working since a given time. On a loaded machine, a
    * real process may need a long time to start or to stop. So the count begins again when an honest
-   * node that was starting sends its first message, and it ends with the last message.
+   * node that was starting sends its first message or the machine is overloaded, and it ends with
+   * the last message.
    */
   long workingMillisSince(long sinceMillis) {
     if (isSimulated()) {
@@ -214,6 +215,7 @@ public final class RunFacts {
       case Event.NodeStarted e -> started(e.node());
       case Event.NodeStopped e -> stopped(e);
       case Event.DiskDamaged e -> damaged.add(e.node());
+      case Event.Overloaded e -> lastReadyMillis = millis;
       case Event.CalmStarted e -> calmSinceMillis = OptionalLong.of(millis);
       case Event.RunStarted e -> begin(e);
       case Event.GenesisCreated e -> create(e);

@@ -110,6 +110,9 @@ public sealed interface Event {
   /** All behaviours and faults have ended for good, except those marked {@code through-calm}. */
   record CalmStarted() implements Event {}
 
+  /** The machine is so busy that the relays have delayed messages by this long without a rule. */
+  record Overloaded(long lagMillis) implements Event {}
+
   /** A client has sent a transaction to a node. {@code id} numbers the requests of a run. */
   record ClientRequested(long id, String node, ChainName chain, SignedTransaction transaction)
       implements Event {}

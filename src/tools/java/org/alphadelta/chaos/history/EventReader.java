@@ -40,6 +40,7 @@ final class EventReader {
               referred(line), line.has("rule") ? Optional.of(line.text("rule")) : Optional.empty());
       case "rule-started" -> new Event.RuleStarted(line.text("rule"));
       case "rule-ended" -> new Event.RuleEnded(line.text("rule"));
+      case "overloaded" -> new Event.Overloaded(line.number("lag_millis"));
       case "calm-started" -> new Event.CalmStarted();
       case "client-answered" ->
           new Event.ClientAnswered(

@@ -77,6 +77,7 @@ final class EventWriter {
               .put("rule", e.rule())
               .put("held", e.held())
               .put("detail", e.detail());
+      case Event.Overloaded e -> named(line, "overloaded").put("lag_millis", e.lagMillis());
       case Event.CalmStarted e -> named(line, "calm-started");
       case Event.ClientRequested e -> {
         named(line, "client-requested", e.node())

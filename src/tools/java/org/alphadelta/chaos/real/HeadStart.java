@@ -24,8 +24,8 @@ final class HeadStart {
   private final RunContext run;
   private final RuleSchedule schedule;
   private final List<Rule> lies;
-  private final Map<Search, CompletableFuture<Void>> searches = new HashMap<>();
-  private final Map<String, CompletableFuture<Void>> firstLies = new HashMap<>();
+  private final Map<Search, CompletableFuture<Boolean>> searches = new HashMap<>();
+  private final Map<String, CompletableFuture<Boolean>> firstLies = new HashMap<>();
 
   HeadStart(RunContext run, RuleSchedule schedule) {
     this.run = run;
@@ -39,9 +39,9 @@ final class HeadStart {
     if (event instanceof Event.RuleFired fired
         && fired.subject().isPresent()
         && lies.stream().anyMatch(rule -> rule.id().equals(fired.rule()))) {
-      CompletableFuture<Void> lie = firstLies.get(fired.subject().get().to());
+      CompletableFuture<Boolean> lie = firstLies.get(fired.subject().get().to());
       if (lie != null) {
-        run.loop().execute(() -> lie.complete(null));
+        run.loop().execute(() -> lie.complete(true));
       }
     }
   }
@@ -67,9 +67,9 @@ final class HeadStart {
     }
   }
 
-  private CompletableFuture<Void> after(long millis) {
-    CompletableFuture<Void> elapsed = new CompletableFuture<>();
-    run.loop().after(millis, () -> elapsed.complete(null));
+  private CompletableFuture<Boolean> after(long millis) {
+    CompletableFuture<Boolean> elapsed = new CompletableFuture<>();
+    run.loop().after(millis, () -> elapsed.complete(true));
     return elapsed;
   }
 }

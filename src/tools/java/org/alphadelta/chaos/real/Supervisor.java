@@ -31,9 +31,11 @@ final class Supervisor implements AutoCloseable {
   private final Traffic traffic;
   private final Arrivals arrivals;
   private final FinishLine finishLine;
+  private final Overload overload;
 
   /**
-   * The time in which the chain was held, or a node was starting. It does not count as run time.
+   * The time in which the chain was held, a node was starting or the machine was overloaded. It
+   * does not count as run time.
    */
   private long waitedMillis;
 
@@ -47,6 +49,7 @@ final class Supervisor implements AutoCloseable {
     this.plan = new FaultPlan(run.scenario(), loop, run.history(), nodes);
     this.traffic = new Traffic(run, plan, brake, nodes);
     this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
+    this.overload = new Overload(run);
     this.finishLine = new FinishLine(run, nodes);
     run.subscribe(new SlowStarters(run, brake, plan.schedule())::follow);
   }
@@ -84,6 +87,7 @@ final class Supervisor implements AutoCloseable {
         new Operators(run, nodes, brake, plan.schedule()).begin();
       }
       traffic.begin();
+      overload.measure();
       clients.begin();
       tick();
       loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
@@ -124,7 +128,8 @@ final class Supervisor implements AutoCloseable {
     long now = loop.nowMillis();
     boolean starting =
         nodes.all().stream().anyMatch(node -> node.isAwaited() && nodes.faultsOf(node).isEmpty());
-    waitedMillis += starting || brake.isHolding() ? now - tickedMillis : 0;
+    waitedMillis +=
+        starting || brake.isHolding() ? now - tickedMillis : overload.excuse(now - tickedMillis);
     tickedMillis = now;
     arrivals.update();
     if (finishLine.isReached()) {
