@@ -43,6 +43,9 @@ public final class ScenarioGenerator {
   /** One in this many seeds of a campaign is given to {@link #loneLocks}. */
   private static final int LONE_LOCK_EVERY = 12;
 
+  /** A flood costs more than all other messages of a run, so it lasts only for these heights. */
+  private static final Span FLOODED_HEIGHTS = new Span(1, 6);
+
   private static final String EXPLORED = "explored";
   private static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
@@ -116,15 +119,37 @@ public final class ScenarioGenerator {
 
   /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
   Scenario brief(Dice dice) {
-    if (dice.oneIn(2)) {
-      return loneLocks(quiet(EXPLORED, dice.seed(), 4, Shape.plain(1)), dice);
-    }
-    Shape shape = Shape.plain(dice.between(1, 3));
-    return attacked(quiet(EXPLORED, dice.seed(), dice.among(SMALL_SIZES), shape), dice);
+    int size = dice.among(SMALL_SIZES);
+    return switch (dice.between(1, 11)) {
+      case 1, 2, 3, 4 -> loneLocks(small(4, 1, dice), dice);
+      case 5, 6, 7 -> attacked(small(size, dice.between(1, 3), dice), dice);
+      case 8 -> Rounds.withRivalLocks(small(4, 4, dice), dice);
+      case 9 -> Rounds.withStraggler(small(4, 1, dice), dice);
+      default -> hiddenLocks(dice.between(4, 7), dice);
+    };
+  }
+
+  private static Scenario small(int size, int heights, Dice dice) {
+    return quiet(EXPLORED, dice.seed(), size, Shape.plain(heights));
+  }
+
+  /** Tests how many rounds a healthy network needs to overcome a lock that few validators know. */
+  private Scenario hiddenLocks(int size, Dice dice) {
+    Scenario healthy = small(size, size, dice);
+    return named("hidden-lock")
+        .map(kind -> solo(healthy, kind, dice))
+        .orElseGet(() -> attacked(healthy, dice));
+  }
+
+  private static Scenario solo(Scenario network, CatalogEntry kind, Dice dice) {
+    Scenario healthy = network.withRules(List.of()).withSeed(dice.seed());
+    Scenario solo = withByzantine(healthy, kind, dice, rule -> rule);
+    return Storms.calmed(solo, new Scenario.Calm(1, Duration.ZERO));
   }
 
   /**
-   * Returns a scenario for each behaviour, in which it acts alone on a healthy network.
+   * Returns scenarios in which each behaviour acts alone: on a healthy network, and on one whose
+   * first rounds fail, because some attacks are possible only in a later round.
    *
    * @param frame the network to use. Without it, each small committee gets a run in which every
    *     validator proposes once.
@@ -134,12 +159,10 @@ public final class ScenarioGenerator {
         SMALL_SIZES.stream().distinct().map(size -> quiet(EXPLORED, 0, size, Shape.plain(size)));
     List<Scenario> solos = new ArrayList<>();
     for (Scenario network : frame.map(List::of).orElseGet(small::toList)) {
-      for (CatalogEntry kind : usableIn(network)) {
-        Scenario healthy = network.withRules(List.of()).withSeed(dice.seed());
-        Scenario solo = withByzantine(healthy, kind, dice, rule -> rule);
-        solos.add(Storms.calmed(solo, new Scenario.Calm(1, Duration.ZERO)));
-      }
+      usableIn(network).forEach(kind -> solos.add(solo(network, kind, dice)));
     }
+    Scenario slow = frame.orElseGet(() -> small(4, 2, dice));
+    usableIn(slow).forEach(kind -> solos.add(Rounds.withLateDecisions(solo(slow, kind, dice))));
     return dice.shuffled(solos);
   }
 
@@ -246,7 +269,11 @@ public final class ScenarioGenerator {
   }
 
   static Rule behaviour(CatalogEntry kind, String node) {
-    return new RuleDraft(kind.name()).by(node).flag(Rule.THROUGH_CALM).build();
+    return new RuleDraft(kind.name())
+        .by(node)
+        .heights(kind.name().equals("future-flood") ? FLOODED_HEIGHTS : Span.ALL)
+        .flag(Rule.THROUGH_CALM)
+        .build();
   }
 
   /** Makes one more validator Byzantine, if the committee tolerates that. */

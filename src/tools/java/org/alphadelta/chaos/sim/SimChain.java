@@ -235,7 +235,9 @@ final class SimChain {
     node.upgrade().advanced(name, head());
     sync.advanced();
     SimProcess process = node.process();
-    process.later(1 + jitter("start", MOST_START_MILLIS), this::startHeight);
+    // The next height starts only when the block is on disk. Late messages can arrive until then.
+    process.later(
+        process.stallMillis() + 1 + jitter("start", MOST_START_MILLIS), this::startHeight);
     if (name.kind() == ChainKind.ALPHA) {
       node.chain(ChainName.of(name.pair(), ChainKind.DELTA))
           .ifPresent(delta -> process.later(1, delta::alphaAdvanced));

@@ -130,6 +130,11 @@ final class SimProcess {
     return time.now() < stalledUntilMillis;
   }
 
+  /** Returns how much longer the process is blocked in a slow system call, or 0. */
+  long stallMillis() {
+    return Math.max(0, stalledUntilMillis - time.now());
+  }
+
   /** Runs an action outside the node's code, as soon as the process is not frozen. */
   void whenAwake(Runnable action) {
     if (isFrozen()) {
