@@ -31,7 +31,7 @@ class SeededSeatBugsTest extends OnPostgres {
   private static final String SEAT = "cluster.SeatIT#";
   private static final String HEIGHTS = "actor.chain.MemberHeightsTest#";
   private static final String SIMULATION =
-      "chaos.search.CampaignTest#noFaultOfMachinesOrDatabaseMakesAValidatorSignTwice";
+      "chaos.search.CampaignTest#noLostWriteOfADatabaseMakesAValidatorForgetASignature";
   private static final String HISTORY =
       """
       CREATE TABLE history AS SELECT epoch FROM seat;

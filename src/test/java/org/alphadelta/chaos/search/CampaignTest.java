@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.ChaosMain;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.HistoryFile;
+import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.search.ScenarioGenerator.Shape;
 import org.alphadelta.chaos.sim.Engines;
 import org.alphadelta.core.ExitCode;
@@ -70,6 +72,30 @@ class CampaignTest {
   void noFaultOfMachinesOrDatabaseMakesAValidatorSignTwice() {
     Shape clustered = new Shape(40, false, true, Duration.ZERO);
     assertThat(survived(clustered, 132, 2).sum(run -> run.tally().takeovers())).isPositive();
+  }
+
+  /** Generated storms seldom strike a database at the right moment, so these faults never rest. */
+  @Test
+  void noLostWriteOfADatabaseMakesAValidatorForgetASignature() {
+    Scenario scenario =
+        FakeRunner.read(
+            """
+            network { block-interval = 100ms, min-block-interval = 0s, delta-starts-at = never }
+            load.transfers-per-second = 0
+            faults = [
+              { does = database-restore, node = v1, at.signs = prevote, for = 1s, chance = 0.5 }
+              { does = database-rollback, node = v2, at.signs = precommit, for = 1s, chance = 0.5 }
+              { does = database-write-error, node = v3, at.signs = prevote, for = 1s, chance = 0.5 }
+              { does = drop, kind = [precommit], chance = 0.4 }
+            ]
+            calm { height = 20, at-latest = 60s }
+            end { height = 21, at-most = 600s }
+            """);
+    Runner simulator = ChaosCatalog.builtIn().simulator();
+    for (long seed = 1; seed <= 5; seed++) {
+      assertThat(simulator.run(scenario.withSeed(seed), entry -> {}, () -> false).violated())
+          .isEmpty();
+    }
   }
 
   @Test

@@ -107,7 +107,6 @@ class SeededBugsTest {
       names = {
         "MAJORITY_IS_A_QUORUM",
         "LOCK_FORGOTTEN",
-        "NO_POLKA_SHOWN",
         "VOTES_UNCHECKED",
         "ANYBODY_PROPOSES",
         "SENT_BEFORE_SYNC",

@@ -60,8 +60,8 @@ final class Rounds {
             new RuleDraft(NetworkFault.DELAY)
                 .with("kind", List.of(MessageKind.PREVOTE.label(), MessageKind.PRECOMMIT.label()))
                 .with("to", List.of(node))
-                .with("by", dice.millis(400, 1_500)),
-            new RuleDraft(HostFault.SLOW_FSYNC).on(node).with("by", dice.millis(20, 300))));
+                .with("by", dice.millis(500, 1_200)),
+            new RuleDraft(HostFault.SLOW_FSYNC).on(node).with("by", dice.millis(100, 300))));
   }
 
   /** Keeps a validator's prevote from the others, so that only this validator can count it. */

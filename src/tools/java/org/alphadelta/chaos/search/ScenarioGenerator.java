@@ -124,7 +124,7 @@ public final class ScenarioGenerator {
       case 1, 2, 3, 4 -> loneLocks(small(4, 1, dice), dice);
       case 5, 6, 7 -> attacked(small(size, dice.between(1, 3), dice), dice);
       case 8 -> Rounds.withRivalLocks(small(4, 4, dice), dice);
-      case 9 -> Rounds.withStraggler(small(4, 1, dice), dice);
+      case 9 -> Rounds.withStraggler(small(4, 2, dice), dice);
       default -> hiddenLocks(dice.between(4, 7), dice);
     };
   }
