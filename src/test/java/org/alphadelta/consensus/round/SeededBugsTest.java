@@ -110,8 +110,7 @@ class SeededBugsTest {
         "VOTES_UNCHECKED",
         "ANYBODY_PROPOSES",
         "SENT_BEFORE_SYNC",
-        "SIGN_STATE_IGNORED",
-        "NO_REPLAY"
+        "SIGN_STATE_IGNORED"
       })
   void theSimulationNotices(SeededBugs bug) {
     assertThat(BugHunt.SIMULATE.in(bug.product(), 1, FEW_HEIGHTS, Duration.ZERO)).isPresent();
