@@ -80,7 +80,7 @@ final class Storms {
       stormy = stormy.withRules(RuleDraft.join(stormy.rules(), List.of(late)));
     }
     for (Window window : stormWindows(scenario, dice)) {
-      Duration length = dice.millis(3_000, 18_000);
+      Duration length = dice.millis(2_000, 10_000);
       for (Storm.Kind kind : dice.some(dice.between(2, 4), kinds)) {
         stormy = withFault(stormy, kind, window, Optional.of(length), dice);
       }
