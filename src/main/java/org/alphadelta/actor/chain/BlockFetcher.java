@@ -221,7 +221,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         && status.clockMillis() > 0
         && head.committee().contains(validator)
         && !self.equals(Optional.of(validator))) {
-      memberClocks.announced(validator, wallClock.millis() - status.clockMillis());
+      memberClocks.announced(validator, status.clockMillis(), wallClock.millis(), clock.millis());
     }
   }
 

@@ -2,6 +2,7 @@ package org.alphadelta.actor.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
@@ -9,7 +10,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberClocksTest {
+  private static final long NOON = 1_800_000_000_000L;
+
   private final MemberClocks clocks = new MemberClocks();
+
+  private void announce(PublicKey member, long aheadMillis) {
+    clocks.announced(member, NOON - aheadMillis, NOON, 0);
+  }
+
+  @ParameterizedTest(name = "{3}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1000    | 13000   | 130      | a delay of 12 s is not a wrong clock
+          1000    | 3613000 | 3600130  | this clock jumps forwards
+          -60000  | 13000   | 73000    | the member's clock is set back
+          3613000 | 13000   | -3600000 | the member's clock jumps forwards
+          """)
+  void tellsDelaysFromJumps(long announced, long wall, long expected, String why) {
+    Committee committee = Actors.committee(2, 0);
+    PublicKey member = committee.keys().getFirst();
+    clocks.announced(member, NOON, NOON, 0);
+    clocks.announced(member, NOON + announced, NOON + wall, 13_000);
+    assertThat(clocks.aheadMillis(committee)).as(why).contains(expected);
+  }
 
   @ParameterizedTest(name = "{3}")
   @CsvSource(
@@ -30,7 +55,7 @@ class MemberClocksTest {
     Committee committee = Actors.committee(size, 0);
     String[] samples = aheadMillis.split(" ", -1);
     for (int i = 0; i < samples.length; i++) {
-      clocks.announced(committee.keys().get(i), Long.parseLong(samples[i]));
+      announce(committee.keys().get(i), Long.parseLong(samples[i]));
     }
     assertThat(clocks.aheadMillis(committee)).as(why).contains(expected);
   }
@@ -38,8 +63,8 @@ class MemberClocksTest {
   @Test
   void forgetsClocksThatWereCorrectedOrAreGone() {
     Committee committee = Actors.committee(4, 0);
-    committee.keys().subList(0, 3).forEach(member -> clocks.announced(member, -86_400_000));
-    clocks.announced(committee.keys().get(0), 0);
+    committee.keys().subList(0, 3).forEach(member -> announce(member, -86_400_000));
+    announce(committee.keys().get(0), 0);
     clocks.left(committee.keys().get(1));
     assertThat(clocks.aheadMillis(committee)).contains(0L);
   }
