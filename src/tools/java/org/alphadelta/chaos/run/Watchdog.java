@@ -33,7 +33,7 @@ final class Watchdog {
     while (true) {
       long before = steps.get();
       try {
-        return Uninterruptibles.getUninterruptibly(task, patience);
+        return Objects.requireNonNull(Uninterruptibles.getUninterruptibly(task, patience));
       } catch (ExecutionException e) {
         Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
         throw new IllegalStateException(e);
