@@ -32,6 +32,7 @@ class AttacksIT {
   /** Long enough for two turns as the proposer. */
   private static final int HEIGHTS_FOR_BLOCKS = 10;
 
+  @Tag("full")
   @Test
   void aLiarMisleadsNeitherAJoinerNorAnUpgrade() throws IOException {
     Result result = ChaosRun.text(read("liar")).on(Mode.REAL).assertValid();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the behaviours against honest nodes in the simulator. */
-@Tag("slow")
+@Tag("campaign")
 class SimulatedBehaviorsTest {
   /** Each validator proposes once before the calm period. */
   private static final String SMALL =

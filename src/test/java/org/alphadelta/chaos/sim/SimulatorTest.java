@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("slow")
+@Tag("campaign")
 class SimulatorTest {
   private static final String ALPHA_ONLY =
       "network.delta-starts-at = never, load.transfers-per-second = 0\n";

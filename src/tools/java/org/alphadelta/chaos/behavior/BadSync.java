@@ -39,8 +39,8 @@ final class BadSync extends BuiltIn {
   public void tick(Context context) {
     for (Chain chain : context.chains()) {
       if (chain.height() == 1) {
-        continue; // There is no block to forge from yet, and an empty answer would end the peer's
-                  // trust.
+        // There is no block to forge from yet, and an empty answer would end the peer's trust.
+        continue;
       }
       Draws draws = context.draws().of(count++);
       long claim =
