@@ -71,8 +71,8 @@ install_npm_packages() {
   mkdir -p "$folder"
   npm_config_update_notifier=false npm install --prefix "$folder" --ignore-scripts --no-audit --no-fund --loglevel=error \
     classic-level@3.0.0 eventsource@4.1.0 eventsource-parser@3.1.1
-  export ADN_CLASSIC_LEVEL=$folder/node_modules/classic-level
-  export ADN_EVENTSOURCE=$folder/node_modules/eventsource
+  export TEST_CLASSIC_LEVEL=$folder/node_modules/classic-level
+  export TEST_EVENTSOURCE=$folder/node_modules/eventsource
 }
 
 # install_server PROGRAM PACKAGE: installs a server that tests start themselves. Under systemd its service is masked

@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A current LevelDB, the npm package classic-level, opens a stopped node's journal and block
  * stores. It writes {@code .ldb} tables with Snappy compression and Bloom filters. {@code .ci/run}
- * installs the package, and names its directory in {@code ADN_CLASSIC_LEVEL}.
+ * installs the package, and names its directory in {@code TEST_CLASSIC_LEVEL}.
  */
 @NotInMainnetBuild
 class OtherLevelDbIT {
-  private static final String LIBRARY = System.getenv().getOrDefault("ADN_CLASSIC_LEVEL", "");
+  private static final String LIBRARY = System.getenv().getOrDefault("TEST_CLASSIC_LEVEL", "");
 
   /** Opens the databases, prints a line, and closes them at the end of its input. */
   private static final String PROGRAM =
@@ -53,7 +53,8 @@ class OtherLevelDbIT {
 
   @BeforeEach
   void requireTheLibrary() {
-    assumeTrue(!LIBRARY.isEmpty(), "ADN_CLASSIC_LEVEL does not name the npm package classic-level");
+    assumeTrue(
+        !LIBRARY.isEmpty(), "TEST_CLASSIC_LEVEL does not name the npm package classic-level");
     assumeTrue(SecondVerifier.isPresent(), "no python3");
   }
 

@@ -30,12 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A node behind real nginx and HAProxy. Clients connect from different loopback addresses. {@code
  * .ci/run} installs the npm package eventsource, and names its directory in {@code
- * ADN_EVENTSOURCE}.
+ * TEST_EVENTSOURCE}.
  */
 @NotInMainnetBuild
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReverseProxyIT {
-  private static final String LIBRARY = System.getenv().getOrDefault("ADN_EVENTSOURCE", "");
+  private static final String LIBRARY = System.getenv().getOrDefault("TEST_EVENTSOURCE", "");
   private static final String EVENTS = "/v1/events?topics=journal";
   private static final String HEIGHT = "GET /network/alpha/height/latest";
   private static final String ORIGIN = "https://wallet.example";
@@ -207,7 +207,7 @@ class ReverseProxyIT {
   /** The node writes events as it starts, before any client can have reconnected. */
   @Test
   void anEventSourceThatHasSeenNoEventLosesNothingAcrossACrash() throws IOException {
-    assumeTrue(!LIBRARY.isEmpty(), "ADN_EVENTSOURCE does not name the npm package eventsource");
+    assumeTrue(!LIBRARY.isEmpty(), "TEST_EVENTSOURCE does not name the npm package eventsource");
     List<Path> outputs = new ArrayList<>(List.of(follow(nodePort)));
     for (ReverseProxy proxy : documented) {
       outputs.add(follow(proxy.port()));
