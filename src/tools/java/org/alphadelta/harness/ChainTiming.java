@@ -1,6 +1,7 @@
 package org.alphadelta.harness;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -49,16 +50,39 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
    * at once.
    */
   public List<String> options(NetworkId network) {
+    return options("--account", Pacemaker.account(network));
+  }
+
+  /**
+   * Returns the {@code adn genesis create} options for target chains with this timing that inherit
+   * their accounts, the {@link Pacemaker}'s among them, from the source chains.
+   */
+  public List<String> inheriting() {
+    return options("--inherit-accounts");
+  }
+
+  private List<String> options(String... accounts) {
+    return Stream.concat(parameters().stream(), Stream.of(accounts)).toList();
+  }
+
+  private List<String> parameters() {
     return List.of(
-        "--block-interval-ms", String.valueOf(blockIntervalMillis),
-        "--min-block-interval-ms", "0",
-        "--delta-min-alpha-blocks", String.valueOf(DELTA_GATE),
-        "--voting-period", String.valueOf(votingPeriod),
-        "--notice", String.valueOf(NOTICE),
-        "--freeze", "2",
-        "--horizon", "1000000",
-        "--resubmission-pause", "0",
-        "--account", Pacemaker.account(network));
+        "--block-interval-ms",
+        String.valueOf(blockIntervalMillis),
+        "--min-block-interval-ms",
+        "0",
+        "--delta-min-alpha-blocks",
+        String.valueOf(DELTA_GATE),
+        "--voting-period",
+        String.valueOf(votingPeriod),
+        "--notice",
+        String.valueOf(NOTICE),
+        "--freeze",
+        "2",
+        "--horizon",
+        "1000000",
+        "--resubmission-pause",
+        "0");
   }
 
   /**

@@ -40,6 +40,16 @@ public record ProposedUpgrade(
   }
 
   /**
+   * Proposes an upgrade like {@link #submit(LiveNetwork, ChainTiming)}, but the new chains inherit
+   * their accounts. For another committee or timing, pass {@link ChainTiming#inheriting} as the
+   * options of the longer {@code submit}.
+   */
+  public static ProposedUpgrade submitInheriting(LiveNetwork network, ChainTiming timing) {
+    return submit(
+        network, network.pair(), timing, network.members(), ChainTiming.running(100).inheriting());
+  }
+
+  /**
    * Makes the network's first validator propose an upgrade of the chains {@code source}, and waits
    * until the proposal is in a block. A devnet upgrades to a new devnet, and a testnet upgrades to
    * mainnet.
