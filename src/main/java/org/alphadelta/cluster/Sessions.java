@@ -114,6 +114,8 @@ record Sessions(ClusterSettings settings) {
         // A higher client_min_messages would hide the warning that a commit was not replicated.
         "-c client_min_messages=warning -c idle_session_timeout=0"
             + " -c lock_timeout=2s -c idle_in_transaction_session_timeout=1s"
+            // The planner overrates the status query, and would compile it for a second each time.
+            + " -c jit=off"
             + " -c tcp_keepalives_idle=2 -c tcp_keepalives_interval=1 -c tcp_keepalives_count=3"
             + seat.map(s -> " -c adn.seat=" + s.claim()).orElse(""));
     return all;

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -414,6 +415,16 @@ class SeatIT extends OnPostgres {
     assertThat(one.database().overview().machines())
         .as("of a chain that ended before m3 came")
         .allMatch(machine -> machine.lag() == 0);
+  }
+
+  /** Compiling the status query takes so long that a busy server misses the socket timeout. */
+  @Test
+  void theServerCompilesNoQueryOfANode() throws Exception {
+    try (Connection open = one.watch();
+        ResultSet setting = open.createStatement().executeQuery("SHOW jit")) {
+      setting.next();
+      assertThat(setting.getString(1)).isEqualTo("off");
+    }
   }
 
   private static void stores(Connection open, String machine, Map<ChainId, Long> heights)
