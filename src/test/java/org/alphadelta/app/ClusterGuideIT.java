@@ -21,6 +21,7 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.harness.SystemCommand;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class ClusterGuideIT {
   @TempDir private Path directory;
 
   @Test
+  @Tag("full")
   void threeHostsSignOverTlsWithPasswords() throws Exception {
     assumeTrue(
         Postgres.programs().isPresent()

@@ -140,6 +140,7 @@ class ClusteredValidatorIT extends OnPostgres {
   }
 
   @Test
+  @Tag("full")
   void outlivesItsJournalAndABackupAndGoesBackToOneMachine() throws Exception {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       String home = sole.home().toString();

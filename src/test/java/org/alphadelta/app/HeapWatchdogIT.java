@@ -8,9 +8,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.TestJvm;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a process whose heap is almost full and which keeps allocating. */
+@Tag("full")
 class HeapWatchdogIT {
   @Test
   void aProcessThatOnlyCollectsGarbageEnds() throws IOException, InterruptedException {

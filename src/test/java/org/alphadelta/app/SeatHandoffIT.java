@@ -10,6 +10,7 @@ import org.alphadelta.app.Adn.Outcome;
 import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Ports;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * in the database, so their readiness is fixed and the reservation of the seat stays visible.
  */
 @NotInMainnetBuild
+@Tag("full")
 class SeatHandoffIT extends OnPostgres {
   @TempDir private Path directory;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * switched to the target chains.
  */
 @NotInMainnetBuild
+@Tag("full")
 class LaggardIT {
   /**
    * Short consensus timeouts, because the stopped validator is the proposer of every fourth block.
@@ -50,7 +51,6 @@ class LaggardIT {
    * This chain must run by itself, because the others would wait a day for the laggard to propose.
    */
   @Test
-  @Tag("full")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void aYesVoter500BlocksBehindGetsHAndDFromPeersThatHaveSwappedAndFollowsThem()
       throws IOException {

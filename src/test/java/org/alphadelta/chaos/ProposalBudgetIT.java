@@ -29,11 +29,13 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One real validator proposes large upgrades to another, which has a budget of 4 MiB. */
 @NotInMainnetBuild
+@Tag("full")
 class ProposalBudgetIT {
   private static final ChainTiming TIMING = ChainTiming.running(500);
 

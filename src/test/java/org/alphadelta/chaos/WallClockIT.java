@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * timestamp.
  */
 @NotInMainnetBuild
+@Tag("full")
 class WallClockIT {
   private static final Duration PATIENCE = Duration.ofSeconds(240);
   private static final Duration HOUR = Duration.ofHours(1);
@@ -88,7 +89,6 @@ class WallClockIT {
   }
 
   @Test
-  @Tag("full")
   void afterAllClocksWereADayAheadOnlyAClockThatIsStillWrongIsReported() throws IOException {
     Optional<SettableClock> settable = SettableClock.at(directory.resolve("clock"));
     assumeTrue(settable.isPresent(), "faketime is not installed");

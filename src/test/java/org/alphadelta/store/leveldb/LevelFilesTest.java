@@ -266,6 +266,7 @@ class LevelFilesTest {
 
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
+  @Tag("full")
   void reportsNoDamageAfterAWriterIsKilled(LevelEngine engine) throws Exception {
     Random random = new Random(SEED);
     ProcessBuilder java = TestJvm.of(Writer.class, "-XX:TieredStopAtLevel=1");
