@@ -1,5 +1,7 @@
 package org.alphadelta.genesis;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,17 +59,41 @@ public final class GenesisGenerator {
   /**
    * Returns a chain's starting point: its genesis header, committee and state at height 0. The
    * genesis must list all its accounts in its parameters.
+   *
+   * @throws IllegalArgumentException if its accounts are stored separately or inherited
    */
   public static ChainOrigin origin(Genesis genesis) {
     GenesisParameters parameters = genesis.parameters();
+    checkArgument(
+        !parameters.inherits(),
+        "%s cannot start without the accounts that it inherits",
+        genesis.header().chain());
     return new ChainOrigin(
         genesis.header(), parameters.chain(), parameters.committee(), state(parameters));
   }
 
   /**
+   * Returns the starting point of a chain whose accounts are not listed in its parameters. For a
+   * chain that inherits, the caller must have verified that {@code accounts} has the {@linkplain
+   * Inheritance#root inherited root}.
+   */
+  public static ChainOrigin origin(Genesis genesis, StateTree accounts) {
+    GenesisParameters parameters = genesis.parameters();
+    List<StateTree> trees =
+        new ArrayList<>(ChainState.empty(parameters.network(), parameters.kind()).trees());
+    trees.set(0, accounts);
+    return new ChainOrigin(
+        genesis.header(),
+        parameters.chain(),
+        parameters.committee(),
+        ChainState.of(parameters.network(), parameters.kind(), trees));
+  }
+
+  /**
    * Returns the root nodes of a chain's state trees at height 0. A large genesis stores its
    * accounts separately, and its parameters hold only their root hash. The root node of the
-   * accounts tree is then a placeholder with just that hash.
+   * accounts tree is then a placeholder with just that hash. For inherited accounts, whose root the
+   * parameters cannot know, the placeholder has the hash {@link GenesisHeader#INHERITED}.
    */
   public static List<StateNode> roots(GenesisParameters parameters) {
     List<StateNode> roots =
@@ -79,12 +105,17 @@ public final class GenesisGenerator {
         Mappings.of(parameters.kind()).indexOf(Mappings.ACCOUNT),
         parameters
             .stored()
-            .<StateNode>map(accounts -> new StateNode.Stored(0, accounts.root()))
+            .map(AccountsRoot::root)
+            .or(() -> Optional.of(GenesisHeader.INHERITED).filter(marker -> parameters.inherits()))
+            .<StateNode>map(root -> new StateNode.Stored(0, root))
             .orElseGet(() -> state(parameters).trees().getFirst().root()));
     return roots;
   }
 
   private static Hash stateRoot(GenesisParameters parameters) {
+    if (parameters.inherits()) {
+      return GenesisHeader.INHERITED;
+    }
     return parameters
         .stored()
         .map(accounts -> ChainState.root(parameters.kind(), accounts.root()))
@@ -122,6 +153,7 @@ public final class GenesisGenerator {
                     "committee",
                     delta.committee().hash(),
                     alpha.committee().hash()))
+        .or(() -> same(ChainKind.DELTA, "inherits_accounts", delta.inherits(), alpha.inherits()))
         .or(() -> checkParameters(alpha))
         .or(() -> checkParameters(delta))
         .or(() -> checkHeaders(pair));
@@ -171,7 +203,7 @@ public final class GenesisGenerator {
   private static Optional<Rejection> checkHeaders(GenesisPair pair) {
     GenesisHeader alpha = pair.alpha().header();
     GenesisHeader delta = pair.delta().header();
-    if (alpha.generation() > 0 && alpha.predecessor().isEmpty()) {
+    if ((alpha.generation() > 0 || alpha.inherits()) && alpha.predecessor().isEmpty()) {
       return Optional.of(
           new GenesisDifference(
               ChainKind.ALPHA, "predecessor", "none", "a source chain's genesis hash"));

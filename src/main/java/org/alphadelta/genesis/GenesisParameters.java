@@ -26,6 +26,8 @@ import org.alphadelta.core.codec.FieldType;
  * @param accounts the accounts listed in the file, sorted by owner and without duplicates
  * @param stored a reference to accounts that are stored separately; if present, {@code accounts} is
  *     empty
+ * @param inherits whether the chain starts from the accounts that its predecessor has at the
+ *     upgrade (see {@link Inheritance}); if so, there are neither listed nor stored accounts
  */
 public record GenesisParameters(
     NetworkId network,
@@ -35,7 +37,8 @@ public record GenesisParameters(
     long deltaMinAlphaBlocks,
     Committee committee,
     List<GenesisAccount> accounts,
-    Optional<AccountsRoot> stored)
+    Optional<AccountsRoot> stored,
+    boolean inherits)
     implements Canonical {
   /**
    * The maximum size in bytes of a parameter file that adn writes, stores or exchanges. It is also
@@ -63,6 +66,7 @@ public record GenesisParameters(
           Field.list(
               7, "accounts", MAX_ACCOUNTS, GenesisAccount.CODEC, GenesisParameters::accounts),
           Field.optional(8, "stored_accounts", AccountsRoot.CODEC, GenesisParameters::stored),
+          Field.of(9, "inherits_accounts", FieldType.BOOL, GenesisParameters::inherits),
           GenesisParameters::new);
 
   public GenesisParameters {
@@ -74,6 +78,10 @@ public record GenesisParameters(
           lenientFormat(
               "found %s listed accounts as well as %s, expected either a list or a root",
               accounts.size(), stored.get()));
+    }
+    if (inherits && (stored.isPresent() || !accounts.isEmpty())) {
+      throw new IllegalArgumentException(
+          "a genesis that inherits its accounts cannot have accounts of its own");
     }
   }
 
@@ -98,7 +106,8 @@ public record GenesisParameters(
         deltaMinAlphaBlocks,
         committee,
         Ascending.sorted(accounts, GenesisAccount::owner),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /**
@@ -108,7 +117,21 @@ public record GenesisParameters(
   public GenesisParameters with(AccountsRoot others) {
     Optional<AccountsRoot> root = Optional.of(others);
     return new GenesisParameters(
-        network, generation, kind, chain, deltaMinAlphaBlocks, committee, List.of(), root);
+        network, generation, kind, chain, deltaMinAlphaBlocks, committee, List.of(), root, false);
+  }
+
+  /** Returns these parameters with their accounts replaced by those of the predecessor. */
+  public GenesisParameters inheriting() {
+    return new GenesisParameters(
+        network,
+        generation,
+        kind,
+        chain,
+        deltaMinAlphaBlocks,
+        committee,
+        List.of(),
+        Optional.empty(),
+        true);
   }
 
   /** Returns the refusal of a parameter file of this size, which is above the limit. */

@@ -59,6 +59,7 @@ public final class BlockBuilder {
         executed.nextCommittee().hash(),
         proposer,
         executed.upgrade(),
-        anchor);
+        anchor,
+        head.nextInherited());
   }
 }

@@ -115,6 +115,11 @@ public record ChainHead(
     return height + 1;
   }
 
+  /** Returns what the next block must have in {@link Header#inherited}. */
+  public Optional<Hash> nextInherited() {
+    return height == 0 ? origin.inherited() : Optional.empty();
+  }
+
   /** Returns whether the chain has ended because all its validators left in an upgrade. */
   public boolean concluded() {
     return committee.isEmpty();

@@ -2,6 +2,8 @@ package org.alphadelta.ledger;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.Optional;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
@@ -10,16 +12,24 @@ import org.alphadelta.core.chain.GenesisHeader;
 /**
  * The starting point of a chain: its genesis header, parameters, first committee and state at
  * height 0. The constructor checks the committee and the state against the header.
+ *
+ * <p>If the genesis {@linkplain GenesisHeader#inherits inherits}, the state at height 0 has the
+ * predecessor's accounts and nothing else. The header cannot vouch for those accounts, so whoever
+ * creates the origin must have verified their root.
  */
 public record ChainOrigin(
     GenesisHeader genesis, ChainParameters parameters, Committee founders, ChainState state) {
   public ChainOrigin {
-    if (!genesis.committee().equals(founders.hash()) || !genesis.stateRoot().equals(state.root())) {
+    Hash expected =
+        genesis.inherits()
+            ? ChainState.root(genesis.kind(), state.accountsRoot())
+            : genesis.stateRoot();
+    if (!genesis.committee().equals(founders.hash()) || !expected.equals(state.root())) {
       throw new IllegalArgumentException(
           lenientFormat(
               "the genesis header does not match its content: expected committee %s and state %s,"
                   + " found %s and %s",
-              genesis.committee(), genesis.stateRoot(), founders.hash(), state.root()));
+              genesis.committee(), expected, founders.hash(), state.root()));
     }
   }
 
@@ -29,6 +39,16 @@ public record ChainOrigin(
    */
   public ChainOrigin in(ChainState stored) {
     return new ChainOrigin(genesis, parameters, founders, stored);
+  }
+
+  /**
+   * Returns the root of the accounts tree that the chain inherited, which block 1 must name. It is
+   * empty if the chain inherits nothing, and on a node that began from a later snapshot and so
+   * never had the state at height 0.
+   */
+  public Optional<Hash> inherited() {
+    return Optional.of(state.accountsRoot())
+        .filter(root -> genesis.inherits() && !root.equals(GenesisHeader.INHERITED));
   }
 
   public ChainId chain() {

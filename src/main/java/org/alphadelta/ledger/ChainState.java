@@ -131,6 +131,11 @@ public final class ChainState {
     return trees;
   }
 
+  /** Returns the root hash of the accounts tree. */
+  public Hash accountsRoot() {
+    return trees.getFirst().root().hash();
+  }
+
   public NetworkId network() {
     return network;
   }

@@ -57,6 +57,12 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
         .or(() -> checkCertified(header, certificate, founders));
   }
 
+  /** Verifies the block of a split, and that the proof's tree roots are the state after it. */
+  public Optional<Rejection> checkSplit(SplitProof split) {
+    return checkSplit(split.header(), split.certificate(), split.stayers())
+        .or(() -> checkTrees(split.header(), split.trees()));
+  }
+
   /**
    * Verifies that the committee of a block's height certified its header.
    *
@@ -110,8 +116,7 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
   }
 
   private Optional<Rejection> checkAgainst(SplitProof split, Header header) {
-    return checkSplit(split.header(), split.certificate(), split.stayers())
-        .or(() -> checkTrees(split.header(), split.trees()))
+    return checkSplit(split)
         .or(
             () ->
                 require(

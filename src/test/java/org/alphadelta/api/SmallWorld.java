@@ -204,7 +204,8 @@ final class SmallWorld {
             committee.hash(),
             Actors.v(1),
             Optional.empty(),
-            anchor);
+            anchor,
+            Optional.empty());
     List<PublicKey> keys = signers.stream().map(Actors::v).toList();
     return TestChains.certify(chain(kind), new Block(header, transactions), keys);
   }

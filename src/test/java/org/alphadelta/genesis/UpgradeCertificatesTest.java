@@ -121,6 +121,7 @@ class UpgradeCertificatesTest {
             Committee.EMPTY.hash(),
             proposer,
             Optional.of(id),
+            Optional.empty(),
             Optional.empty());
 
     UpgradeCertificate certificate =

@@ -219,7 +219,8 @@ class DeltaAnchorTest {
             selection.executed().nextCommittee().hash(),
             head.committee().keys().get(0),
             Optional.empty(),
-            Optional.of(alpha.anchor())),
+            Optional.of(alpha.anchor()),
+            head.nextInherited()),
         List.of());
   }
 

@@ -124,7 +124,8 @@ final class BenchChain {
             committee,
             head.committee().keys().getFirst(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            head.nextInherited());
     return new Block(header, transfers);
   }
 }

@@ -229,6 +229,7 @@ final class SwapWorld {
             founders.without(leaving).hash(),
             key(1).publicKey(),
             Optional.of(approved.id()),
+            Optional.empty(),
             Optional.empty());
     List<VoteSignature> signatures =
         List.of(1, 2, 3, 4).stream().map(v -> precommit(header, key(v))).toList();

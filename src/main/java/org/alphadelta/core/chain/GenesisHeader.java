@@ -14,6 +14,7 @@ import org.alphadelta.core.codec.FieldType;
  *
  * @param predecessor if an upgrade created this chain, the Alpha genesis hash of the network that
  *     was upgraded
+ * @param stateRoot the state root at height 0, or {@link #INHERITED}
  * @param deltaMinAlphaBlocks the height that Alpha must reach before Delta can produce block 1
  * @param anchor a reference to Alpha's genesis at height 0; present only for Delta
  */
@@ -28,6 +29,12 @@ public record GenesisHeader(
     long deltaMinAlphaBlocks,
     Optional<Anchor> anchor)
     implements Canonical {
+  /**
+   * Stands in for the state root of a genesis that inherits its accounts, because that root is not
+   * known until the upgrade. It is a tagged hash, and therefore not the root of any state or tree.
+   */
+  public static final Hash INHERITED = Sha256.tagged("adn/inherited-state", Bytes.EMPTY);
+
   public static final Codec<GenesisHeader> CODEC =
       Codec.of(
           "genesis header",
@@ -68,6 +75,14 @@ public record GenesisHeader(
               + ", "
               + deltaMinAlphaBlocks);
     }
+  }
+
+  /**
+   * Returns whether the chain starts from the accounts of its predecessor. Block 1 then names their
+   * root in {@link Header#inherited}.
+   */
+  public boolean inherits() {
+    return stateRoot.equals(INHERITED);
   }
 
   /** Returns the genesis hash, which identifies the chain. */

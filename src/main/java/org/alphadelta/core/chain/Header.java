@@ -18,6 +18,8 @@ import org.alphadelta.core.codec.FieldType;
  * @param previous the parent's header hash, or the genesis hash at height 1
  * @param upgrade the id of the approved upgrade proposal; present only in its activation block
  * @param anchor the Alpha block that this block refers to; present only for Delta
+ * @param inherited the root of the accounts tree that the chain took over from its predecessor;
+ *     present exactly in block 1 of a chain that {@linkplain GenesisHeader#inherits inherits}
  */
 public record Header(
     ChainId chain,
@@ -30,7 +32,8 @@ public record Header(
     Hash nextCommittee,
     PublicKey proposer,
     Optional<Hash> upgrade,
-    Optional<Anchor> anchor)
+    Optional<Anchor> anchor,
+    Optional<Hash> inherited)
     implements Canonical {
   public static final Codec<Header> CODEC =
       Codec.of(
@@ -47,6 +50,7 @@ public record Header(
           Field.of(9, "proposer", FieldType.PUBLIC_KEY, Header::proposer),
           Field.optional(10, "upgrade", FieldType.HASH, Header::upgrade),
           Field.optional(11, "anchor", Anchor.CODEC, Header::anchor),
+          Field.optional(12, "inherited", FieldType.HASH, Header::inherited),
           Header::new);
 
   public Header {
@@ -63,6 +67,10 @@ public record Header(
               + chain.kind()
               + " with "
               + anchor);
+    }
+    if (inherited.isPresent() && height != 1) {
+      throw new IllegalArgumentException(
+          "only block 1 may name inherited accounts, found them at height " + height);
     }
   }
 

@@ -79,6 +79,12 @@ public final class Constructors {
     T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k);
   }
 
+  /** A constructor with 12 arguments. */
+  @FunctionalInterface
+  public interface Of12<T, A, B, C, D, E, F, G, H, I, J, K, L> {
+    T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k, L l);
+  }
+
   /** A constructor with 15 arguments. */
   @FunctionalInterface
   public interface Of15<T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O> {

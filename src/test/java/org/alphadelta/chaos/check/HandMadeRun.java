@@ -268,7 +268,8 @@ public final class HandMadeRun {
             committee,
             key("v1"),
             Optional.empty(),
-            to),
+            to,
+            Optional.empty()),
         List.of(transactions));
   }
 

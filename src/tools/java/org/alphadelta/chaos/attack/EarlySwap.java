@@ -127,6 +127,7 @@ final class EarlySwap extends Attack {
             Committee.EMPTY.hash(),
             self,
             Optional.of(id),
+            Optional.empty(),
             Optional.empty());
     return new UpgradeCertificate(
         genesis,

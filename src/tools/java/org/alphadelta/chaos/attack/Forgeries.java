@@ -79,7 +79,8 @@ final class Forgeries {
         real.deltaMinAlphaBlocks(),
         real.committee(),
         real.accounts(),
-        real.stored());
+        real.stored(),
+        real.inherits());
   }
 
   /** Returns the next generation of a pair, with parameters that {@code change} has altered. */
@@ -144,7 +145,8 @@ final class Forgeries {
             first.committee(),
             proposer,
             Optional.empty(),
-            anchor),
+            anchor,
+            Optional.empty()),
         List.of());
   }
 

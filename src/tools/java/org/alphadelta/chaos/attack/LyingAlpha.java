@@ -97,7 +97,8 @@ final class LyingAlpha extends Attack {
             h.nextCommittee(),
             h.proposer(),
             h.upgrade(),
-            Optional.of(anchor)),
+            Optional.of(anchor),
+            h.inherited()),
         block.transactions());
   }
 }

@@ -148,7 +148,8 @@ public final class Forger {
             h.nextCommittee(),
             proposer,
             Optional.empty(),
-            h.anchor()),
+            h.anchor(),
+            Optional.empty()),
         List.of());
   }
 
@@ -166,7 +167,8 @@ public final class Forger {
             h.nextCommittee(),
             h.proposer(),
             h.upgrade(),
-            h.anchor()),
+            h.anchor(),
+            h.inherited()),
         block.transactions());
   }
 }

@@ -1,0 +1,200 @@
+package org.alphadelta.genesis;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.util.Optional;
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Family;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.SplitProof;
+
+/**
+ * Proves the root of the accounts tree that one chain inherits from its predecessor (ADR 112).
+ *
+ * <p>The two kinds of proof rest on different keys. {@link FromFirstBlock} is signed by the new
+ * committee, and anybody may accept it from a peer. {@link FromSource} is signed by the old
+ * committee, whose keys may since have been retired. From a peer, only a member of the new
+ * committee should accept it, because block 1 may need that member's vote.
+ */
+public sealed interface Inheritance extends Canonical {
+  /** The size limit of an encoded proof, in bytes. */
+  int MAX_BYTES = 2 * SplitProof.MAX_BYTES + Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
+
+  Codec<Inheritance> CODEC =
+      Codec.of(
+          "inheritance",
+          MAX_BYTES,
+          Field.<Inheritance, Inheritance>oneOf(
+              Family.of(Inheritance.class)
+                  .with(1, "from_source", FromSource.class, FromSource.codec())
+                  .with(2, "from_first_block", FromFirstBlock.class, FromFirstBlock.codec())
+                  .complete(),
+              proof -> proof),
+          proof -> proof);
+
+  /**
+   * Returns the claimed root of the accounts tree. It means nothing until {@link #check} passes.
+   */
+  Hash root();
+
+  /** Returns the chain that this proof is for. Callers must compare it with the one they need. */
+  ChainKind kind();
+
+  /**
+   * Verifies that the chain {@link #kind} of {@code target} inherits {@link #root}. Returns the
+   * first problem, or empty. The caller must already trust {@code target}.
+   */
+  Optional<Rejection> check(GenesisPair target, SignatureVerifier verifier);
+
+  /**
+   * The last blocks that the old committee certified on the source chains.
+   *
+   * @param source the source Alpha's genesis header, whose hash is the target's predecessor
+   * @param founders the committee of that genesis
+   * @param activation the source Alpha's activation block
+   * @param closing the source Delta's closing block, which is anchored at the activation block and
+   *     changes the committee; present exactly if this proof is for Delta
+   */
+  record FromSource(
+      GenesisHeader source, Committee founders, SplitProof activation, Optional<SplitProof> closing)
+      implements Inheritance {
+    public FromSource {
+      checkArgument(
+          !closing.orElse(activation).trees().isEmpty(), "the proof names no accounts tree");
+    }
+
+    private static Codec<FromSource> codec() {
+      return Codec.of(
+          "inheritance from source",
+          MAX_BYTES,
+          Field.of(1, "source", GenesisHeader.CODEC, FromSource::source),
+          Field.of(2, "founders", Committee.CODEC, FromSource::founders),
+          Field.of(3, "activation", SplitProof.CODEC, FromSource::activation),
+          Field.optional(4, "closing", SplitProof.CODEC, FromSource::closing),
+          FromSource::new);
+    }
+
+    @Override
+    public Hash root() {
+      return closing.orElse(activation).trees().getFirst();
+    }
+
+    @Override
+    public ChainKind kind() {
+      return closing.isPresent() ? ChainKind.DELTA : ChainKind.ALPHA;
+    }
+
+    @Override
+    public Optional<Rejection> check(GenesisPair target, SignatureVerifier verifier) {
+      GenesisHeader heir = target.of(kind()).header();
+      return checkInherits(heir)
+          .or(() -> checkSource(heir))
+          .or(() -> checkSplit(source.chain(), activation, verifier))
+          .or(() -> closing.flatMap(block -> checkClosing(block, verifier)));
+    }
+
+    private Optional<Rejection> checkSource(GenesisHeader heir) {
+      return require(
+          heir.predecessor().equals(Optional.of(source.hash()))
+              && source.committee().equals(founders.hash()),
+          "inheritance-other-source",
+          "The proof is not from the genesis and the committee of this chain's predecessor.");
+    }
+
+    /**
+     * The target does not name the source Delta's genesis. The anchor identifies that chain
+     * instead, because it holds the hash of the activation block.
+     */
+    private Optional<Rejection> checkClosing(SplitProof block, SignatureVerifier verifier) {
+      Header header = block.header();
+      Anchor anchor = new Anchor(activation.header().height(), activation.header().hash());
+      ChainId delta =
+          new ChainId(
+              source.network(), source.generation(), ChainKind.DELTA, header.chain().genesis());
+      return require(
+              header.anchor().equals(Optional.of(anchor))
+                  && block.stayers().equals(activation.stayers()),
+              "inheritance-not-closing",
+              "Block "
+                  + header.height()
+                  + " is not the Delta block that closes the upgrade of Alpha block "
+                  + anchor.height()
+                  + ".")
+          .or(() -> checkSplit(delta, block, verifier));
+    }
+
+    private Optional<Rejection> checkSplit(
+        ChainId chain, SplitProof split, SignatureVerifier verifier) {
+      return new ChainTrust(chain, founders, verifier).checkSplit(split);
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** Block 1 of the chain that inherits, certified by that chain's genesis committee. */
+  record FromFirstBlock(Header header, CommitCertificate certificate) implements Inheritance {
+    public FromFirstBlock {
+      checkArgument(
+          header.inherited().isPresent(), "block %s names no inherited accounts", header.height());
+    }
+
+    private static Codec<FromFirstBlock> codec() {
+      return Codec.of(
+          "inheritance from first block",
+          Certificates.MAX_BYTES + 2 * Codec.SMALL_BYTES,
+          Field.of(1, "header", Header.CODEC, FromFirstBlock::header),
+          Field.of(2, "certificate", CommitCertificate.CODEC, FromFirstBlock::certificate),
+          FromFirstBlock::new);
+    }
+
+    @Override
+    public Hash root() {
+      return header.inherited().orElseThrow();
+    }
+
+    @Override
+    public ChainKind kind() {
+      return header.chain().kind();
+    }
+
+    @Override
+    public Optional<Rejection> check(GenesisPair target, SignatureVerifier verifier) {
+      GenesisHeader heir = target.of(kind()).header();
+      ChainTrust trust = new ChainTrust(heir.chain(), target.committee(), verifier);
+      return checkInherits(heir).or(() -> trust.checkHeader(header, certificate, Optional.empty()));
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  private static Optional<Rejection> checkInherits(GenesisHeader heir) {
+    return require(
+        heir.inherits(),
+        "inheritance-unexpected",
+        "The genesis of " + heir.chain() + " inherits no accounts.");
+  }
+
+  private static Optional<Rejection> require(boolean holds, String code, String message) {
+    return holds ? Optional.empty() : Optional.of(Rejection.of(code, message));
+  }
+}
