@@ -48,7 +48,7 @@ final class EvidenceAgainst extends NamedProperty {
         findings.violation(
             missing
                 + (equivocated
-                    ? ", although it signed conflicting messages."
+                    ? ", although it signed conflicting messages. Evidence needs one honest node to receive both, which a twin, for example, avoids."
                     : ", which sent no conflicting messages."),
             name);
       }

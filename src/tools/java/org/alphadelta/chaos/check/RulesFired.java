@@ -63,6 +63,10 @@ final class RulesFired extends NamedProperty {
               + ", when the chain had only reached "
               + Words.at(ChainName.ALPHA, heightAtCalm)
               + "; raise calm.at-latest, or give a 'for' to a rule that stalls the chain.");
+    } else if (!idle.isEmpty() && !run.ranItsCourse()) {
+      findings.unknown(
+          Words.list(idle.stream().map(Rule::id).toList())
+              + " never fired before the run was stopped.");
     } else if (!idle.isEmpty()) {
       findings.unknown(
           (idle.size() == 1 ? "The rule " : "The rules ")

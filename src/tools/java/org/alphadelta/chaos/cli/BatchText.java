@@ -12,6 +12,8 @@ import org.alphadelta.chaos.run.ResultText;
 /** The text for the result of one or several runs: the worst run in full, and then the totals. */
 final class BatchText {
   private static final int MOST_LISTED_RUNS = 20;
+  private static final int MOST_DETAILED_RUNS = 4;
+  private static final String INDENT = " ".repeat(11);
 
   private BatchText() {}
 
@@ -23,7 +25,7 @@ final class BatchText {
       runs.stream()
           .filter(run -> runs.size() <= MOST_LISTED_RUNS || !verdict(run).equals("valid"))
           .limit(MOST_LISTED_RUNS)
-          .forEach(run -> lines.add("  " + ResultText.headline(run)));
+          .forEach(run -> lines.addAll(listed(run, runs.size())));
     }
     lines.add("");
     result.path("disagreements").forEach(sentence -> lines.add(sentence.asText()));
@@ -35,6 +37,14 @@ final class BatchText {
       lines.add(ResultText.nextStep(result));
     }
     return lines;
+  }
+
+  private static List<String> listed(JsonNode run, int runs) {
+    String headline = "  " + ResultText.headline(run);
+    return runs > MOST_DETAILED_RUNS
+        ? List.of(headline)
+        : List.of(
+            headline, INDENT + run.path("summary").asText(), INDENT + run.path("report").asText());
   }
 
   private static String totals(List<JsonNode> runs) {
