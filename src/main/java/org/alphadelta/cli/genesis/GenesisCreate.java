@@ -98,6 +98,13 @@ final class GenesisCreate extends AdnCommand {
   private Optional<Path> accountsFile = Optional.empty();
 
   @Option(
+      names = "--inherit-accounts",
+      description =
+          "For an upgrade: each new chain starts with the accounts that its source chain has "
+              + "when the upgrade activates.")
+  private boolean inherits;
+
+  @Option(
       names = "--predecessor",
       paramLabel = "HASH",
       description =
@@ -122,6 +129,9 @@ final class GenesisCreate extends AdnCommand {
   @Override
   protected int run() throws IOException {
     HomeFiles.requireFree(out);
+    if (inherits && (accountsFile.isPresent() || !accounts.isEmpty())) {
+      throw OperatorError.usage("Give either --inherit-accounts or a list of accounts, not both.");
+    }
     if (accountsFile.isEmpty()) {
       create(Optional.empty(), Optional.empty());
       return ExitCode.DONE;
@@ -148,7 +158,7 @@ final class GenesisCreate extends AdnCommand {
     GenesisParameters alpha = parameters(ChainKind.ALPHA, committee, stored);
     GenesisParameters delta = parameters(ChainKind.DELTA, committee, stored);
     Optional<GenesisPair> pair =
-        generation == 0 || predecessor.isPresent()
+        (generation == 0 && !inherits) || predecessor.isPresent()
             ? Optional.of(GenesisGenerator.pair(alpha, delta, predecessor))
             : Optional.empty();
     // Generations above 0 need a predecessor hash. Any hash will do for this validity check.
@@ -219,7 +229,7 @@ final class GenesisCreate extends AdnCommand {
               committee,
               stored.isPresent() ? List.of() : accounts());
       ParameterFiles.requireFits(kind.label() + ".params", parameters.canonical().length());
-      return stored.map(parameters::with).orElse(parameters);
+      return inherits ? parameters.inheriting() : stored.map(parameters::with).orElse(parameters);
     } catch (IllegalArgumentException e) {
       throw new OperatorError(ExitCode.USAGE, "parameters: " + e.getMessage());
     }
