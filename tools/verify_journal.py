@@ -639,7 +639,7 @@ GenesisPairId network:0-2 generation:u32 alpha:hash delta:hash
 GenesisHeader network:0-2 generation:u32 kind:1-2 predecessor:hash? parameters:hash committee:hash state_root:hash
     delta_min_alpha_blocks:u64 anchor:Anchor?
 BlockHeader chain:ChainId height:u64 time:u64 previous:hash transaction_root:hash state_root:hash committee:hash
-    next_committee:hash proposer:key upgrade:hash? anchor:Anchor?
+    next_committee:hash proposer:key upgrade:hash? anchor:Anchor? inherited:hash?
 
 ProposalTerms source_network:0-2 target_network:0-2 target_generation:u32 activation_height:u64 alpha_expected_hash:hash
     alpha_params:cid delta_expected_hash:hash delta_params:cid delta_min_alpha_blocks:u64 min_governor_validators:u32
@@ -1066,6 +1066,9 @@ def check_terms(terms: Value, source: Value, genesis_hash: bytes) -> None:
     anchor = terms["delta_header"]["anchor"]
     anchored = anchor is not None and (anchor["height"], anchor["hash"]) == (0, terms["alpha_expected_hash"])
     require(anchored, "the target Delta genesis is not anchored at the target Alpha genesis")
+    inherited = tagged("adn/inherited-state", b"")
+    inherits = {terms[f"{name}_header"]["state_root"] == inherited for name in ("alpha", "delta")}
+    require(len(inherits) == 1, "only one of the two target chains inherits its accounts")
 
 
 def check_votes(certificate: Value, chain: bytes) -> list[bytes]:

@@ -91,9 +91,9 @@ final class StateDefences {
               "actor.genesis.DishonestStatePeerTest#accountsBeyondTheCountOfTheGenesisAreUnusable",
               edit("genesis.AccountsCheck", "return count == expected.count()", "return true")),
           row(
-              "ACCOUNTS_ADDRESS",
-              "actor.genesis.DishonestStatePeerTest#aKeyThatIsNoAddressIsUnusable",
-              edit("genesis.AccountsCheck", "Address.parse(network, entry.key().utf8());", "")),
+              "ACCOUNTS_KEY",
+              "actor.genesis.DishonestStatePeerTest#aKeyThatIsNoPublicKeyIsUnusable",
+              edit("genesis.AccountsCheck", "entry.key().length() != PublicKey.LENGTH", "false")),
           row(
               "ACCOUNTS_SEQUENCE",
               "actor.genesis.DishonestStatePeerTest#anAccountThatHasAlreadySentATransactionIsUnusable",

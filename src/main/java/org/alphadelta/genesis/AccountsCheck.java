@@ -1,27 +1,24 @@
 package org.alphadelta.genesis;
 
 import java.util.Optional;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateChunk;
 
 /**
  * Validates genesis accounts that are downloaded in chunks instead of being listed in the parameter
- * file. Each account must have an address of the network and sequence number 0. The number of
+ * file. Each account must have a public key of 32 bytes and sequence number 0. The number of
  * accounts must match the {@link AccountsRoot}, and their total balance must be below 2^63. The
  * caller must first verify the hash of each chunk.
  */
 public final class AccountsCheck {
-  private final NetworkId network;
   private final AccountsRoot expected;
   private long count;
   private long supply;
 
-  public AccountsCheck(NetworkId network, AccountsRoot expected) {
-    this.network = network;
+  public AccountsCheck(AccountsRoot expected) {
     this.expected = expected;
   }
 
@@ -38,17 +35,15 @@ public final class AccountsCheck {
 
   private Optional<Rejection> add(StateChunk.Entry entry) {
     count++;
-    try {
-      Address.parse(network, entry.key().utf8());
-    } catch (IllegalArgumentException e) {
+    if (entry.key().length() != PublicKey.LENGTH) {
       return impossible(
-          "an account with an invalid address of " + entry.key().length() + " bytes",
-          "an address of " + network);
+          "an account with a key of " + entry.key().length() + " bytes",
+          "a public key of 32 bytes");
     }
     if (!(Account.CODEC.decode(entry.value()) instanceof Decoded.Ok<Account>(Account account))
         || account.nextSequence() != 0) {
       return impossible(
-          "account " + entry.key().utf8() + " with a value of " + entry.value().length() + " bytes",
+          "account " + entry.key().hex() + " with a value of " + entry.value().length() + " bytes",
           "a balance with sequence number 0");
     }
     if (account.balance() > Long.MAX_VALUE - supply) {

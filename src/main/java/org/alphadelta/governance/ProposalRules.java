@@ -132,7 +132,14 @@ public final class ProposalRules {
     Optional<Anchor> wanted = Optional.of(new Anchor(0, t.alphaExpectedHash()));
     return checkHeader(
             t, source, ChainKind.DELTA, t.deltaHeader(), t.deltaExpectedHash(), t.deltaParams())
-        .or(() -> same(ChainKind.DELTA, "anchor", t.deltaHeader().anchor(), wanted));
+        .or(() -> same(ChainKind.DELTA, "anchor", t.deltaHeader().anchor(), wanted))
+        .or(
+            () ->
+                same(
+                    ChainKind.DELTA,
+                    "inherits_accounts",
+                    t.deltaHeader().inherits(),
+                    t.alphaHeader().inherits()));
   }
 
   private static Optional<Rejection> checkHeader(

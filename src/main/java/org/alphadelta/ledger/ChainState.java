@@ -153,7 +153,7 @@ public final class ChainState {
   public Optional<Account> existing(PublicKey owner) {
     return trees
         .getFirst()
-        .value(Mappings.account(network, owner))
+        .value(owner.bytes())
         .map(value -> Account.CODEC.decode(value).orThrow());
   }
 
@@ -178,14 +178,13 @@ public final class ChainState {
 
   /**
    * Creates a Merkle proof of the value at a key, or of its absence. Returns empty if the key names
-   * a table (mapping) that this chain does not have.
+   * a table (mapping) that this chain does not have, or an account by anything but an address.
    */
   public Optional<StateProof> prove(StateKey at) {
-    return tree(at).map(tree -> prove(at, tree));
+    return tree(at).flatMap(tree -> Mappings.treeKey(at).map(key -> prove(at, tree, key)));
   }
 
-  private StateProof prove(StateKey at, StateTree tree) {
-    Bytes key = Bytes.utf8(at.key());
+  private StateProof prove(StateKey at, StateTree tree, Bytes key) {
     StateTree.Way way = tree.way(Sha256.plain(key));
     StateProof.End end =
         way.end() instanceof StateNode.Leaf leaf
@@ -203,8 +202,7 @@ public final class ChainState {
    */
   public ChainState with(SortedMap<PublicKey, Account> changed, GovernanceState next) {
     SortedMap<Bytes, Bytes> accounts = new TreeMap<>();
-    changed.forEach(
-        (owner, account) -> accounts.put(Mappings.account(network, owner), account.canonical()));
+    changed.forEach((owner, account) -> accounts.put(owner.bytes(), account.canonical()));
     Map<String, SortedMap<Bytes, Bytes>> changes =
         new TreeMap<>(Map.of(Mappings.ACCOUNT, accounts));
     for (Proposal proposal : next.changedSince(governance())) {

@@ -3,12 +3,12 @@ package org.alphadelta.ledger;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MerkleTree;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -17,7 +17,10 @@ import org.alphadelta.ledger.tree.StateKey;
 
 /** Defines the mappings (key-value tables) in a chain's state and the text form of their keys. */
 public final class Mappings {
-  /** The name of the state table that maps an address to its {@link Account}. */
+  /**
+   * The name of the state table that maps an address to its {@link Account}. The table's tree holds
+   * the address's public key, so it is the same on every network and an upgrade can pass it on.
+   */
   public static final String ACCOUNT = "account";
 
   /**
@@ -96,9 +99,15 @@ public final class Mappings {
     };
   }
 
-  /** Returns the key of an account in the {@link #ACCOUNT} tree. */
-  static Bytes account(NetworkId network, PublicKey owner) {
-    return Bytes.utf8(new Address(network, owner).toString());
+  /**
+   * Returns the bytes under which a mapping's tree holds a key: the 32 bytes of the public key for
+   * an account, and the key in UTF-8 otherwise. Returns empty for an account that is not named by
+   * an address. The address's network is not checked here; see {@link #normalKey}.
+   */
+  static Optional<Bytes> treeKey(StateKey at) {
+    return at.mapping().equals(ACCOUNT)
+        ? Address.ofAnyNetwork(at.key()).map(address -> address.key().bytes())
+        : Optional.of(Bytes.utf8(at.key()));
   }
 
   public static StateKey proposal(ChainKind kind, Hash id) {

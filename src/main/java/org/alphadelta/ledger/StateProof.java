@@ -123,9 +123,12 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
    * malformed proof returns false and never throws.
    */
   public boolean verify(Hash stateRoot) {
+    return Mappings.treeKey(at).filter(key -> verify(stateRoot, Sha256.plain(key))).isPresent();
+  }
+
+  private boolean verify(Hash stateRoot, Hash path) {
     List<String> names = Mappings.of(at.program());
     int mapping = names.indexOf(at.mapping());
-    Hash path = Sha256.plain(Bytes.utf8(at.key()));
     return mapping >= 0
         && names.size() == mappings.size()
         && siblings.size() <= MOST_SIBLINGS

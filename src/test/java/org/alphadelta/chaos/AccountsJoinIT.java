@@ -22,10 +22,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -78,16 +75,16 @@ class AccountsJoinIT {
     return directory.resolve("home");
   }
 
-  /**
-   * Returns a testnet pair whose accounts have addresses of {@code network} and are in {@link
-   * #served}.
-   */
-  private GenesisPair pair(NetworkId network) {
+  private GenesisPair pair() {
+    return pair(new Account(5, 0));
+  }
+
+  /** Returns a testnet pair whose accounts all have this value and are in {@link #served}. */
+  private GenesisPair pair(Account value) {
     List<Leaf> leaves =
         IntStream.range(0, ACCOUNTS)
-            .mapToObj(i -> new PublicKey(Sha256.plain(Bytes.utf8("account " + i)).bytes()))
-            .map(owner -> Bytes.utf8(new Address(network, owner).toString()))
-            .map(key -> Leaf.of(key, new Account(5, 0).canonical()))
+            .mapToObj(
+                i -> Leaf.of(Sha256.plain(Bytes.utf8("account " + i)).bytes(), value.canonical()))
             .sorted(Comparator.comparing(Leaf::path))
             .toList();
     StateOutline outline = StatePartitioner.divide(leaves.iterator(), served()::write);
@@ -139,7 +136,7 @@ class AccountsJoinIT {
 
   @Test
   void aPeerThatSendsForgedAccountsIsNotAskedAgainAndOthersSendTheRightOnes() throws IOException {
-    GenesisPair pair = pair(NetworkId.TESTNET);
+    GenesisPair pair = pair();
     Set<WireClient> liedTo = ConcurrentHashMap.newKeySet();
     GenesisPeer.Conduct right = honest();
     GenesisPeer liar =
@@ -160,7 +157,7 @@ class AccountsJoinIT {
     join(pair);
 
     assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
-    assertThat(joined().has(NetworkId.TESTNET, accounts(pair))).isTrue();
+    assertThat(joined().has(accounts(pair))).isTrue();
     for (StatePart part : served().outline(accounts(pair).root()).orElseThrow().parts()) {
       assertThat(joined().encodedChunk(part.hash())).isEqualTo(served().encodedChunk(part.hash()));
     }
@@ -177,7 +174,7 @@ class AccountsJoinIT {
 
   @Test
   void aJoinerThatWasStoppedAsksOnlyForTheChunksThatAreMissing() throws IOException {
-    GenesisPair pair = pair(NetworkId.TESTNET);
+    GenesisPair pair = pair();
     StateOutline outline = served().outline(accounts(pair).root()).orElseThrow();
     int half = outline.parts().size() / 2;
     Set<Hash> given = ConcurrentHashMap.newKeySet();
@@ -213,7 +210,7 @@ class AccountsJoinIT {
 
   @Test
   void whoeverGaveAnOutlineOfItsOwnDoesNotSetThePace() throws IOException {
-    GenesisPair pair = pair(NetworkId.TESTNET);
+    GenesisPair pair = pair();
     Map<StatePart, StateChunk> small = new LinkedHashMap<>();
     for (StatePart part : served().outline(accounts(pair).root()).orElseThrow().parts()) {
       halve(
@@ -267,23 +264,23 @@ class AccountsJoinIT {
 
   /** The fault lies with the author of the genesis, not with the peer that sends its accounts. */
   @Test
-  void accountsOfAnotherNetworkAreThoseOfNoGenesis() throws IOException {
-    GenesisPair pair = pair(NetworkId.DEVNET);
+  void accountsThatHaveSentTransactionsAreThoseOfNoGenesis() throws IOException {
+    GenesisPair pair = pair(new Account(5, 1));
     peer(pair, honest());
     try (SocketJoiner joiner = joiner(pair)) {
       assertThat(joiner.awaits(GenesisFetcher.Contradicted.class, PATIENCE).reason())
           .contains("genesis-impossible-accounts");
     }
-    assertThat(joined().has(NetworkId.TESTNET, accounts(pair))).isFalse();
+    assertThat(joined().has(accounts(pair))).isFalse();
   }
 
   @Test
   void aChunkThatWasDamagedAfterItsCheckIsFetchedAgain() throws IOException {
-    GenesisPair pair = pair(NetworkId.TESTNET);
+    GenesisPair pair = pair();
     StateOutline outline = served().outline(accounts(pair).root()).orElseThrow();
     outline.parts().forEach(part -> joined().write(part, served().chunk(part).orElseThrow()));
     joined().write(outline);
-    joined().checked(NetworkId.TESTNET, accounts(pair));
+    joined().checked(accounts(pair));
     Files.writeString(
         joined().directory().resolve(outline.parts().getFirst().hash().hex()), "damaged");
     peer(pair, honest());

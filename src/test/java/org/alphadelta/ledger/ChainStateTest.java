@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -25,6 +26,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 import org.junit.jupiter.api.Test;
 
@@ -78,10 +80,32 @@ class ChainStateTest {
       for (StateKey other : keys) {
         StateProof shown = state.prove(other).orElseThrow();
         Bytes value = shown.value().orElseThrow();
-        StateProof.End end = new StateProof.Other(hash(other.key()), Sha256.plain(value));
+        StateProof.End end =
+            new StateProof.Other(
+                Sha256.plain(Mappings.treeKey(other).orElseThrow()), Sha256.plain(value));
         StateProof lie = new StateProof(at, end, shown.siblings(), shown.mappings());
         assertThat(lie.verify(state.root())).as(at + " hidden behind " + other).isFalse();
       }
+    }
+  }
+
+  @Test
+  void theAccountsTreeIsTheSameOnEveryNetwork() {
+    TreeMap<PublicKey, Account> accounts = new TreeMap<>(Map.of(v(1), new Account(5, 2)));
+    assertThat(
+            Stream.of(NetworkId.values())
+                .map(network -> ChainState.of(network, ChainKind.DELTA, accounts).accountsRoot()))
+        .containsOnly(StateNode.Leaf.of(v(1).bytes(), new Account(5, 2).canonical()).hash());
+  }
+
+  /** The absence of any such key would be true of the tree, and misleading about the account. */
+  @Test
+  void anAccountIsProvenOnlyUnderAnAddress() {
+    StateProof absent = state.prove(TestChains.accountKey(ChainKind.ALPHA, owner(0))).orElseThrow();
+    for (String name : List.of("", v(1).hex(), absent.at().key() + "q")) {
+      StateKey at = new StateKey("credits.alpha", Mappings.ACCOUNT, name);
+      assertThat(state.prove(at)).isEmpty();
+      assertThat(Records.with(absent, "at", at).verify(state.root())).isFalse();
     }
   }
 
@@ -140,6 +164,9 @@ class ChainStateTest {
       String value = proof.value().map(Bytes::hex).orElse("-");
       lines.append("%s %s %s\n".formatted(state.root(), proof.canonical(), value));
     }
+    if (Boolean.getBoolean("adn.docs.write")) {
+      Files.writeString(PUBLISHED, lines);
+    }
     assertThat(lines).hasToString(Files.readString(PUBLISHED));
   }
 
@@ -148,7 +175,12 @@ class ChainStateTest {
     for (int i = 0; i < state.trees().size(); i++) {
       String mapping = Mappings.of(ChainKind.ALPHA).get(i);
       StateTree tree = state.trees().get(i);
-      tree.forEach((key, value) -> keys.add(new StateKey("credits.alpha", mapping, key.utf8())));
+      tree.forEach(
+          (key, value) ->
+              keys.add(
+                  mapping.equals(Mappings.ACCOUNT)
+                      ? TestChains.accountKey(ChainKind.ALPHA, new PublicKey(key))
+                      : new StateKey("credits.alpha", mapping, key.utf8())));
     }
     return keys;
   }
@@ -165,6 +197,6 @@ class ChainStateTest {
     return state
         .trees()
         .get(Mappings.of(state.kind()).indexOf(at.mapping()))
-        .value(Bytes.utf8(at.key()));
+        .value(Mappings.treeKey(at).orElseThrow());
   }
 }

@@ -211,7 +211,7 @@ class PreflightTest {
             files::write);
     files.write(outline);
     AccountsRoot accounts = new AccountsRoot(outline.root(), count);
-    files.checked(NetworkId.TESTNET, accounts);
+    files.checked(accounts);
     return pinned(WORLD.target.alpha().parameters().with(accounts));
   }
 

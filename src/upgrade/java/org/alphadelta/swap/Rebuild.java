@@ -58,7 +58,7 @@ final class Rebuild {
             case Decoded.Ok<GenesisParameters>(GenesisParameters value) when value.kind() == kind ->
                 value
                     .stored()
-                    .filter(accounts -> !state.has(value.network(), accounts))
+                    .filter(accounts -> !state.has(accounts))
                     .<Parameters>map(it -> new Obstructed(Obstacle.missing(kind, cid, it)))
                     .orElseGet(() -> new Found(value));
             case Decoded.Ok<GenesisParameters>(GenesisParameters value) ->

@@ -7,6 +7,7 @@ import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.genesis.AccountsCheck;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
@@ -41,7 +42,7 @@ final class AccountsDownload implements StateDownload.Admission {
    * The accounts to download. {@code budgeted} is true if only an open proposal needs them, and
    * this validator has not voted Yes on it.
    */
-  record Wanted(NamedAccounts named, boolean budgeted) {}
+  record Wanted(AccountsRoot named, boolean budgeted) {}
 
   private final StateFiles files;
   private final Wanted wanted;
@@ -100,8 +101,8 @@ final class AccountsDownload implements StateDownload.Admission {
 
   /** Advances time by one tick of {@link StateDownload}, and requests missing data. */
   void tick(Collection<PeerConnection> peers) {
-    NamedAccounts named = wanted.named();
-    if (++ticks % SUPPLIED_TICKS == 0 && files.has(named.network(), named.accounts())) {
+    AccountsRoot named = wanted.named();
+    if (++ticks % SUPPLIED_TICKS == 0 && files.has(named)) {
       valid = true;
     } else if (!wanted.budgeted()
         || download.hasOutline()
@@ -133,7 +134,7 @@ final class AccountsDownload implements StateDownload.Admission {
       invalid = check.end();
       valid = invalid.isEmpty();
       if (valid) {
-        files.checked(wanted.named().network(), wanted.named().accounts());
+        files.checked(wanted.named());
       }
       return;
     }
@@ -152,6 +153,6 @@ final class AccountsDownload implements StateDownload.Admission {
   }
 
   private AccountsCheck newCheck() {
-    return new AccountsCheck(wanted.named().network(), wanted.named().accounts());
+    return new AccountsCheck(wanted.named());
   }
 }

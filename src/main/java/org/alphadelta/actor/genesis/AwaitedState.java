@@ -70,8 +70,8 @@ final class AwaitedState {
       GenesisParameters parameters = pair.of(kind).parameters();
       parameters
           .stored()
-          .filter(accounts -> !files.trees().has(parameters.network(), accounts))
-          .map(accounts -> new StateFetcher.Fetch(parameters.network(), accounts, replyTo))
+          .filter(accounts -> !files.trees().has(accounts))
+          .map(accounts -> new StateFetcher.Fetch(accounts, replyTo))
           .ifPresent(missing::add);
     }
     return missing;

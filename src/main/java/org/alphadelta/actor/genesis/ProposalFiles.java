@@ -20,6 +20,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.GovernanceRejections;
@@ -37,7 +38,7 @@ import org.alphadelta.wire.Limits;
  */
 final class ProposalFiles {
   /** The facts about a stored parameter file that are needed without reading it again. */
-  private record Summary(long size, Optional<NamedAccounts> accounts) {}
+  private record Summary(long size, Optional<AccountsRoot> accounts) {}
 
   private final ParameterStore files;
   private final KeptParameters kept;
@@ -62,7 +63,7 @@ final class ProposalFiles {
   private final Map<Cid, Summary> stored = new HashMap<>();
 
   /** The accounts whose download has ended, with the reason if they are invalid. */
-  private final Map<NamedAccounts, Optional<Rejection>> checked = new HashMap<>();
+  private final Map<AccountsRoot, Optional<Rejection>> checked = new HashMap<>();
 
   private final Set<Cid> reported = new HashSet<>();
   private Map<Hash, Rejection> obstacles = Map.of();
@@ -125,13 +126,11 @@ final class ProposalFiles {
   /** Keeps the files of a chain pair that this node runs, even if a proposal brought them. */
   void keep(GenesisPair pair) {
     for (ChainKind kind : ChainKind.values()) {
-      keep(
-          new Cid(pair.of(kind).header().parameters()),
-          NamedAccounts.in(pair.of(kind).parameters()));
+      keep(new Cid(pair.of(kind).header().parameters()), pair.of(kind).parameters().stored());
     }
   }
 
-  private void keep(Cid cid, Optional<NamedAccounts> accounts) {
+  private void keep(Cid cid, Optional<AccountsRoot> accounts) {
     accounts.ifPresent(named -> fetcher.tell(new StateFetcher.Keep(named.root())));
     permanent.add(cid);
     sweepDue = true;
@@ -216,7 +215,10 @@ final class ProposalFiles {
     Summary summary =
         new Summary(
             content.length(),
-            GenesisParameters.CODEC.decode(content).toOptional().flatMap(NamedAccounts::in));
+            GenesisParameters.CODEC
+                .decode(content)
+                .toOptional()
+                .flatMap(GenesisParameters::stored));
     stored.put(cid, summary);
     kept.keep(cid, content.length());
     requests.removeIf(cid::equals);
@@ -227,13 +229,13 @@ final class ProposalFiles {
     return cids.flatMap(cid -> Stream.ofNullable(stored.get(cid)));
   }
 
-  private List<NamedAccounts> accounts(Stream<Cid> cids) {
+  private List<AccountsRoot> accounts(Stream<Cid> cids) {
     return summaries(cids).flatMap(file -> file.accounts().stream()).distinct().toList();
   }
 
   /** Tells the fetcher which accounts to download and which to keep, if that has changed. */
   private void updateAccounts() {
-    Map<NamedAccounts, Boolean> budgeted = new LinkedHashMap<>();
+    Map<AccountsRoot, Boolean> budgeted = new LinkedHashMap<>();
     accounts(required.keySet().stream()).forEach(named -> budgeted.put(named, false));
     for (OpenProposal proposal : open()) {
       boolean admitted =
@@ -266,7 +268,7 @@ final class ProposalFiles {
 
   /** Returns the reason why this node does not download a proposal's accounts, if there is one. */
   private Optional<Rejection> refusal(OpenProposal proposal) {
-    List<NamedAccounts> accounts = accounts(proposal.files().stream());
+    List<AccountsRoot> accounts = accounts(proposal.files().stream());
     Optional<Rejection> invalid =
         accounts.stream()
             .flatMap(named -> checked.getOrDefault(named, Optional.empty()).stream())
@@ -279,8 +281,8 @@ final class ProposalFiles {
     long bytes = summaries(proposal.files().stream()).mapToLong(Summary::size).sum();
     long count =
         accounts.stream()
-            .filter(named -> !state.keeps(named.network(), named.accounts()))
-            .mapToLong(NamedAccounts::count)
+            .filter(named -> !state.keeps(named))
+            .mapToLong(AccountsRoot::count)
             .reduce(0, LongMath::saturatedAdd);
     return budget.checkDownload(bytes, count);
   }
@@ -300,9 +302,7 @@ final class ProposalFiles {
                         named ->
                             diskShortage
                                 .filter(shortage -> !proposal.supported())
-                                .orElse(
-                                    GovernanceRejections.accountsMissing(
-                                        named.accounts().toString()))));
+                                .orElse(GovernanceRejections.accountsMissing(named.toString()))));
   }
 
   private void report() {
@@ -340,7 +340,7 @@ final class ProposalFiles {
         .map(file -> new GenesisStore.Stored(cid, file.size()));
   }
 
-  private boolean isValid(NamedAccounts named) {
+  private boolean isValid(AccountsRoot named) {
     return Optional.empty().equals(checked.get(named));
   }
 

@@ -24,7 +24,6 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
@@ -46,8 +45,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   sealed interface Command extends LocalMessage {}
 
   /** Fetches the accounts that a genesis references. The reply is {@link Fetched}. */
-  record Fetch(NetworkId network, AccountsRoot accounts, ActorRef<Fetched> replyTo)
-      implements Command {}
+  record Fetch(AccountsRoot accounts, ActorRef<Fetched> replyTo) implements Command {}
 
   /**
    * Finds and fetches a snapshot of a chain pair. The reply is {@link Fetched}, even if no snapshot
@@ -70,7 +68,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Keep(Hash root) implements Command {}
 
   /** The accounts of a proposal are stored, or have proved invalid. */
-  record Checked(NamedAccounts accounts, Optional<Rejection> invalid) implements LocalMessage {}
+  record Checked(AccountsRoot accounts, Optional<Rejection> invalid) implements LocalMessage {}
 
   /** A peer's response to a request for a snapshot or for a part of a state tree. */
   record Answered(PeerConnection.Received message, StateMessage answer) implements Command {}
@@ -120,7 +118,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final Set<PublicKey> badPeers = new LinkedHashSet<>();
 
   /** The accounts of the genesis that this node joins, with the actors that wait for them. */
-  private final Map<NamedAccounts, Set<ActorRef<Fetched>>> forGenesis = new LinkedHashMap<>();
+  private final Map<AccountsRoot, Set<ActorRef<Fetched>>> forGenesis = new LinkedHashMap<>();
 
   private final List<AccountsDownload.Wanted> forProposals = new ArrayList<>();
   private Optional<ActorRef<Checked>> proposalFiles = Optional.empty();
@@ -173,8 +171,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     switch (command) {
       case Fetch fetch -> {
         forGenesis
-            .computeIfAbsent(
-                new NamedAccounts(fetch.network(), fetch.accounts()), key -> new LinkedHashSet<>())
+            .computeIfAbsent(fetch.accounts(), key -> new LinkedHashSet<>())
             .add(fetch.replyTo());
         keep(fetch.accounts().root());
       }
@@ -253,8 +250,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void start(AccountsDownload.Wanted wanted) {
-    NamedAccounts named = wanted.named();
-    if (files.has(named.network(), named.accounts())) {
+    AccountsRoot named = wanted.named();
+    if (files.has(named)) {
       finish(named, Optional.empty());
       return;
     }
@@ -266,7 +263,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     download.tick(sources(download));
   }
 
-  private void finish(NamedAccounts named, Optional<Rejection> invalid) {
+  private void finish(AccountsRoot named, Optional<Rejection> invalid) {
     downloads.remove(named.root());
     scheduleDue = true;
     Optional.ofNullable(forGenesis.remove(named))

@@ -77,6 +77,9 @@ public interface ChainApi {
   /**
    * A block header. Each block of the Delta chain refers to a committed block of the Alpha chain,
    * called its {@code anchor}. Alpha blocks have no anchor.
+   *
+   * @param inherited the root of the accounts that the chain took over from its predecessor;
+   *     present only in block 1 of a chain that inherits
    */
   record HeaderJson(
       ChainIdJson chain,
@@ -90,6 +93,7 @@ public interface ChainApi {
       Address proposer,
       Optional<Hash> upgrade,
       Optional<Anchor> anchor,
+      @JsonInclude(NON_ABSENT) Optional<Hash> inherited,
       Bytes canonical) {
     static HeaderJson of(Header h) {
       return new HeaderJson(
@@ -104,6 +108,7 @@ public interface ChainApi {
           new Address(h.chain().network(), h.proposer()),
           h.upgrade(),
           h.anchor(),
+          h.inherited(),
           h.canonical());
     }
   }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -113,7 +112,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       }
       files.write(outline);
       AccountsRoot accounts = new AccountsRoot(outline.root(), outline.entries());
-      files.checked(network, accounts);
+      files.checked(accounts);
       return accounts;
     }
   }
@@ -147,7 +146,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
   }
 
   private void add(GenesisAccount account, long line, AccountSorter sorter) throws IOException {
-    Hash path = Sha256.plain(Bytes.utf8(new Address(network, account.owner()).toString()));
+    Hash path = Sha256.plain(account.owner().bytes());
     sorter.add(new AccountSorter.Account(path, account.owner(), account.balance(), line));
   }
 
@@ -186,9 +185,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
               });
       last = Optional.of(next);
       progress.count(++count, "accounts written");
-      return Leaf.of(
-          Bytes.utf8(new Address(network, next.owner()).toString()),
-          new Account(next.balance(), 0).canonical());
+      return Leaf.of(next.owner().bytes(), new Account(next.balance(), 0).canonical());
     }
   }
 }

@@ -9,7 +9,6 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsCheck;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
@@ -60,8 +59,7 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
   private void check(AccountsRoot accounts, Optional<StateFiles> copy) {
     StateOutline outline =
         files.outline(accounts.root()).orElseThrow(() -> damaged("the chunk list of " + accounts));
-    NetworkId network = chains.getFirst().network();
-    AccountsCheck check = new AccountsCheck(network, accounts);
+    AccountsCheck check = new AccountsCheck(accounts);
     copy.ifPresent(to -> to.keep(accounts.root()));
     // Write the outline (the list of chunks) first, because a running node deletes chunks that no
     // outline lists.
@@ -79,7 +77,7 @@ public record GenesisAccounts(List<GenesisParameters> chains, StateFiles files, 
       }
     }
     require(check.end());
-    copy.ifPresent(to -> to.checked(network, accounts));
+    copy.ifPresent(to -> to.checked(accounts));
   }
 
   private StateChunk chunk(StatePart part) {

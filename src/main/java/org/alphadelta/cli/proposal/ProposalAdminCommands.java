@@ -181,7 +181,7 @@ final class ProposalAdminCommands {
       for (AccountsRoot missing :
           new GenesisAccounts(chains, new StateFiles(new FileDisk(), folder), shell())
               .check(Optional.of(state()))) {
-        if (!state().has(chains.getFirst().network(), missing)) {
+        if (!state().has(missing)) {
           throw OperatorError.usage(
               folder
                   + " does not contain "

@@ -9,7 +9,6 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.ledger.tree.StateChunk;
@@ -66,10 +65,10 @@ public final class StateFiles {
 
   /**
    * Returns whether all chunks of these genesis accounts are stored and were validated for this
-   * network and number of accounts. This reads every chunk.
+   * number of accounts. This reads every chunk.
    */
-  public boolean has(NetworkId network, AccountsRoot accounts) {
-    return isChecked(network, accounts)
+  public boolean has(AccountsRoot accounts) {
+    return isChecked(accounts)
         && outline(accounts.root())
             .filter(all -> missing(all).isEmpty() && unreadable(all).isEmpty())
             .isPresent();
@@ -79,14 +78,14 @@ public final class StateFiles {
    * Returns whether these accounts were validated and are stored permanently, not just for an open
    * proposal. This reads no chunk.
    */
-  public boolean keeps(NetworkId network, AccountsRoot accounts) {
-    return isChecked(network, accounts) && !marks.has(accounts.root().hex());
+  public boolean keeps(AccountsRoot accounts) {
+    return isChecked(accounts) && !marks.has(accounts.root().hex());
   }
 
-  private boolean isChecked(NetworkId network, AccountsRoot accounts) {
+  private boolean isChecked(AccountsRoot accounts) {
     return checkedFile(accounts.root())
         .read(Codec.SMALL_BYTES)
-        .filter(checkedAs(network, accounts)::equals)
+        .filter(checkedAs(accounts)::equals)
         .isPresent();
   }
 
@@ -178,14 +177,14 @@ public final class StateFiles {
 
   /**
    * Writes a marker file to record that all genesis accounts under this root hash have been
-   * validated for the network. {@link #has} requires the marker.
+   * validated. {@link #has} requires the marker.
    */
-  public void checked(NetworkId network, AccountsRoot accounts) {
-    checkedFile(accounts.root()).replace(checkedAs(network, accounts));
+  public void checked(AccountsRoot accounts) {
+    checkedFile(accounts.root()).replace(checkedAs(accounts));
   }
 
-  private static Bytes checkedAs(NetworkId network, AccountsRoot accounts) {
-    return Bytes.utf8(network.label() + " " + accounts.count());
+  private static Bytes checkedAs(AccountsRoot accounts) {
+    return Bytes.utf8(Long.toString(accounts.count()));
   }
 
   private AtomicFile checkedFile(Hash root) {

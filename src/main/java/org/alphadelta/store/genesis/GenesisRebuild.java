@@ -75,7 +75,7 @@ public final class GenesisRebuild {
   }
 
   private boolean hasAccounts(GenesisParameters parameters) {
-    return parameters.stored().map(named -> state.has(parameters.network(), named)).orElse(true);
+    return parameters.stored().map(state::has).orElse(true);
   }
 
   /**

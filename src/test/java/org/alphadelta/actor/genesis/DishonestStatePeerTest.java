@@ -23,7 +23,6 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
@@ -185,8 +184,7 @@ class DishonestStatePeerTest {
   }
 
   private static Leaf account(int owner, Account account) {
-    Address address = new Address(NetworkId.TESTNET, Actors.v(owner));
-    return Leaf.of(Bytes.utf8(address.toString()), account.canonical());
+    return Leaf.of(Actors.v(owner).bytes(), account.canonical());
   }
 
   private StateOutline accounts(long balance) {
@@ -196,7 +194,7 @@ class DishonestStatePeerTest {
 
   private void fetch(StateOutline accounts, long count) {
     AccountsRoot root = new AccountsRoot(accounts.root(), count);
-    tell(new StateFetcher.Fetch(NetworkId.TESTNET, root, results.getRef()));
+    tell(new StateFetcher.Fetch(root, results.getRef()));
   }
 
   private void assertFetched(StateOutline accounts) {
@@ -486,7 +484,7 @@ class DishonestStatePeerTest {
   }
 
   @Test
-  void aKeyThatIsNoAddressIsUnusable() {
+  void aKeyThatIsNoPublicKeyIsUnusable() {
     assertImpossible(serve(List.of(Leaf.of(Bytes.utf8("x"), new Account(5, 0).canonical()))), 1);
   }
 

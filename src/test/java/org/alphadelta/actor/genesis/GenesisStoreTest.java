@@ -25,7 +25,6 @@ import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
@@ -242,10 +241,7 @@ class GenesisStoreTest extends RestartedActorTest {
    */
   private Bytes sendsAnAccount(FakePeer peer, int named) {
     Map<StatePart, StateChunk> chunks = new LinkedHashMap<>();
-    Leaf account =
-        Leaf.of(
-            Bytes.utf8(new Address(NetworkId.TESTNET, Actors.v(1)).toString()),
-            new Account(5, 0).canonical());
+    Leaf account = Leaf.of(Actors.v(1).bytes(), new Account(5, 0).canonical());
     StateOutline outline = StatePartitioner.divide(List.of(account).iterator(), chunks::put);
     Hash tree = outline.root();
     Bytes file = HELD.alpha().parameters().with(new AccountsRoot(tree, named)).canonical();
@@ -276,8 +272,7 @@ class GenesisStoreTest extends RestartedActorTest {
     TestProbe<StateFetcher.Fetched> checked = life.probe();
     genesisStore.tell(
         new GenesisStore.FetchState(
-            new StateFetcher.Fetch(
-                named.network(), named.stored().orElseThrow(), checked.getRef())));
+            new StateFetcher.Fetch(named.stored().orElseThrow(), checked.getRef())));
     assertThat(checked.receiveMessage().unusable()).isPresent();
     stored.expectNoMessage(ActorSystemRun.SILENCE);
     StateFiles state = new StateFiles(environment.disk(), environment.home().state());

@@ -34,11 +34,8 @@ import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Account;
@@ -134,8 +131,7 @@ class ProposalFilesIT extends RestartedActorTest {
   }
 
   private static Leaf account(int number, long balance) {
-    Address address = new Address(NetworkId.TESTNET, new PublicKey(hash(number).bytes()));
-    return Leaf.of(Bytes.utf8(address.toString()), new Account(balance, 0).canonical());
+    return Leaf.of(hash(number).bytes(), new Account(balance, 0).canonical());
   }
 
   /** Lets the peer serve a tree, and returns its root. */
@@ -216,7 +212,7 @@ class ProposalFilesIT extends RestartedActorTest {
   }
 
   private boolean has(Hash root, long count) {
-    return state().has(NetworkId.TESTNET, new AccountsRoot(root, count));
+    return state().has(new AccountsRoot(root, count));
   }
 
   @Test

@@ -17,9 +17,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -55,9 +53,7 @@ class ChainStartTest {
   }
 
   private static Leaf leaf(int i) {
-    return Leaf.of(
-        Bytes.utf8(new Address(NetworkId.TESTNET, owner(i)).toString()),
-        new Account(i, 0).canonical());
+    return Leaf.of(owner(i).bytes(), new Account(i, 0).canonical());
   }
 
   private StateOutline accounts() {
@@ -98,13 +94,12 @@ class ChainStartTest {
 
   /** A joining node would reject a genesis that describes the accounts differently. */
   @Test
-  void accountsCountOnlyForTheValidatedNetworkAndCount() {
+  void accountsCountOnlyForTheValidatedCount() {
     StateOutline accounts = accounts();
     AccountsRoot right = new AccountsRoot(accounts.root(), ACCOUNTS);
-    files().checked(NetworkId.TESTNET, right);
-    assertThat(files().has(NetworkId.TESTNET, right)).isTrue();
-    assertThat(files().has(NetworkId.TESTNET, new AccountsRoot(accounts.root(), 7))).isFalse();
-    assertThat(files().has(NetworkId.DEVNET, right)).isFalse();
+    files().checked(right);
+    assertThat(files().has(right)).isTrue();
+    assertThat(files().has(new AccountsRoot(accounts.root(), 7))).isFalse();
   }
 
   @Test
