@@ -48,7 +48,8 @@ public final class Quantities {
     return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 
-  private static String time(double seconds) {
+  /** Returns a rounded duration, such as {@code 3 min}. */
+  public static String time(double seconds) {
     if (seconds < 2 * MINUTE) {
       return Math.round(seconds) + " s";
     }

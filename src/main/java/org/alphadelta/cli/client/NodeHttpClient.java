@@ -247,6 +247,11 @@ public final class NodeHttpClient {
     return failure.lines().getFirst().startsWith(NOT_READY);
   }
 
+  /** Returns whether a request failed because the node has not started the chain that it names. */
+  public static boolean isChainNotOpen(OperatorError failure) {
+    return failure.lines().getFirst().startsWith(NOT_READY + "chain-not-open:");
+  }
+
   /** Formats an RFC 9457 problem document as one line. */
   private static String problem(Response response) {
     try {

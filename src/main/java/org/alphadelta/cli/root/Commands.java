@@ -33,6 +33,7 @@ import org.alphadelta.cli.node.TxCommand;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.node.WatchCommand;
 import org.alphadelta.cli.proposal.ProposalCommand;
+import org.alphadelta.cli.wallet.AccountCommand;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
@@ -140,6 +141,7 @@ public final class Commands {
     all.put("proposal", () -> ProposalCommand.tree(context));
     all.put("certificate", () -> CertificateCommand.tree(context));
     all.put("proof", () -> ProofCommand.tree(context));
+    all.put("account", () -> AccountCommand.tree(context));
     all.put("tx", () -> TxCommand.tree(context));
     all.put("journal", () -> JournalCommand.tree(context));
     all.put("signer", () -> SignerCommand.tree(context));

@@ -1,0 +1,228 @@
+package org.alphadelta.cli.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.GenesisPair;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn account show}: prints an address's balance on both chains, proven on request. */
+@Command(
+    name = "show",
+    description = {
+      "Show the balance and the next sequence number of an address on Alpha and Delta.",
+      "With --pins, each balance is proven against a block that the validators signed, and a "
+          + "false answer exits with 3. Exits with 4 if a chain has not started yet."
+    },
+    footer = {
+      "  adn account show " + Examples.ADDRESS + Examples.NODE,
+      "  adn account show " + Examples.ADDRESS + Examples.NODE + " --pins pins.json"
+    })
+final class AccountShow extends ContextCommand {
+  /** A block that is older than this gets a warning. */
+  private static final long OLD_SECONDS = 300;
+
+  @Parameters(paramLabel = "ADDRESS", arity = "1", description = "Address of the account.")
+  private Optional<Address> address = Optional.empty();
+
+  @Mixin private final NodeOption node = new NodeOption();
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "Pin file with the governors that you trust. It may be from before an upgrade. Without "
+              + "it, the node is believed.")
+  private Optional<Path> pins = Optional.empty();
+
+  @Option(
+      names = "--max-age",
+      paramLabel = "SECONDS",
+      description =
+          "Exit with 3 if a balance is from an older block. A node can prove an outdated balance.")
+  private Optional<Long> maxAge = Optional.empty();
+
+  /**
+   * An account on one chain. At height 0, the block's fields are empty.
+   *
+   * @param exists whether the address has an account; a transfer that creates one may cost more
+   * @param upgraded whether validators have left the chain for a newer one
+   */
+  record OnChain(
+      long balance,
+      long nextSequence,
+      boolean exists,
+      long height,
+      Optional<Hash> block,
+      @Json.Numeric Optional<Long> timeMillis,
+      @Json.Numeric Optional<Long> ageSeconds,
+      boolean upgraded) {}
+
+  /** A chain that has not started on the node is empty. */
+  record Report(
+      Address address,
+      PairJson pair,
+      boolean proven,
+      Optional<OnChain> alpha,
+      Optional<OnChain> delta) {}
+
+  AccountShow(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    NodeHttpClient client = node.publicPort(context);
+    progress().busy("Asking the node");
+    Optional<GenesisPair> trusted =
+        pins.isPresent()
+            ? Optional.of(RemoteGenesis.pair(client, pins, shell()))
+            : Optional.empty();
+    PairJson pair =
+        trusted
+            .map(genesis -> PairJson.of(genesis.id()))
+            .orElseGet(() -> client.get("/network/genesis/hash", PairJson.class));
+    requireNetwork(pair);
+    Report report =
+        new Report(
+            address.orElseThrow(),
+            pair,
+            trusted.isPresent(),
+            read(client, trusted, ChainKind.ALPHA),
+            read(client, trusted, ChainKind.DELTA));
+    print(lines(report), report);
+    warn(Stream.concat(report.alpha().stream(), report.delta().stream()).toList());
+    return report.alpha().isPresent() && report.delta().isPresent()
+        ? ExitCode.DONE
+        : ExitCode.CANNOT_TELL;
+  }
+
+  private void requireNetwork(PairJson pair) {
+    Address given = address.orElseThrow();
+    if (given.network() != pair.network()) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "The address is for %s, but the node runs %s. Ask a %s node, or use the same key's"
+                  + " %s address, %s.",
+              given.network(),
+              pair.network(),
+              given.network(),
+              pair.network(),
+              new Address(pair.network(), given.key())));
+    }
+  }
+
+  private Optional<OnChain> read(
+      NodeHttpClient client, Optional<GenesisPair> trusted, ChainKind kind) {
+    Balance balance;
+    try {
+      balance =
+          trusted.isPresent()
+              ? Balance.proven(client, trusted.get(), kind, address.orElseThrow())
+              : Balance.believed(client, kind, address.orElseThrow());
+    } catch (OperatorError failure) {
+      if (NodeHttpClient.isChainNotOpen(failure)) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+    Optional<Long> time = balance.header().map(Header::timeMillis);
+    Optional<Long> age = time.map(at -> Math.max(0, System.currentTimeMillis() - at) / 1000);
+    if (maxAge.isPresent() && age.orElse(Long.MAX_VALUE) > maxAge.get()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "%s: the %s balance is from %s, which does not meet --max-age %s. Try another node.",
+              client,
+              kind,
+              age.map(old -> "a block of " + Quantities.time(old.doubleValue()) + " ago")
+                  .orElse("the genesis"),
+              maxAge.get()));
+    }
+    return Optional.of(
+        new OnChain(
+            balance.credits(),
+            balance.nextSequence(),
+            balance.account().isPresent(),
+            balance.height(),
+            balance.header().map(Header::hash),
+            time,
+            age,
+            balance.isUpgraded()));
+  }
+
+  private List<String> lines(Report report) {
+    PairJson pair = report.pair();
+    return List.of(
+        "address  " + report.address(),
+        "network  " + pair.network() + " g" + pair.generation() + " " + pair.alpha().brief(),
+        "alpha    " + line(report.alpha()),
+        "delta    " + line(report.delta()),
+        "proof    "
+            + (report.proven()
+                ? "proven for these blocks from " + pins.orElseThrow() + "; newer blocks may exist"
+                : "none; add --pins FILE to verify the node's answer"));
+  }
+
+  private static String line(Optional<OnChain> found) {
+    if (found.isEmpty()) {
+      return "unknown, because the chain has not started on this node; try again later";
+    }
+    OnChain chain = found.get();
+    return lenientFormat(
+        "%s%s, next sequence %s, %s",
+        Quantities.credits(chain.balance()),
+        chain.exists() ? "" : " (no account yet)",
+        chain.nextSequence(),
+        chain
+            .ageSeconds()
+            .map(
+                age ->
+                    "at block "
+                        + chain.height()
+                        + " ("
+                        + Quantities.time(age.doubleValue())
+                        + " ago)")
+            .orElse("at the genesis"));
+  }
+
+  private void warn(List<OnChain> chains) {
+    if (chains.stream().anyMatch(OnChain::upgraded)) {
+      shell()
+          .say(
+              "warning: these chains have been upgraded. For the balances on the new chains, ask a"
+                  + " node that runs them.");
+    } else if (chains.stream().anyMatch(chain -> chain.ageSeconds().orElse(0L) > OLD_SECONDS)) {
+      shell()
+          .say(
+              "warning: a balance is from an old block. The node may be behind or withhold newer"
+                  + " blocks, or the chain has stalled. Compare with another node.");
+    }
+  }
+}
