@@ -77,12 +77,12 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
   }
 
   private static void copyBlocks(HomeLayout source, HomeLayout target) throws IOException {
-    for (String pair : new FileDisk().list(target.chains())) {
+    for (String pair : target.pairNames(new FileDisk())) {
       if (!Files.exists(source.chains().resolve(pair))) {
         new FileTree(new FileDisk(), target.chains().resolve(pair)).delete(); // archived meanwhile
       }
     }
-    for (String pair : new FileDisk().list(source.chains())) {
+    for (String pair : source.pairNames(new FileDisk())) {
       for (ChainKind kind : List.of(ChainKind.DELTA, ChainKind.ALPHA)) {
         copyDatabase(source.blocks(pair, kind), target.blocks(pair, kind));
       }

@@ -62,7 +62,7 @@ public final class StartCheck {
 
   private static List<String> run(
       Disk disk, HomeLayout home, Consumer<FileCheck> journal, SharedBlocks shared) {
-    for (String pair : disk.list(home.chains())) {
+    for (String pair : home.pairNames(disk)) {
       new FileTree(disk, home.chains().resolve(pair)).finishMove();
     }
     List<Path> databases = new ArrayList<>(blockStores(disk, home));
@@ -92,7 +92,7 @@ public final class StartCheck {
   }
 
   private static List<Path> blockStores(Disk disk, HomeLayout home) {
-    return disk.list(home.chains()).stream()
+    return home.pairNames(disk).stream()
         .flatMap(pair -> Stream.of(ChainKind.values()).map(kind -> home.blocks(pair, kind)))
         .toList();
   }

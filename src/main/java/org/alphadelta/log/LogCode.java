@@ -134,6 +134,8 @@ public enum LogCode {
   STORAGE_PRUNING_FAILED(WARN, FEW, "Old blocks cannot be deleted. Check the disk."),
   STORAGE_SNAPSHOT_WRITTEN(INFO, FEW, "A snapshot of both chains is ready for joining nodes."),
   STORAGE_SNAPSHOT_SKIPPED(WARN, FEW, "A snapshot of the chains cannot be written."),
+  STORAGE_STAGED(INFO, FEW, "The accounts that an upgrade inherits have been copied in advance."),
+  STORAGE_STAGING_FAILED(WARN, FEW, "Accounts cannot be copied in advance. Upgrades take longer."),
   STORAGE_JOURNAL_SNAPSHOT(WARN, FEW, "A journal snapshot is unusable. Starts take longer."),
 
   // HTTP

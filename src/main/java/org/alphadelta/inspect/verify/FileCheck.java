@@ -94,7 +94,7 @@ public final class FileCheck {
    * the certificates.
    */
   public void chains(Function<Path, LevelFiles.Report> look, SharedBlocks shared) {
-    for (String pair : disk.list(home.chains())) {
+    for (String pair : home.pairNames(disk)) {
       for (ChainKind kind : ChainKind.values()) {
         LevelFiles.Report files = look.apply(home.blocks(pair, kind));
         files.damages().forEach(this::damaged);
@@ -134,7 +134,7 @@ public final class FileCheck {
 
   private boolean isNew() {
     return disk.list(home.journal()).isEmpty()
-        && disk.list(home.chains()).stream()
+        && home.pairNames(disk).stream()
             .noneMatch(name -> new FileTree(disk, home.chains().resolve(name)).isUsed());
   }
 }

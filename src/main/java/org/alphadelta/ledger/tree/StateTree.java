@@ -283,7 +283,8 @@ public final class StateTree {
     return (path.bytes().at(depth / Byte.SIZE) >> (Byte.SIZE - 1 - depth % Byte.SIZE) & 1) == 1;
   }
 
-  private StateNode read(StateNode node) {
+  /** Loads a node of this tree if it is {@link Stored}, and returns any other node as it is. */
+  public StateNode read(StateNode node) {
     return node instanceof Stored stored ? reader.read(stored) : node;
   }
 }

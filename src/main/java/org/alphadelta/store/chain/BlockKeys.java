@@ -21,6 +21,9 @@ final class BlockKeys {
    */
   static final byte[] SPLIT = {'m', 's'};
 
+  /** The key of the proof with which a store began, if it holds inherited accounts at height 0. */
+  static final byte[] INHERITANCE = {'m', 'i'};
+
   /** The key of the height up to which blocks have been pruned. */
   static final byte[] PRUNED = {'m', 'p'};
 

@@ -16,7 +16,8 @@ import org.iq80.leveldb.WriteBatch;
 /**
  * Deletes old blocks from a chain's store, in the same LevelDB batch that writes a new block. All
  * headers are kept. Blocks that are needed to prove an upgrade are also kept: every block with a
- * Yes vote on a proposal, and every block after which the committee changes.
+ * Yes vote on a proposal, every block after which the committee changes, and the block that names
+ * the inherited accounts.
  */
 final class BlockPruning {
   /** The maximum number of blocks deleted together with writing a new block. */
@@ -90,6 +91,7 @@ final class BlockPruning {
   private static boolean isProof(Block block) {
     Header header = block.header();
     return !header.nextCommittee().equals(header.committee())
+        || header.inherited().isPresent()
         || block.transactions().stream()
             .anyMatch(
                 signed ->

@@ -81,7 +81,7 @@ public final class ChainDirectory {
     if (!disk.exists(home.chains())) {
       return pairs;
     }
-    for (String name : disk.list(home.chains())) {
+    for (String name : home.pairNames(disk)) {
       Path path = home.chains().resolve(name).resolve(home.genesisName());
       if (disk.exists(path)) {
         pairs.add(read(disk, path));

@@ -22,7 +22,8 @@ import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Initializes a chain's store from its genesis or from a snapshot. The initial state is built only
- * once; later starts read it from the store.
+ * once; later starts read it from the store. A store with inherited accounts is initialized by
+ * {@link InheritedStores} instead, unless it begins from a snapshot.
  */
 public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
   /**

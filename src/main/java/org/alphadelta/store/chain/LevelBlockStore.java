@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
@@ -93,7 +94,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
                 database.directory(), Bytes.of(present.get()), genesis));
       }
     } else {
-      found(origin);
+      database.commit(batch -> found(batch, origin));
     }
     return origin.in(origin.state().in(state.trees(0)));
   }
@@ -151,14 +152,21 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return begun(genesis).orElseThrow();
   }
 
-  private void found(ChainOrigin origin) {
+  /** Completes a {@link StagingStore} that holds the accounts with the proven root. */
+  static void inherit(CheckedRecords database, Genesis genesis, Inheritance proof) {
+    LevelBlockStore store = new LevelBlockStore(database, Retention.STANDARD);
+    StateTree accounts = store.state.keeps(0) ? store.state.trees(0).getFirst() : StateTree.EMPTY;
+    ChainOrigin origin = GenesisGenerator.origin(genesis, accounts);
     database.commit(
-        batch -> {
-          batch.put(BlockKeys.ORIGIN, origin.genesis().hash().bytes().toArray());
-          putCommittee(batch, origin.founders());
-          state.put(batch, 0, origin.state());
-          return batch.put(BlockKeys.HEAD, BlockKeys.number(0));
-        });
+        batch ->
+            store.found(batch, origin).put(BlockKeys.INHERITANCE, proof.canonical().toArray()));
+  }
+
+  private WriteBatch found(WriteBatch batch, ChainOrigin origin) {
+    batch.put(BlockKeys.ORIGIN, origin.genesis().hash().bytes().toArray());
+    putCommittee(batch, origin.founders());
+    state.put(batch, 0, origin.state());
+    return batch.put(BlockKeys.HEAD, BlockKeys.number(0));
   }
 
   @Override
@@ -245,6 +253,42 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   @Override
   public Optional<SplitProof> split() {
     return read(BlockKeys.SPLIT, SplitProof.CODEC);
+  }
+
+  /**
+   * Returns the state after the block that {@link #split} proves, whose accounts the next chain may
+   * inherit. It is never pruned. Returns empty before the split, and if the store began from a
+   * later snapshot.
+   */
+  public Optional<ChainState> splitState() {
+    return split().flatMap(split -> state(split.header().height()));
+  }
+
+  /**
+   * Returns the proof with which this store began. Returns empty if the chain inherits nothing, or
+   * if the store began from a snapshot.
+   */
+  public Optional<Inheritance> inheritance() {
+    return read(BlockKeys.INHERITANCE, Inheritance.CODEC);
+  }
+
+  /**
+   * Returns the accounts tree of the state at height 0, which is never pruned. It is present
+   * exactly if {@link #inheritance} is.
+   */
+  public Optional<StateTree> inheritedAccounts() {
+    return get(BlockKeys.INHERITANCE).map(proof -> state.trees(0).getFirst());
+  }
+
+  /**
+   * Returns block 1 of a chain that inherits, as a proof that anybody may accept. It is never
+   * pruned. Returns empty before that block, and if the store began from a later snapshot.
+   */
+  public Optional<Inheritance.FromFirstBlock> firstBlockProof() {
+    return header(1)
+        .filter(header -> header.inherited().isPresent())
+        .flatMap(header -> block(1))
+        .map(first -> new Inheritance.FromFirstBlock(first.block().header(), first.certificate()));
   }
 
   @Override

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Empty;
@@ -25,6 +28,9 @@ import org.iq80.leveldb.WriteBatch;
  * new, consecutively numbered records ({@link StateNodes}). With each block, the store saves the
  * new tree roots and a list of the nodes that the block made obsolete. Obsolete nodes are deleted
  * later, when the old states that use them are no longer kept.
+ *
+ * <p>Two states are <em>pinned</em> and kept forever, because an upgrade passes accounts from one
+ * to the other: the state after the committee split, and an inherited state at height 0.
  */
 final class LevelState {
   /**
@@ -97,7 +103,7 @@ final class LevelState {
     Optional<byte[]> bytes = database.apply(key);
     if (bytes.isEmpty()) {
       // Read after the node, because a new block may have pruned this state in the meantime.
-      throw height < dropped()
+      throw height < dropped() && !pinned().contains(height)
           ? new IllegalArgumentException("this state is no longer kept: " + stored)
           : damaged.apply(key, "is missing from the state of height " + height);
     }
@@ -114,6 +120,18 @@ final class LevelState {
   /** Returns the lowest height whose state is complete. */
   private long dropped() {
     return database.apply(BlockKeys.DROPPED).map(BlockKeys::number).orElse(0L);
+  }
+
+  /** Returns the heights of the pinned states that this store holds, in ascending order. */
+  private List<Long> pinned() {
+    Optional<Long> inherited = database.apply(BlockKeys.INHERITANCE).map(proof -> 0L);
+    return Stream.concat(inherited.stream(), splitHeight().filter(this::keeps).stream()).toList();
+  }
+
+  private Optional<Long> splitHeight() {
+    return database
+        .apply(BlockKeys.SPLIT)
+        .map(proof -> SplitProof.CODEC.decode(Bytes.of(proof)).orThrow().header().height());
   }
 
   /**
@@ -159,6 +177,17 @@ final class LevelState {
             part -> to.write(batch -> writing.put(batch, nodes.apply(part), part.depth())));
     StateNode root = to.write(batch -> writing.put(batch, top, 0));
     return StateTree.stored(root, reader(mapping, 0));
+  }
+
+  /**
+   * Adds one step of a {@link StagingStore} to a batch. The step's root replaces {@code before} as
+   * the accounts tree at height 0, and the records that it no longer uses are deleted at once.
+   */
+  static WriteBatch stage(WriteBatch batch, StateTree before, TreeCopy.Step step) {
+    step.replaced().forEach(number -> batch.delete(BlockKeys.stateNode(ACCOUNTS, number)));
+    StateNode root =
+        new Writing(ACCOUNTS, number(before.root()), Optional.empty()).put(batch, step.root(), 0);
+    return batch.put(BlockKeys.stateRoots(0), StateNodes.roots(List.of(root)));
   }
 
   /**
@@ -256,24 +285,41 @@ final class LevelState {
 
   /**
    * Deletes the state tree nodes that belong only to states at heights below {@code least}. The
-   * root hashes of the genesis state are kept.
+   * root hashes of the genesis state are kept, and so are the pinned states.
    */
   private void drop(WriteBatch batch, long least) {
     long dropped = dropped();
     long until = Math.min(least, dropped + DROPPED_AT_ONCE);
+    if (until <= dropped) {
+      return;
+    }
+    List<Long> pinned = pinned();
     for (long height = dropped + 1; height <= until; height++) {
-      byte[] key = BlockKeys.replacedNodes(height);
-      ByteBuffer replaced = ByteBuffer.wrap(database.apply(key).orElse(new byte[0]));
-      while (replaced.hasRemaining()) {
-        batch.delete(BlockKeys.stateNode(replaced.get(), replaced.getLong()));
-      }
-      batch.delete(key);
-      if (height > 1) {
+      dropReplaced(batch, height, pinned);
+      if (height > 1 && !pinned.contains(height - 1)) {
         batch.delete(BlockKeys.stateRoots(height - 1));
       }
     }
-    if (until > dropped) {
-      batch.put(BlockKeys.DROPPED, BlockKeys.number(until));
+    batch.put(BlockKeys.DROPPED, BlockKeys.number(until));
+  }
+
+  /**
+   * Deletes the records that the block at {@code height} replaced. A root has the highest number in
+   * its tree, so such a record belongs to an earlier state exactly if its number is at most that of
+   * the state's root.
+   */
+  private void dropReplaced(WriteBatch batch, long height, List<Long> pinned) {
+    Optional<List<StateTree>> spared =
+        pinned.stream().filter(at -> at < height).max(Long::compare).map(this::trees);
+    byte[] key = BlockKeys.replacedNodes(height);
+    ByteBuffer replaced = ByteBuffer.wrap(database.apply(key).orElse(new byte[0]));
+    while (replaced.hasRemaining()) {
+      int mapping = replaced.get();
+      long number = replaced.getLong();
+      if (number > spared.map(trees -> number(trees.get(mapping).root())).orElse(0L)) {
+        batch.delete(BlockKeys.stateNode(mapping, number));
+      }
     }
+    batch.delete(key);
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.store.disk;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -15,6 +16,8 @@ import org.alphadelta.core.chain.GenesisPairId;
  *     machines uses a subdirectory instead (see {@link #follower}).
  */
 public record HomeLayout(Path home, Path records) {
+  private static final String STAGING = ".staging";
+
   public HomeLayout {
     home = home.toAbsolutePath().normalize();
     records = records.toAbsolutePath().normalize();
@@ -78,6 +81,19 @@ public record HomeLayout(Path home, Path records) {
    */
   public Path current() {
     return chains().resolve("current");
+  }
+
+  /**
+   * Returns the directory in which accounts are copied for a chain that will inherit them. It is in
+   * {@link #chains}, so that a rename can make it that chain's store.
+   */
+  public Path staging(ChainKind kind) {
+    return chains().resolve(kind.label() + STAGING);
+  }
+
+  /** Returns the sorted names in {@link #chains}, except those of {@link #staging} directories. */
+  public List<String> pairNames(Disk disk) {
+    return disk.list(chains()).stream().filter(name -> !name.endsWith(STAGING)).toList();
   }
 
   public Path pair(GenesisPairId pair) {

@@ -41,7 +41,7 @@ public final class Volumes {
    */
   public static List<Path> dataFolders(HomeLayout home) {
     List<Path> folders = new ArrayList<>(List.of(home.home(), home.chains()));
-    for (String pair : new FileDisk().list(home.chains())) {
+    for (String pair : home.pairNames(new FileDisk())) {
       Path directory = home.chains().resolve(pair);
       if (Files.isDirectory(directory)) {
         folders.add(directory);
@@ -124,7 +124,7 @@ public final class Volumes {
   }
 
   /** Returns whether a rename can move a file between these paths, which need not exist yet. */
-  static boolean shareMount(Path one, Path other) {
+  public static boolean shareMount(Path one, Path other) {
     return device(nearestExisting(one)).equals(device(nearestExisting(other)))
         && mountOf(one).equals(mountOf(other));
   }

@@ -48,7 +48,7 @@ public final class GenesisFiles {
     this.disk = disk;
     this.home = home;
     List<String> directories =
-        disk.list(home.chains()).stream()
+        home.pairNames(disk).stream()
             .filter(name -> !disk.list(home.chains().resolve(name)).isEmpty())
             .filter(name -> new FileTree(disk, home.chains().resolve(name)).isUsed())
             .toList();

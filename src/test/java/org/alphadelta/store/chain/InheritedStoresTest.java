@@ -1,0 +1,281 @@
+package org.alphadelta.store.chain;
+
+import static org.alphadelta.core.chain.ChainKind.ALPHA;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.Iterators;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three of four validators leave at height 30, and their new Alpha inherits the accounts. */
+class InheritedStoresTest {
+  private static final Retention SHORT = new Retention(1, 2, 0);
+  private static final int ACTIVATION = 30;
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final GenesisPair TARGET = inheriting(Pairs.successor(SOURCE, 3, 1));
+  private static final TestChains OLD = source();
+  private static final ChainHead SPLIT = OLD.alphaHeads.get(ACTIVATION);
+  private static final StateTree ACCOUNTS = SPLIT.state().trees().getFirst();
+  private static final Inheritance PROOF = proof();
+  private static final TestChains NEW = target();
+
+  private final FileDisk disk = new FileDisk();
+
+  @TempDir private Path directory;
+
+  private static GenesisPair inheriting(GenesisPair listed) {
+    return GenesisGenerator.pair(
+        listed.alpha().parameters().inheriting(),
+        listed.delta().parameters().inheriting(),
+        listed.alpha().header().predecessor());
+  }
+
+  private static TestChains source() {
+    TestChains chains = Pairs.chains(SOURCE);
+    chains.upgrade(
+        Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false),
+        List.of(1, 2, 3));
+    return paying(chains);
+  }
+
+  private static TestChains target() {
+    return paying(
+        new TestChains(
+            List.of(
+                GenesisGenerator.origin(TARGET.alpha(), ACCOUNTS),
+                GenesisGenerator.origin(TARGET.delta(), ACCOUNTS))));
+  }
+
+  private static TestChains paying(TestChains chains) {
+    for (int i = 0; i < 6; i++) {
+      Pairs.include(chains, 4, TestChains.pay(Actors.v(1), 1));
+    }
+    return chains;
+  }
+
+  private static Inheritance proof() {
+    CertifiedBlock block = OLD.alphaBlocks.get(ACTIVATION - 1);
+    SplitProof split = SplitProof.of(block, SPLIT.committee(), SPLIT.state()).orElseThrow();
+    return new Inheritance.FromSource(
+        SOURCE.alpha().header(), SOURCE.committee(), split, Optional.empty());
+  }
+
+  private HomeLayout home() {
+    return new HomeLayout(directory);
+  }
+
+  private Path blocks() {
+    return home().blocks(TARGET.id(), ALPHA);
+  }
+
+  private InheritedStores stores() {
+    return new InheritedStores(disk, home());
+  }
+
+  private SnapshotFiles snapshots() {
+    return new SnapshotFiles(disk, home());
+  }
+
+  private ChainOrigin origin(LevelBlockStore store) {
+    return new ChainStart(store, snapshots()).open(TARGET.id(), TARGET.alpha());
+  }
+
+  /** Executes blocks on the stored state, as a node does, so that records are really replaced. */
+  private static void execute(ChainOrigin origin, LevelBlockStore store, TestChains chains) {
+    ChainHead head = ChainHead.restore(origin, store);
+    for (CertifiedBlock block :
+        chains.alphaBlocks.subList((int) head.height(), chains.alphaBlocks.size())) {
+      LedgerStep step = Ledger.apply(head, block, chains.view, TestChains.VERIFIER);
+      head = ((LedgerStep.Applied) step).storeIn(store);
+    }
+  }
+
+  private static void assertInherited(StateTree tree) {
+    assertThat(tree.leaves()).toIterable().hasSize(4).containsExactlyElementsOf(ACCOUNTS::leaves);
+  }
+
+  private void assertReady() {
+    assertThat(stores().isReady(TARGET.id(), ALPHA)).isTrue();
+    assertThat(home().staging(ALPHA)).doesNotExist();
+    assertThat(RecordAudit.check(blocks()).damages()).isEmpty();
+    try (LevelBlockStore store = LevelBlockStore.open(blocks())) {
+      assertThat(origin(store).inherited()).contains(PROOF.root());
+      assertThat(store.inheritance()).contains(PROOF);
+      assertInherited(store.inheritedAccounts().orElseThrow());
+    }
+  }
+
+  private StateOutline writeChunks(StateTree tree) {
+    StateFiles files = snapshots().trees();
+    StateOutline outline = StatePartitioner.divide(tree.leaves(), files::write);
+    files.write(outline);
+    return outline;
+  }
+
+  private void stageAnEarlierState() {
+    InheritedStores early = stores();
+    assertThat(early.stage(ALPHA, OLD.alphaHeads.get(1).state().trees().getFirst())).isFalse();
+    early.release(ALPHA);
+  }
+
+  @Test
+  void pruningKeepsTheStateAfterTheSplit() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
+      assertThat(store.splitState()).isEmpty();
+      execute(store.initialize(OLD.alpha.origin()), store, OLD);
+    }
+    try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
+      ChainState split = store.splitState().orElseThrow();
+      assertThat(split.governance()).isEqualTo(SPLIT.state().governance());
+      assertInherited(split.trees().getFirst());
+      assertThat(store.state(ACTIVATION - 1)).isEmpty();
+      assertThat(store.state(ACTIVATION + 1)).isEmpty();
+    }
+  }
+
+  @Test
+  void pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse() {
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
+      assertThat(store.firstBlockProof()).isEmpty();
+      execute(origin(store), store, NEW);
+      assertThat(store.block(2)).isEmpty();
+      assertThat(store.firstBlockProof().orElseThrow().check(TARGET, TestChains.VERIFIER))
+          .isEmpty();
+    }
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    assertReady();
+    assertThat(StoredBlocks.height(blocks())).isEqualTo(NEW.alpha.height());
+    try (CheckedRecords records = CheckedRecords.open(blocks(), damage -> {})) {
+      assertThat(records.get(BlockKeys.stateNode(0, 2))).isEmpty();
+    }
+  }
+
+  @Test
+  void takesOverACopyThatIsStillOpen() {
+    InheritedStores early = stores();
+    early.stage(ALPHA, OLD.alpha.state().trees().getFirst());
+    assertThat(GenesisFiles.read(disk, home()).faults()).isEmpty();
+    assertThat(early.isReady(TARGET.id(), ALPHA)).isFalse();
+
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    early.release(ALPHA);
+    assertReady();
+  }
+
+  @Test
+  void refusesAccountsOfAnotherHeight() {
+    StateTree later = OLD.alpha.state().trees().getFirst();
+    assertThatThrownBy(() -> stores().fromSource(TARGET, PROOF, later))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThat(blocks()).doesNotExist();
+  }
+
+  @Test
+  void aMissingChunkLeavesNoStore() {
+    writeChunks(ACCOUNTS).parts().forEach(snapshots().trees()::remove);
+    assertThatThrownBy(() -> stores().fromChunks(TARGET, PROOF)).isInstanceOf(StoreDamage.class);
+    assertThat(blocks()).doesNotExist();
+
+    writeChunks(ACCOUNTS);
+    stores().fromChunks(TARGET, PROOF);
+    assertReady();
+  }
+
+  @Test
+  void aCopyThatHasLostAFileIsRebuilt() throws IOException {
+    stageAnEarlierState();
+    Files.delete(home().staging(ALPHA).resolve("CURRENT"));
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    assertReady();
+  }
+
+  /** The copy already has the right root, so only the check of its files can find the damage. */
+  @Test
+  void aCopyWithADamagedAccountIsRebuilt() throws IOException {
+    InheritedStores early = stores();
+    for (int opening = 0; opening < 2; opening++) {
+      early.stage(ALPHA, ACCOUNTS);
+      early.release(ALPHA);
+    }
+    Path staging = home().staging(ALPHA);
+    Path table =
+        staging.resolve(
+            Iterators.find(disk.list(staging).iterator(), name -> name.endsWith(".sst")));
+    byte[] bytes = Files.readAllBytes(table);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(table, bytes);
+
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    assertReady();
+  }
+
+  @Test
+  void continuesAfterAKillJustBeforeTheRename() throws IOException {
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    Files.move(blocks(), home().staging(ALPHA));
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    assertReady();
+  }
+
+  @Test
+  void aLinkedDirectoryIsFilledInPlaceAndIsNotReadyUntilComplete() throws IOException {
+    stageAnEarlierState();
+    disk.mkdirs(home().chain(TARGET.id(), ALPHA));
+    Files.createSymbolicLink(blocks(), Files.createDirectory(directory.resolve("volume")));
+    writeChunks(ACCOUNTS).parts().forEach(snapshots().trees()::remove);
+    assertThatThrownBy(() -> stores().fromChunks(TARGET, PROOF)).isInstanceOf(StoreDamage.class);
+    assertThat(stores().isReady(TARGET.id(), ALPHA)).isFalse();
+
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    assertReady();
+    assertThat(blocks()).isSymbolicLink();
+  }
+
+  @Test
+  void aStoreCanBeginFromALaterSnapshotInstead() {
+    ChainState state = NEW.alphaHeads.get(2).state();
+    state.trees().forEach(this::writeChunks);
+    StateSnapshot snapshot = StateSnapshot.of(NEW.alphaBlocks.get(1), state, Optional.empty());
+    snapshots().beginWith(TARGET.id(), new PairSnapshot(snapshot, snapshot));
+    try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
+      execute(origin(store), store, NEW);
+    }
+    assertThat(RecordAudit.check(blocks()).damages()).isEmpty();
+    try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
+      assertThat(ChainHead.restore(origin(store), store).hash()).isEqualTo(NEW.alpha.hash());
+      assertThat(origin(store).inherited()).isEmpty();
+      assertThat(store.inheritedAccounts()).isEmpty();
+      assertThat(store.firstBlockProof()).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package org.alphadelta.store.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateNode.Branch;
+import org.alphadelta.ledger.tree.StateNode.Stored;
+import org.alphadelta.ledger.tree.StateTree;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StagingStoreTest {
+  private final Random random = new Random(113);
+
+  @TempDir private Path directory;
+
+  /** Returns a tree in which up to {@code count} of {@code keys} possible entries are new. */
+  private StateTree changed(StateTree tree, int count, int keys) {
+    Map<Bytes, Bytes> changes = new HashMap<>();
+    for (int i = 0; i < count; i++) {
+      changes.put(Bytes.utf8("key " + random.nextInt(keys)), Bytes.utf8("v" + random.nextLong()));
+    }
+    return tree.with(changes);
+  }
+
+  /** Returns the number of batches that were written. */
+  private static int finish(StagingStore store, StateTree wanted, int changes) {
+    int batches = 1;
+    while (store.approach(wanted, changes)) {
+      batches++;
+    }
+    return batches;
+  }
+
+  private static <T> T closed(StagingStore store, Function<CheckedRecords, T> reading) {
+    store.close();
+    try (CheckedRecords records = CheckedRecords.open(store.directory(), damage -> {})) {
+      return reading.apply(records);
+    }
+  }
+
+  private static StateTree staged(CheckedRecords records) {
+    return new LevelState(records::get, records::damaged, Retention.STANDARD).trees(0).getFirst();
+  }
+
+  /** Records are numbered consecutively, so the root's number counts all that were ever written. */
+  private static long written(CheckedRecords records) {
+    return staged(records).root() instanceof Stored root ? root.number() : 0;
+  }
+
+  /** Counts the records below a node. Reading them verifies their hashes. */
+  private static long used(StateTree tree, StateNode node) {
+    return (node instanceof Stored ? 1 : 0)
+        + (tree.read(node) instanceof Branch branch
+            ? used(tree, branch.zero()) + used(tree, branch.one())
+            : 0);
+  }
+
+  private static void assertHoldsExactly(StagingStore store, StateTree wanted) {
+    closed(
+        store,
+        records -> {
+          StateTree tree = staged(records);
+          long present =
+              LongStream.rangeClosed(1, written(records))
+                  .filter(number -> records.get(BlockKeys.stateNode(0, number)).isPresent())
+                  .count();
+          assertThat(tree.root().hash()).isEqualTo(wanted.root().hash());
+          return assertThat(present).isEqualTo(used(tree, tree.root()));
+        });
+  }
+
+  /** The source changes between batches, and is sometimes an unrelated, smaller or empty tree. */
+  @Test
+  void theCopyBecomesEqualToAnyTreeAndKeepsNoReplacedRecord() {
+    StagingStore store = StagingStore.at(directory);
+    for (int size : new int[] {1, 300, 2, 0, 40, 1, 300}) {
+      StateTree source = changed(StateTree.EMPTY, size, 500);
+      for (int batch = 0; batch < 5; batch++) {
+        store.approach(source, 1 + random.nextInt(30));
+        source = changed(source, random.nextInt(1 + size / 10), 500);
+      }
+      finish(store, source, 100);
+      assertHoldsExactly(store, source);
+    }
+  }
+
+  @Test
+  void onlyTheDifferenceIsWritten() {
+    StagingStore store = StagingStore.at(directory);
+    StateTree before = changed(StateTree.EMPTY, 3_000, Integer.MAX_VALUE);
+    assertThat(finish(store, before, 1_000)).isEqualTo(3);
+    long whole = closed(store, StagingStoreTest::written);
+
+    assertThat(store.approach(before, 1_000)).isFalse();
+    assertThat(closed(store, StagingStoreTest::written)).isEqualTo(whole);
+
+    StateTree after = changed(before, 5, Integer.MAX_VALUE);
+    assertThat(store.approach(after, 1_000)).isFalse();
+    assertThat(whole).isGreaterThan(800);
+    assertThat(closed(store, StagingStoreTest::written) - whole).isBetween(5L, 25L);
+    assertHoldsExactly(store, after);
+  }
+
+  /** A copy of the open files equals the state that a killed process leaves. */
+  @Test
+  void continuesAfterAKillBetweenAnyTwoBatches() throws IOException {
+    StagingStore running = StagingStore.at(directory.resolve("running"));
+    StateTree source = changed(StateTree.EMPTY, 200, Integer.MAX_VALUE);
+    for (int done = 1; running.approach(source, 50); done++) {
+      StagingStore killed = StagingStore.at(directory.resolve("killed-" + done));
+      Directories.copy(running.directory(), killed.directory());
+      assertThat(finish(killed, source, 50)).isEqualTo(4 - done);
+      assertHoldsExactly(killed, source);
+    }
+    assertHoldsExactly(running, source);
+    assertThat(directory.resolve("killed-3")).exists();
+  }
+}
