@@ -84,6 +84,8 @@ public enum LogCode {
   GENESIS_FETCHING(INFO, FEW, "The node has no genesis, and asks its peers."),
   GENESIS_PROGRESS(INFO, FEW, "Counts the attestations or chunks received so far."),
   GENESIS_ATTESTATION_IGNORED(DEBUG, VARIED, "A peer's attestation does not count."),
+  GENESIS_INHERITANCE_FETCHED(INFO, FEW, "The accounts that a chain inherits have arrived."),
+  GENESIS_INHERITANCE_DISPUTED(WARN, FEW, "Retired keys prove two sets of inherited accounts."),
   GENESIS_IMPORTED(INFO, ALL, "The node uses the genesis that the operator imported."),
   GENESIS_ACCEPTED(INFO, ALL, "Enough pinned governors have attested the genesis."),
   GENESIS_ATTESTED(INFO, ALL, "This governor has attested a genesis."),
@@ -136,6 +138,8 @@ public enum LogCode {
   STORAGE_SNAPSHOT_SKIPPED(WARN, FEW, "A snapshot of the chains cannot be written."),
   STORAGE_STAGED(INFO, FEW, "The accounts that an upgrade inherits have been copied in advance."),
   STORAGE_STAGING_FAILED(WARN, FEW, "Accounts cannot be copied in advance. Upgrades take longer."),
+  STORAGE_INHERITANCE_WRITTEN(INFO, FEW, "Inherited accounts are ready for joining nodes."),
+  STORAGE_INHERITANCE_POSTPONED(WARN, FEW, "Inherited accounts cannot be written for peers yet."),
   STORAGE_JOURNAL_SNAPSHOT(WARN, FEW, "A journal snapshot is unusable. Starts take longer."),
 
   // HTTP

@@ -32,6 +32,7 @@ import static org.alphadelta.wire.Limits.ENDPOINTS_BYTES;
 import static org.alphadelta.wire.Limits.GENESIS_CHUNK_BYTES;
 import static org.alphadelta.wire.Limits.GOSSIP_BYTES;
 import static org.alphadelta.wire.Limits.HEIGHT_ANSWER_BYTES;
+import static org.alphadelta.wire.Limits.INHERITANCE_BYTES;
 import static org.alphadelta.wire.Limits.MAX_ATTESTATIONS;
 import static org.alphadelta.wire.Limits.PARAMETERS_RESPONSE_BYTES;
 import static org.alphadelta.wire.Limits.PROPOSAL_MESSAGE_BYTES;
@@ -110,7 +111,10 @@ enum FrameHandling {
       GENESIS, REST, answers(STATE_CHUNK_REQUEST, STATE_CHUNK_BYTES), NOTHING, GENESIS_STORE),
   SNAPSHOT_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(16), GENESIS_STORE),
   SNAPSHOT_RESPONSE(
-      GENESIS, REST, answers(SNAPSHOT_REQUEST, SNAPSHOT_BYTES), checks(1), GENESIS_STORE);
+      GENESIS, REST, answers(SNAPSHOT_REQUEST, SNAPSHOT_BYTES), checks(1), GENESIS_STORE),
+  INHERITANCE_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
+  INHERITANCE_RESPONSE(
+      GENESIS, REST, answers(INHERITANCE_REQUEST, INHERITANCE_BYTES), checks(1), GENESIS_STORE);
 
   /** A group of frame kinds that are accepted in the same connection phases. */
   enum Family {

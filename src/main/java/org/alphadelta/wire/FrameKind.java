@@ -24,6 +24,8 @@ import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.alphadelta.wire.PeerMessage.UpgradeScheduled;
 import org.alphadelta.wire.StateMessage.ChunkRequest;
 import org.alphadelta.wire.StateMessage.ChunkResponse;
+import org.alphadelta.wire.StateMessage.InheritanceRequest;
+import org.alphadelta.wire.StateMessage.InheritanceResponse;
 import org.alphadelta.wire.StateMessage.OutlineRequest;
 import org.alphadelta.wire.StateMessage.OutlineResponse;
 import org.alphadelta.wire.StateMessage.SnapshotRequest;
@@ -119,7 +121,11 @@ public enum FrameKind {
   SNAPSHOT_REQUEST(
       33, FrameHandling.SNAPSHOT_REQUEST, SnapshotRequest.CODEC, SnapshotRequest.class),
   SNAPSHOT_RESPONSE(
-      34, FrameHandling.SNAPSHOT_RESPONSE, SnapshotResponse.CODEC, SnapshotResponse.class);
+      34, FrameHandling.SNAPSHOT_RESPONSE, SnapshotResponse.CODEC, SnapshotResponse.class),
+  INHERITANCE_REQUEST(
+      35, FrameHandling.INHERITANCE_REQUEST, InheritanceRequest.CODEC, InheritanceRequest.class),
+  INHERITANCE_RESPONSE(
+      36, FrameHandling.INHERITANCE_RESPONSE, InheritanceResponse.CODEC, InheritanceResponse.class);
 
   /**
    * The frame kinds by their protobuf field number. The map avoids a linear search for every

@@ -35,7 +35,8 @@ public sealed interface GenesisMessage extends PeerMessage
           CertificatesRequest,
           StateMessage.OutlineRequest,
           StateMessage.ChunkRequest,
-          StateMessage.SnapshotRequest {}
+          StateMessage.SnapshotRequest,
+          StateMessage.InheritanceRequest {}
 
   record AttestationsRequest(NetworkId network, int generation) implements Request {
     public static final Codec<AttestationsRequest> CODEC =

@@ -7,6 +7,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.Block;
@@ -87,6 +88,9 @@ public final class Limits {
 
   /** The maximum size of a response that describes a snapshot of both Alpha and Delta. */
   public static final int SNAPSHOT_BYTES = PairSnapshot.MAX_BYTES + KIB;
+
+  /** The maximum size of a response that proves which accounts a chain inherits. */
+  public static final int INHERITANCE_BYTES = Inheritance.MAX_BYTES + KIB;
 
   /** The maximum size of a response with one chunk of a state tree. */
   public static final int STATE_CHUNK_BYTES = StateChunk.MAX_BYTES + KIB;

@@ -2,18 +2,20 @@ package org.alphadelta.wire;
 
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 
 /**
- * Messages for downloading snapshots and state trees. A tree is identified by its root hash. The
- * receiver decodes and verifies each response. Empty content means that the sender does not have
- * the data.
+ * Messages for downloading snapshots, inherited accounts and state trees. A tree is identified by
+ * its root hash. The receiver decodes and verifies each response. Empty content means that the
+ * sender does not have the data.
  */
 public sealed interface StateMessage extends GenesisMessage {
   record OutlineRequest(Hash tree) implements StateMessage, Request {
@@ -95,6 +97,32 @@ public sealed interface StateMessage extends GenesisMessage {
     public SnapshotResponse {
       Bounds.require(
           content.length() <= PairSnapshot.MAX_BYTES, "a snapshot's size", content.length());
+    }
+  }
+
+  /** Requests the proof of the accounts that a chain inherits from its predecessor. */
+  record InheritanceRequest(ChainId chain) implements StateMessage, Request {
+    public static final Codec<InheritanceRequest> CODEC =
+        Codec.of(
+            "inheritance request",
+            Codec.SMALL_BYTES,
+            Field.of(1, "chain", ChainId.CODEC, InheritanceRequest::chain),
+            InheritanceRequest::new);
+  }
+
+  /** Carries an encoded {@link Inheritance}. Its sender also serves the tree that it proves. */
+  record InheritanceResponse(ChainId chain, Bytes content) implements StateMessage {
+    public static final Codec<InheritanceResponse> CODEC =
+        Codec.of(
+            "inheritance response",
+            Limits.INHERITANCE_BYTES,
+            Field.of(1, "chain", ChainId.CODEC, InheritanceResponse::chain),
+            Field.of(2, "content", FieldType.BYTES, InheritanceResponse::content),
+            InheritanceResponse::new);
+
+    public InheritanceResponse {
+      Bounds.require(
+          content.length() <= Inheritance.MAX_BYTES, "an inheritance's size", content.length());
     }
   }
 }

@@ -6,6 +6,8 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.TimerScheduler;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
@@ -18,11 +20,11 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.sync.PairSnapshot;
-import org.alphadelta.ledger.tree.StatePartitioner;
-import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.chain.InheritanceFiles;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.StoreDamage;
 
@@ -34,12 +36,19 @@ import org.alphadelta.store.disk.StoreDamage;
  * written as soon as a Delta block refers to that Alpha height or a later height. On a node that
  * prunes blocks, a snapshot is also due when Delta's height is a multiple of the interval, because
  * Delta may grow much faster than Alpha.
+ *
+ * <p>The actor also writes the accounts that cross an upgrade; see {@link InheritedTrees}.
  */
 final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
   sealed interface Command extends LocalMessage {}
 
   /** A chain has a new head. */
   record Advanced(ChainKind kind, ChainLedger.View view) implements Command {}
+
+  private record InheritanceDue(InheritedTrees.Tree tree) implements Command {}
+
+  /** The pause before inherited accounts are written again after a failure. */
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
   /**
    * The disk space, in MiB, that must stay free while a snapshot is written. Otherwise the snapshot
@@ -66,6 +75,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private final boolean prunes;
   private final SnapshotFiles files;
   private final FreeSpaceCheck room;
+  private final TimerScheduler<Command> timers;
+  private final InheritedTrees inherited = new InheritedTrees();
+  private final InheritanceFiles inheritances;
 
   private Optional<ChainLedger.View> newestAlpha = Optional.empty();
 
@@ -81,13 +93,21 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    */
   static Behavior<Command> create(GenesisPairId pair, ChainEnvironment environment) {
     return Behaviors.supervise(
-            Behaviors.<Command>setup(context -> new SnapshotWriter(context, pair, environment)))
+            Behaviors.<Command>setup(
+                context ->
+                    Behaviors.withTimers(
+                        timers -> new SnapshotWriter(context, timers, pair, environment))))
         .onFailure(SupervisorStrategy.restart());
   }
 
   private SnapshotWriter(
-      ActorContext<Command> context, GenesisPairId pair, ChainEnvironment environment) {
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      GenesisPairId pair,
+      ChainEnvironment environment) {
     super(context);
+    this.timers = timers;
+    this.inheritances = new InheritanceFiles(environment.node().disk(), environment.node().home());
     this.pair = pair;
     this.every = environment.settings().retention().snapshots();
     this.prunes = environment.settings().retention().blocks() > 0;
@@ -99,10 +119,12 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   public Behavior<Command> onMessage(Command command) {
     return switch (command) {
       case Advanced now -> advanced(now);
+      case InheritanceDue(InheritedTrees.Tree tree) -> offer(tree);
     };
   }
 
   private Behavior<Command> advanced(Advanced now) {
+    inherited.advanced(now.kind(), now.view()).forEach(tree -> schedule(tree, tree.delay()));
     ChainHead head = now.view().head();
     boolean possible = every > 0 && head.height() > 0 && !head.concluded();
     switch (now.kind()) {
@@ -124,6 +146,33 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
           due = Optional.empty();
         }
       }
+    }
+    return this;
+  }
+
+  private void schedule(InheritedTrees.Tree tree, Duration delay) {
+    timers.startSingleTimer(tree.heir(), new InheritanceDue(tree), delay);
+  }
+
+  /** Writes inherited accounts, unless their files are intact, and then their proof. */
+  private Behavior<Command> offer(InheritedTrees.Tree tree) {
+    StateFiles trees = inheritances.trees();
+    try {
+      synchronized (ONE_AT_A_TIME) {
+        trees.keepInherited(tree.proof().root());
+        if (!trees.holds(tree.proof().root())) {
+          StateFiles.writing(() -> trees.write(tree.accounts(), this::requireRunningAndFreeSpace));
+          LogCode.STORAGE_INHERITANCE_WRITTEN.log(
+              "wrote the accounts that {} inherits", tree.heir());
+        }
+        inheritances.offer(tree.heir(), tree.proof());
+      }
+    } catch (IllegalArgumentException | DiskFailure unfinished) {
+      LogCode.STORAGE_INHERITANCE_POSTPONED.log(
+          "cannot write the accounts that {} inherits yet: {}",
+          tree.heir(),
+          unfinished.getMessage());
+      schedule(tree, RETRY_DELAY);
     }
     return this;
   }
@@ -174,16 +223,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   }
 
   private void write(ChainState state) {
-    StateFiles trees = files.trees();
-    for (StateTree tree : state.trees()) {
-      trees.write(
-          StatePartitioner.divide(
-              tree.leaves(),
-              (part, chunk) -> {
-                requireRunningAndFreeSpace();
-                trees.write(part, chunk);
-              }));
-    }
+    state.trees().forEach(tree -> files.trees().write(tree, this::requireRunningAndFreeSpace));
   }
 
   /**

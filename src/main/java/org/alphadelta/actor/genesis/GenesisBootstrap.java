@@ -3,6 +3,8 @@ package org.alphadelta.actor.genesis;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +12,8 @@ import java.util.function.Consumer;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.genesis.GenesisFetcher.Command;
 import org.alphadelta.actor.genesis.GenesisFetcher.Contradicted;
+import org.alphadelta.actor.genesis.GenesisFetcher.FindInheritance;
+import org.alphadelta.actor.genesis.GenesisFetcher.InheritanceFound;
 import org.alphadelta.actor.genesis.GenesisFetcher.Joiner;
 import org.alphadelta.actor.genesis.GenesisFetcher.Links;
 import org.alphadelta.actor.genesis.GenesisFetcher.NeedsPeers;
@@ -18,6 +22,7 @@ import org.alphadelta.actor.genesis.GenesisFetcher.Verified;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.actor.peer.Recipient;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.DoubleAttestation;
@@ -62,6 +67,12 @@ final class GenesisBootstrap {
   private final GenesisAcceptance acceptance;
   private final ActorRef<GenesisStore.CertificatesHeld> certificates;
   private final AwaitedState state;
+  private final ActorRef<InheritanceFound> inheritances;
+
+  /** The chains whose inherited accounts are being fetched, with the actors that wait for them. */
+  private final SetMultimap<ChainId, ActorRef<InheritanceFound>> heirs =
+      LinkedHashMultimap.create();
+
   private boolean begun;
   private boolean verified;
 
@@ -103,6 +114,8 @@ final class GenesisBootstrap {
         new AwaitedState(
             joiner,
             context.messageAdapter(StateFetcher.Fetched.class, GenesisFetcher.StateFetched::new));
+    this.inheritances =
+        context.messageAdapter(InheritanceFound.class, GenesisFetcher.Inherited::new);
     links
         .genesisStore()
         .tell(
@@ -129,6 +142,25 @@ final class GenesisBootstrap {
     if (verified && state.genesis().isEmpty()) {
       forUpgraded = true;
       verified(new Verified(upgraded, List.of(), GenesisSource.CACHE));
+    }
+  }
+
+  /** A chain that waits for its accounts dials nobody, so this dials as for a genesis. */
+  void findInheritance(FindInheritance find) {
+    heirs.put(find.pair().id().chain(find.kind()), find.replyTo());
+    dial();
+    FindInheritance own = new FindInheritance(find.pair(), find.kind(), inheritances);
+    links.genesisStore().tell(new GenesisStore.FetchState(new StateFetcher.Inherit(own)));
+  }
+
+  void inherited(InheritanceFound found) {
+    heirs.removeAll(found.pair().chain(found.proof().kind())).forEach(to -> to.tell(found));
+    stopDialingIfIdle();
+  }
+
+  private void stopDialingIfIdle() {
+    if (verified && state.genesis().isEmpty() && heirs.isEmpty()) {
+      links.peers().tell(new Peers.Bootstrap(Optional.empty()));
     }
   }
 
@@ -177,6 +209,12 @@ final class GenesisBootstrap {
 
   private void fetch(String why) {
     links.node().tell(new NeedsPeers(why));
+    dial();
+    links.node().tell(search.progress());
+    timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
+  }
+
+  private void dial() {
     links
         .peers()
         .tell(
@@ -186,8 +224,6 @@ final class GenesisBootstrap {
                         Destination.GENESIS_SEARCH,
                         context.getSelf(),
                         GenesisFetcher.Event::new))));
-    links.node().tell(search.progress());
-    timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
   }
 
   Step onEvent(GenesisState journal, PeerConnection.Event event) {
@@ -327,7 +363,7 @@ final class GenesisBootstrap {
 
   private void announce(Verified genesis) {
     timers.cancel(new GenesisFetcher.TickDue());
-    links.peers().tell(new Peers.Bootstrap(Optional.empty()));
+    stopDialingIfIdle();
     if (forUpgraded) {
       links.node().tell(new GenesisFetcher.Searched());
     } else {

@@ -16,6 +16,8 @@ import org.alphadelta.actor.genesis.GenesisBootstrap.Step;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.FollowRule;
@@ -23,6 +25,7 @@ import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.HeapShortage;
+import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.Linked;
@@ -72,6 +75,20 @@ public final class GenesisFetcher
    * during the search, the reply is {@link Followed} instead.
    */
   public record FindState(GenesisPair upgraded) implements Command {}
+
+  /**
+   * Asks the fetcher to find the accounts that one chain of {@code pair} inherits, because this
+   * node's own source chain cannot supply them. The fetcher dials peers and asks them until one has
+   * the accounts. Asking again is harmless.
+   */
+  public record FindInheritance(
+      GenesisPair pair, ChainKind kind, ActorRef<InheritanceFound> replyTo) implements Command {}
+
+  /** The proof is verified, and its tree is in the home's {@code StateFiles}. */
+  public record InheritanceFound(GenesisPairId pair, Inheritance proof) implements LocalMessage {}
+
+  /** A search that {@link FindInheritance} requested has ended. */
+  record Inherited(InheritanceFound found) implements Command {}
 
   private record Begin() implements Command {}
 
@@ -198,6 +215,8 @@ public final class GenesisFetcher
           case TickDue due -> bootstrap.tick(state);
           case Swapped swapped -> Step.run(bootstrap::askCertificates);
           case FindState(GenesisPair upgraded) -> Step.run(() -> bootstrap.findState(upgraded));
+          case FindInheritance find -> Step.run(() -> bootstrap.findInheritance(find));
+          case Inherited(InheritanceFound found) -> Step.run(() -> bootstrap.inherited(found));
           case Certified held -> bootstrap.certified(state, held.certificates());
           case Event event -> bootstrap.onEvent(state, event.event());
           case Checked(CheckedAttestations checked) -> bootstrap.checked(state, checked);

@@ -23,6 +23,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.chain.InheritanceFiles;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.DiskFailure;
@@ -33,8 +34,8 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Serves genesis chunks, attestations, parameter files, upgrade certificates and state snapshots to
- * peers.
+ * Serves genesis chunks, attestations, parameter files, upgrade certificates, inherited accounts
+ * and state snapshots to peers.
  *
  * <p>Each connection has at most one response in flight. The next response is read from disk only
  * after the previous response has been written. A peer that requests everything and reads nothing
@@ -76,6 +77,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   private final ParameterStore parameters;
   private final SnapshotFiles snapshots;
   private final StateFiles state;
+  private final InheritanceFiles inheritances;
   private final Map<PeerConnection, Deque<Service>> services = new LinkedHashMap<>();
   private Offer offer = new Offer(Map.of(), List.of(), List.of());
 
@@ -88,6 +90,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     this.parameters = new ParameterStore(environment.disk(), environment.home());
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
     this.state = snapshots.trees();
+    this.inheritances = new InheritanceFiles(environment.disk(), environment.home());
   }
 
   @Override
@@ -150,6 +153,12 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
               .map(
                   pair ->
                       new StateMessage.SnapshotResponse(orEmpty(() -> snapshots.offered(pair))));
+      case StateMessage.InheritanceRequest ask ->
+          Stream.of(ask.chain())
+              .map(
+                  chain ->
+                      new StateMessage.InheritanceResponse(
+                          chain, orEmpty(() -> inheritances.offered(chain))));
       case StateMessage.ChunkRequest ask ->
           Stream.of(ask)
               .map(

@@ -395,6 +395,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     List<UpgradeCertificate> held = certificates.all();
     offer();
     peers.tell(new Peers.Explain(held));
+    fetcher.tell(new StateFetcher.Certified(certificates.proven()));
     certificateFollowers.forEach(to -> to.tell(new CertificatesHeld(held)));
     List<Path> evidence = certificates.evidence();
     if (!evidence.isEmpty()) {

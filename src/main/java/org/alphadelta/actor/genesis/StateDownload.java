@@ -239,6 +239,20 @@ final class StateDownload {
   }
 
   /**
+   * Verifies up to {@code most} chunks that an earlier download has left, once no chunk is missing.
+   * Returns whether the whole tree is stored and verified.
+   */
+  boolean verify(int most) {
+    List<StatePart> all = complete().map(StateOutline::parts).orElse(List.of());
+    for (StatePart part : all.stream().filter(one -> !proven.contains(one)).limit(most).toList()) {
+      if (stored(part).flatMap(chunk -> mismatch(part, chunk)).isPresent()) {
+        return false;
+      }
+    }
+    return complete().isPresent() && proven.containsAll(all);
+  }
+
+  /**
    * Handles a response and requests more data. Returns the reason if the response is invalid and
    * the peer should be dropped.
    */

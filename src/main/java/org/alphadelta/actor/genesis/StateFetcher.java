@@ -27,6 +27,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
@@ -35,8 +36,8 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Downloads genesis accounts and state snapshots from peers. It verifies one chunk per actor
- * message, because it shares its thread with the actors that serve peers.
+ * Downloads genesis accounts, inherited accounts and state snapshots from peers. It verifies one
+ * chunk per actor message, because it shares its thread with the actors that serve peers.
  *
  * <p>All wanted trees are downloaded side by side, so a tree that nobody has delays no other. Their
  * number is bounded by the open proposals, which name at most two each.
@@ -60,6 +61,12 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
    */
   record Download(List<AccountsDownload.Wanted> accounts, ActorRef<Checked> replyTo)
       implements Command {}
+
+  /** Finds and fetches the accounts that a chain inherits. */
+  record Inherit(GenesisFetcher.FindInheritance request) implements Command {}
+
+  /** Lists the upgrade certificates that this node has verified. */
+  record Certified(List<UpgradeCertificate> certificates) implements Command {}
 
   /** Deletes all trees that were downloaded for proposals, except those with these roots. */
   record Retain(Set<Hash> roots) implements Command {}
@@ -112,6 +119,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final NodeEnvironment environment;
   private final SnapshotFiles snapshots;
   private final StateFiles files;
+  private final InheritanceDownloads inheritances;
   private final TimerScheduler<Command> timers;
   private final Map<Hash, AccountsDownload> downloads = new LinkedHashMap<>();
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
@@ -149,6 +157,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     this.environment = environment;
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
     this.files = snapshots.trees();
+    this.inheritances = new InheritanceDownloads(environment);
   }
 
   @Override
@@ -191,10 +200,14 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         }
       }
       case Search search -> search(search);
+      case Inherit(GenesisFetcher.FindInheritance request) ->
+          inheritances.find(request, connections);
+      case Certified(List<UpgradeCertificate> held) -> inheritances.certified(held);
       case Opened(PeerConnection connection) -> {
         if (!badPeers.contains(connection.nodeKey())) {
           connections.add(connection);
           snapshot.ifPresent(search -> search.ask(List.of(connection)));
+          inheritances.opened(connection);
         }
       }
       case Closed(PeerConnection connection) -> closed(connection);
@@ -276,6 +289,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   /** Drops the downloads, whose state may no longer match the disk. They resume after a pause. */
   private void retryLater(DiskFailure failure) {
     downloads.clear();
+    inheritances.restart();
     scheduleDue = true;
     timers.startSingleTimer(new RetryDue(), RETRY_DELAY);
 
@@ -303,10 +317,13 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       snapshot = Optional.empty();
       searched.run();
     }
+    if (!timers.isTimerActive(new RetryDue())) {
+      inheritances.tick(connections);
+    }
   }
 
   private void updateTimer() {
-    if (downloads.isEmpty() && snapshot.isEmpty() && sweepDue.isEmpty()) {
+    if (downloads.isEmpty() && snapshot.isEmpty() && sweepDue.isEmpty() && inheritances.isIdle()) {
       timers.cancel(new TickDue());
     } else if (!timers.isTimerActive(new TickDue())) {
       timers.startTimerWithFixedDelay(new TickDue(), TICK);
@@ -316,6 +333,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private void closed(PeerConnection connection) {
     connections.remove(connection);
     snapshot.ifPresent(search -> search.closed(connection));
+    inheritances.closed(connection);
     downloads.values().forEach(download -> download.closed(connection));
   }
 
@@ -327,6 +345,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
           snapshot
               .flatMap(search -> search.offered(from, offer.content()))
               .ifPresent(why -> disconnect(from, why));
+      case StateMessage.InheritanceResponse offer ->
+          inheritances.offered(from, offer).ifPresent(why -> disconnect(from, why));
       case StateMessage request -> {}
     }
   }
@@ -335,6 +355,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     Optional.ofNullable(downloads.get(tree))
         .flatMap(download -> download.take(from, answer, sources(download)))
         .or(() -> snapshot.flatMap(search -> search.take(from, tree, answer, connections)))
+        .or(() -> inheritances.take(from, tree, answer, connections))
         .ifPresent(why -> disconnect(from, why));
   }
 

@@ -112,8 +112,8 @@ public final class SnapshotFiles {
   }
 
   /**
-   * Copies to {@code to} the state that a joining node would download: the genesis accounts and the
-   * snapshot that is served to peers. Anything that is not stored here is skipped.
+   * Copies to {@code to} the state that a joining node would download: the genesis or inherited
+   * accounts and the snapshot that is served to peers. Anything that is not stored here is skipped.
    */
   public void copy(GenesisPair pair, SnapshotFiles to) {
     for (ChainKind kind : ChainKind.values()) {
@@ -121,6 +121,8 @@ public final class SnapshotFiles {
           .parameters()
           .stored()
           .ifPresent(accounts -> trees.copy(accounts.root(), to.trees));
+      new InheritanceFiles(disk, home)
+          .copy(pair.id().chain(kind), new InheritanceFiles(to.disk, to.home));
     }
     snapshot(pair.id(), OFFERED)
         .ifPresent(

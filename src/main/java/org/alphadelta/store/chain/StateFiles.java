@@ -14,6 +14,8 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
@@ -31,6 +33,7 @@ import org.alphadelta.store.disk.FetchMarks;
 public final class StateFiles {
   private static final String OUTLINE = ".outline";
   private static final String CHECKED = ".checked";
+  private static final String INHERITED = ".inherited";
 
   /**
    * The lock for writes, because a download and a local snapshot may write the same file at the
@@ -68,10 +71,7 @@ public final class StateFiles {
    * number of accounts. This reads every chunk.
    */
   public boolean has(AccountsRoot accounts) {
-    return isChecked(accounts)
-        && outline(accounts.root())
-            .filter(all -> missing(all).isEmpty() && unreadable(all).isEmpty())
-            .isPresent();
+    return isChecked(accounts) && holds(accounts.root());
   }
 
   /**
@@ -110,6 +110,24 @@ public final class StateFiles {
   /** Makes a tree permanent, so that {@link #fetched} no longer lists it. */
   public void keep(Hash root) {
     marks.remove(root.hex());
+  }
+
+  /** Marks a tree as the accounts that a chain inherits, so that no clean-up ever deletes it. */
+  public void keepInherited(Hash root) {
+    synchronized (ONE_WRITER) {
+      if (!disk.exists(inheritedFile(root).path())) {
+        inheritedFile(root).replace(root.bytes());
+      }
+    }
+  }
+
+  private AtomicFile inheritedFile(Hash root) {
+    return new AtomicFile(disk, directory.resolve(root.hex() + INHERITED));
+  }
+
+  /** Returns whether a tree's outline and all its chunks are readable. This reads every chunk. */
+  public boolean holds(Hash root) {
+    return outline(root).filter(all -> unreadable(all).isEmpty()).isPresent();
   }
 
   /**
@@ -189,6 +207,25 @@ public final class StateFiles {
 
   private AtomicFile checkedFile(Hash root) {
     return new AtomicFile(disk, directory.resolve(root.hex() + CHECKED));
+  }
+
+  /**
+   * Divides a tree into chunks and writes them, and then their outline. Chunks that are already
+   * stored are not written again. Call it from {@link #writing}.
+   *
+   * @param beforeChunk runs before each chunk, and may throw to abort
+   */
+  public void write(StateTree tree, Runnable beforeChunk) {
+    write(
+        StatePartitioner.divide(
+            tree.leaves(),
+            (part, chunk) -> {
+              beforeChunk.run();
+              Bytes content = chunk.canonical();
+              if (!encodedChunk(part.hash()).equals(Optional.of(content))) {
+                replace(chunkFile(part.hash()), part.hash(), content);
+              }
+            }));
   }
 
   public void write(StateOutline outline) {
@@ -282,7 +319,7 @@ public final class StateFiles {
   }
 
   /**
-   * Deletes the state trees with these root hashes, except trees that hold genesis accounts. Then
+   * Deletes the state trees with these root hashes, except genesis or inherited accounts. Then
    * deletes every chunk file that no remaining tree uses. This also removes the chunk files of a
    * tree that was only partly written.
    */
@@ -292,7 +329,7 @@ public final class StateFiles {
     for (String name : names) {
       if (name.endsWith(OUTLINE)) {
         Hash tree = Hash.ofHex(name.substring(0, name.length() - OUTLINE.length()));
-        if (trees.contains(tree) && !disk.exists(checkedFile(tree).path())) {
+        if (trees.contains(tree) && !isPermanent(tree)) {
           disk.delete(directory.resolve(name));
         } else {
           outline(tree).ifPresent(all -> all.parts().forEach(part -> used.add(part.hash().hex())));
@@ -302,6 +339,10 @@ public final class StateFiles {
     names.stream()
         .filter(name -> name.length() == 2 * Hash.LENGTH && !used.contains(name))
         .forEach(name -> disk.delete(directory.resolve(name)));
+  }
+
+  private boolean isPermanent(Hash root) {
+    return disk.exists(checkedFile(root).path()) || disk.exists(inheritedFile(root).path());
   }
 
   private static Optional<Bytes> content(CheckedFile file, Hash name) {

@@ -1,0 +1,126 @@
+package org.alphadelta.actor.chain;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.LevelBlockStore;
+
+/**
+ * Finds the inherited accounts that one chain pair can offer to peers: those that its chains began
+ * with, and those that an upgrade passes on from them. Each is reported once per run of the node,
+ * so that writing resumes after a crash.
+ *
+ * <p>Writing a large tree takes CPU time and disk syncs from the new chain's start. It is therefore
+ * due when that chain has its block 1. A new member may be needed for that block, so writing also
+ * begins after a delay.
+ */
+final class InheritedTrees {
+  /** The delay if the new committee has members that did not run the source chains. */
+  static final Duration FOR_NEW_MEMBERS = Duration.ofSeconds(5);
+
+  /** The delay if every member should have the accounts in its own source chains. */
+  static final Duration FOR_OTHERS = Duration.ofSeconds(30);
+
+  /** The accounts that {@code heir} inherits, to be written after {@code delay}. */
+  record Tree(ChainId heir, Inheritance proof, StateTree accounts, Duration delay) {}
+
+  private final Map<ChainKind, ChainLedger.View> views = new EnumMap<>(ChainKind.class);
+  private final Set<ChainKind> begun = EnumSet.noneOf(ChainKind.class);
+  private final Set<ChainKind> certified = EnumSet.noneOf(ChainKind.class);
+  private final Set<ChainKind> passedOn = EnumSet.noneOf(ChainKind.class);
+
+  /** Returns the trees that this new head makes available. */
+  List<Tree> advanced(ChainKind kind, ChainLedger.View view) {
+    views.put(kind, view);
+    List<Tree> found = new ArrayList<>();
+    if (view.head().origin().inherited().isPresent()
+        && view.store() instanceof LevelBlockStore store) {
+      boolean hasBlock = view.height() > 0;
+      once(hasBlock ? certified : begun, kind, () -> inherited(view.head(), store), found);
+    }
+    views.forEach(
+        (one, source) -> {
+          if (source.head().split().isPresent() && hasActivated()) {
+            once(passedOn, one, () -> passedOn(source), found);
+          }
+        });
+    return found;
+  }
+
+  private static void once(
+      Set<ChainKind> done, ChainKind kind, Supplier<Optional<Tree>> tree, List<Tree> found) {
+    if (done.add(kind)) {
+      tree.get().ifPresent(found::add);
+    }
+  }
+
+  private boolean hasActivated() {
+    return alpha().filter(view -> view.head().split().isPresent()).isPresent();
+  }
+
+  private Optional<ChainLedger.View> alpha() {
+    return Optional.ofNullable(views.get(ChainKind.ALPHA));
+  }
+
+  private static Optional<Tree> inherited(ChainHead head, LevelBlockStore store) {
+    Optional<Inheritance> best =
+        store.firstBlockProof().map(Inheritance.class::cast).or(store::inheritance);
+    return best.flatMap(
+        proof ->
+            store
+                .inheritedAccounts()
+                .map(accounts -> tree(head.chain(), head.origin().founders(), proof, accounts)));
+  }
+
+  /** Returns empty if the upgrade inherits nothing, or if this node began after the split. */
+  private Optional<Tree> passedOn(ChainLedger.View source) {
+    ChainLedger.View alpha = alpha().orElseThrow();
+    ChainKind kind = source.head().kind();
+    Optional<ProposalTerms> terms =
+        alpha.state().governance().approved().map(Proposal::terms).filter(this::inherits);
+    Optional<SplitProof> activation = alpha.split();
+    Optional<SplitProof> closing = kind == ChainKind.DELTA ? source.split() : Optional.empty();
+    Optional<ChainState> state = source.store().state(source.head().split().orElseThrow());
+    if (terms.isEmpty() || activation.isEmpty() || source.split().isEmpty() || state.isEmpty()) {
+      return Optional.empty();
+    }
+    Inheritance proof =
+        new Inheritance.FromSource(
+            alpha.genesis().header(), alpha.head().origin().founders(), activation.get(), closing);
+    ChainId heir = UpgradeCertificates.successor(terms.get()).chain(kind);
+    return Optional.of(tree(heir, terms.get().successor(), proof, state.get().trees().getFirst()));
+  }
+
+  private boolean inherits(ProposalTerms terms) {
+    return terms.alphaHeader().inherits();
+  }
+
+  private static Tree tree(ChainId heir, Committee members, Inheritance proof, StateTree accounts) {
+    Duration delay =
+        switch (proof) {
+          case Inheritance.FromFirstBlock first -> Duration.ZERO;
+          case Inheritance.FromSource source ->
+              members.keys().stream().allMatch(source.founders()::contains)
+                  ? FOR_OTHERS
+                  : FOR_NEW_MEMBERS;
+        };
+    return new Tree(heir, proof, accounts, delay);
+  }
+}
