@@ -32,6 +32,21 @@ class UpgradeBenchTest {
     assertThat(err.toString().lines()).hasSize(2).last().asString().startsWith("adn: ");
   }
 
+  private static UpgradeTimes pause(UpgradeScenario situation, int accounts, long millis) {
+    return new UpgradeTimes(situation, accounts, millis, 0, 0);
+  }
+
+  @Test
+  void theTargetComparesTheFewestAndTheMostAccountsWithAllValidatorsPresent() {
+    UpgradeTimes few = pause(UpgradeScenario.ALL_PRESENT, 10, 1_000);
+    UpgradeTimes other = pause(UpgradeScenario.ONE_DEAD, 1, 9_000);
+    assertThat(PauseTarget.of(List.of(few, other))).isEmpty();
+    assertThat(PauseTarget.of(List.of(pause(UpgradeScenario.ALL_PRESENT, 99, 4_000), few, other)))
+        .contains(new PauseTarget(10, 99, 3_000, 3_000, true));
+    assertThat(PauseTarget.of(List.of(few, pause(UpgradeScenario.ALL_PRESENT, 99, 4_001))))
+        .contains(new PauseTarget(10, 99, 3_001, 3_000, false));
+  }
+
   @Test
   void theNewCommitteeCanStartInEverySituation() {
     List<Integer> validators = List.of(1, 2, 3, 4);

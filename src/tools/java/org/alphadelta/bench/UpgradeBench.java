@@ -4,6 +4,8 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,12 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.cli.HelpOptions;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
@@ -25,6 +30,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OutputOption;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.log.LogCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,8 +46,12 @@ import picocli.CommandLine.Spec;
     description =
         "Measures how long the Alpha and Delta chains pause during an upgrade of four "
             + "real validators. Runs three scenarios: all validators take part, one has "
-            + "crashed, and one votes No.",
-    footer = {"  adn bench upgrade --situation one-dead"})
+            + "crashed, and one votes No. The new chains inherit their accounts, and the first "
+            + "scenario shows how much the pause depends on their number.",
+    footer = {
+      "  adn bench upgrade --situation one-dead",
+      "  adn bench upgrade --situation all-present --accounts 1000,100000"
+    })
 final class UpgradeBench extends HelpOptions implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -50,6 +60,14 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
    * validators produce most of these blocks without waiting for the block interval.
    */
   private static final long VOTING_PERIOD = 200;
+
+  /** The voting period is one block longer for this many accounts, so that nodes can copy them. */
+  private static final int ACCOUNTS_PER_BLOCK = 2_500;
+
+  private static final int MOST_ACCOUNTS = 5_000_000;
+
+  /** The time that nodes get to load their genesis accounts. */
+  private static final Duration FIRST_START = Duration.ofMinutes(10);
 
   /**
    * The benchmark speeds up block production until this many blocks before the upgrade's activation
@@ -60,7 +78,8 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
   private record Report(
       @Numeric long blockIntervalMillis,
       @Numeric long deltaMinAlphaBlocks,
-      List<UpgradeTimes> upgrades) {}
+      List<UpgradeTimes> upgrades,
+      Optional<PauseTarget> target) {}
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -68,6 +87,14 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
       names = "--situation",
       description = "Run only this scenario: all-present, one-dead or one-no. May be repeated.")
   private List<String> only = List.of();
+
+  @Option(
+      names = "--accounts",
+      split = ",",
+      description =
+          "Numbers of inherited accounts, separated by commas. The scenario all-present runs "
+              + "with each, and the others with the first (default: 1000,1000000).")
+  private List<Integer> accounts = List.of(1_000, 1_000_000);
 
   @Option(
       names = "--block-interval-ms",
@@ -92,6 +119,35 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    List<UpgradeScenario> situations = situations();
+    Optional<String> wrong = Benchmark.outside("--accounts", accounts, 1, MOST_ACCOUNTS);
+    if (wrong.isPresent()) {
+      throw OperatorError.usage(wrong.get());
+    }
+    Path base = directory.isPresent() ? directory.get() : Files.createTempDirectory("adn-bench");
+    log("homes and logs: " + base);
+
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter lines = output.json() ? spec.commandLine().getErr() : out;
+    List<UpgradeTimes> measured = new ArrayList<>();
+    for (UpgradeScenario situation : situations) {
+      for (int count : accounts(situation)) {
+        Path where = base.toAbsolutePath().resolve(situation.label() + "-" + count);
+        measured.add(measure(situation, count, where));
+        lines.println(measured.getLast().line());
+      }
+    }
+    Optional<PauseTarget> target = PauseTarget.of(measured);
+    target.map(PauseTarget::line).ifPresent(lines::println);
+    if (output.json()) {
+      Report report = new Report(blockInterval, ChainTiming.DELTA_GATE, measured, target);
+      out.println(Json.tree(report).toPrettyString());
+    }
+    out.flush();
+    return ExitCode.DONE;
+  }
+
+  private List<UpgradeScenario> situations() {
     List<UpgradeScenario> situations = new ArrayList<>(List.of(UpgradeScenario.values()));
     List<String> labels = situations.stream().map(UpgradeScenario::label).toList();
     for (String wanted : only) {
@@ -101,42 +157,56 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
       }
     }
     situations.removeIf(situation -> !only.isEmpty() && !only.contains(situation.label()));
-    Path base = directory.isPresent() ? directory.get() : Files.createTempDirectory("adn-bench");
-    log("homes and logs: " + base);
-
-    PrintWriter out = spec.commandLine().getOut();
-    List<UpgradeTimes> measured = new ArrayList<>();
-    for (UpgradeScenario situation : situations) {
-      UpgradeTimes times = measure(situation, base.toAbsolutePath().resolve(situation.label()));
-      measured.add(times);
-      (output.json() ? spec.commandLine().getErr() : out).println(times.line());
-    }
-    if (output.json()) {
-      out.println(
-          Json.tree(new Report(blockInterval, ChainTiming.DELTA_GATE, measured)).toPrettyString());
-    }
-    out.flush();
-    return ExitCode.DONE;
+    return situations;
   }
 
-  private UpgradeTimes measure(UpgradeScenario situation, Path where) throws IOException {
-    ChainTiming timing = new ChainTiming(blockInterval, VOTING_PERIOD);
-    try (LiveNetwork network = LiveNetwork.found(where, UpgradeScenario.VALIDATORS, timing)) {
+  private List<Integer> accounts(UpgradeScenario situation) {
+    return situation == UpgradeScenario.ALL_PRESENT
+        ? accounts.stream().distinct().toList()
+        : List.of(accounts.getFirst());
+  }
+
+  private UpgradeTimes measure(UpgradeScenario situation, int count, Path where)
+      throws IOException {
+    ChainTiming timing = new ChainTiming(blockInterval, VOTING_PERIOD + count / ACCOUNTS_PER_BLOCK);
+    try (LiveNetwork network =
+        LiveNetwork.found(
+            where,
+            UpgradeScenario.VALIDATORS,
+            IntStream.range(0, count).mapToObj(BenchChain::key).toList(),
+            timing.options(NetworkId.DEVNET))) {
       List<LiveMember> nodes = network.members();
       nodes.forEach(network::start);
+      LoadedNetwork.awaitBlocks(network, nodes, FIRST_START);
       List<LiveMember> leavers = situation.leavers(nodes);
       ProposedUpgrade upgrade =
-          ProposedUpgrade.submit(
-              network, network.pair(), timing, leavers, timing.options(NetworkId.DEVNET));
+          ProposedUpgrade.submit(network, network.pair(), timing, leavers, timing.inheriting());
       nodes.stream()
           .filter(node -> !leavers.contains(node))
           .forEach(node -> upgrade.vote(node, "no"));
       upgrade.approve(leavers);
-      upgrade.pacemaker().advanceTo(upgrade.activation() - UNHURRIED_BLOCKS);
+      long unhurried = upgrade.activation() - UNHURRIED_BLOCKS;
+      // A real vote takes hours. Skipping it must not take away the time for the early copy.
+      Waiting.until(
+          FIRST_START,
+          PAUSE,
+          () ->
+              leavers.stream().allMatch(node -> hasCopiedAccounts(network.log(node)))
+                  || nodes.getFirst().newestHeight() >= unhurried);
+      upgrade.pacemaker().advanceTo(unhurried);
       if (situation.oneDies()) {
         network.kill(nodes.getLast());
       }
-      return times(situation, nodes.getFirst(), upgrade.activation());
+      return times(situation, count, nodes.getFirst(), upgrade.activation());
+    }
+  }
+
+  private static boolean hasCopiedAccounts(Path log) {
+    try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
+      return lines.filter(line -> line.contains(LogCode.STORAGE_STAGED.code())).count()
+          >= ChainKind.values().length;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -147,7 +217,8 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
         .map(block -> Json.read(block, BlockJson.class).header().timeMillis());
   }
 
-  private UpgradeTimes times(UpgradeScenario situation, LiveMember leaver, long activation) {
+  private UpgradeTimes times(
+      UpgradeScenario situation, int count, LiveMember leaver, long activation) {
     long began = until("the activation block", () -> blockTime(leaver, "alpha", activation, 0));
     long alpha = until("the target Alpha's first block", () -> blockTime(leaver, "alpha", 1, 1));
     long gate =
@@ -155,7 +226,7 @@ final class UpgradeBench extends HelpOptions implements Callable<Integer> {
             "the Alpha block that lets Delta start",
             () -> blockTime(leaver, "alpha", ChainTiming.DELTA_GATE, 1));
     long delta = until("the target Delta's first block", () -> blockTime(leaver, "delta", 1, 1));
-    return new UpgradeTimes(situation, alpha - began, delta - began, delta - gate);
+    return new UpgradeTimes(situation, count, alpha - began, delta - began, delta - gate);
   }
 
   private <T> T until(String what, Supplier<Optional<T>> query) {

@@ -5,6 +5,7 @@ import org.alphadelta.api.json.Json.Numeric;
 /**
  * The duration of an upgrade, taken from block timestamps.
  *
+ * @param accounts the number of accounts that each new chain inherits, besides the validators'
  * @param toFirstAlphaBlockMillis the time from the block that activates the upgrade to the first
  *     block of the new Alpha chain
  * @param toFirstDeltaBlockMillis the time from the block that activates the upgrade to the first
@@ -14,13 +15,16 @@ import org.alphadelta.api.json.Json.Numeric;
  */
 record UpgradeTimes(
     UpgradeScenario situation,
+    int accounts,
     @Numeric long toFirstAlphaBlockMillis,
     @Numeric long toFirstDeltaBlockMillis,
     @Numeric long fromGateToFirstDeltaBlockMillis) {
 
   String line() {
     return situation
-        + ": first new Alpha block after "
+        + ", "
+        + accounts
+        + " accounts: first new Alpha block after "
         + toFirstAlphaBlockMillis
         + " ms, first Delta block after "
         + toFirstDeltaBlockMillis

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -14,9 +16,11 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.governance.ProposalTerms;
@@ -24,6 +28,9 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.AccountEstimate;
+import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.genesis.GenesisRebuild;
@@ -231,6 +238,27 @@ class PreflightTest {
                 new Preflight(environment, 1, HEAP).genesisChecks(WORLD.sourceId(), many),
                 "accounts"))
         .isEqualTo(Answer.FAILS);
+  }
+
+  @Test
+  void inheritedAccountsNeedAsMuchSpaceAsTheSourceChainHasAccounts() {
+    GenesisPair target =
+        GenesisGenerator.pair(
+            WORLD.target.alpha().parameters().inheriting(),
+            WORLD.target.delta().parameters().inheriting(),
+            Optional.of(WORLD.sourceId().alpha()));
+    Map<Bytes, Bytes> accounts = new HashMap<>();
+    for (int i = 0; i < 10_000; i++) {
+      accounts.put(Bytes.utf8("owner " + i), new Account(5, 0).canonical());
+    }
+    Path blocks = environment.home().blocks(WORLD.sourceId(), ChainKind.DELTA);
+    try (LevelBlockStore store = LevelBlockStore.open(blocks)) {
+      store.initialize(GenesisGenerator.origin(target.delta(), StateTree.EMPTY.with(accounts)));
+    }
+
+    assertThat(AccountEstimate.of(blocks)).isBetween(9_500L, 10_500L);
+    assertThat(new SwapFiles(environment).storesMib(WORLD.sourceId(), target)).isEqualTo(2);
+    assertThat(new SwapFiles(environment).storesMib(WORLD.sourceId(), WORLD.target)).isZero();
   }
 
   @Test

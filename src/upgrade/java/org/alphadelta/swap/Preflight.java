@@ -127,7 +127,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
         checks.add(new Check("genesis", Answer.OK, "rebuilt as expected: " + ready.pair().id()));
         checks.add(heap(files, source, ready.pair()));
         files
-            .spaceShortage(ready.pair())
+            .spaceShortage(source, ready.pair())
             .ifPresent(full -> checks.add(new Check("accounts", Answer.FAILS, full.sentence())));
       }
       case RebuiltPair.Obstructed(Obstacle obstacle) ->

@@ -10,8 +10,10 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
@@ -19,10 +21,12 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.store.chain.AccountEstimate;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Volumes;
@@ -92,7 +96,7 @@ public final class SwapFiles {
         if (shortage.isPresent()) {
           return new RebuiltPair.Obstructed(Obstacle.heap(shortage.get()));
         }
-        Optional<Obstacle> full = spaceShortage(ready.pair());
+        Optional<Obstacle> full = spaceShortage(source, ready.pair());
         if (full.isPresent()) {
           return new RebuiltPair.Obstructed(full.get());
         }
@@ -109,18 +113,38 @@ public final class SwapFiles {
    * space is estimated from the number of accounts, because a test write of that size would be too
    * slow.
    */
-  Optional<Obstacle> spaceShortage(GenesisPair target) {
-    long stores =
-        Stream.of(target.alpha(), target.delta())
-            .flatMap(genesis -> genesis.parameters().stored().stream())
-            .mapToLong(accounts -> accounts.count() / ACCOUNTS_PER_MIB)
-            .sum();
+  Optional<Obstacle> spaceShortage(GenesisPairId source, GenesisPair target) {
+    long stores = storesMib(source, target);
     if (stores == 0) {
       return Optional.empty();
     }
     long needed = stores + FreeSpaceCheck.FLOOR_MIB;
     long free = Volumes.freeBytes(environment.home().chains()) >> 20;
-    return free < needed ? Optional.of(Obstacle.room(needed)) : Optional.empty();
+    return free + stagedMib(target) < needed
+        ? Optional.of(Obstacle.room(needed))
+        : Optional.empty();
+  }
+
+  /** Returns the disk space, in MiB, that the new chains need for accounts that are not listed. */
+  long storesMib(GenesisPairId source, GenesisPair target) {
+    return Stream.of(ChainKind.values())
+        .mapToLong(kind -> accounts(source, target.of(kind).parameters()) / ACCOUNTS_PER_MIB)
+        .sum();
+  }
+
+  private long accounts(GenesisPairId source, GenesisParameters target) {
+    return target.inherits()
+        ? AccountEstimate.of(environment.home().blocks(source, target.kind()))
+        : target.stored().map(AccountsRoot::count).orElse(0L);
+  }
+
+  /** Returns the size of the accounts that have already been copied for the new chains. */
+  private long stagedMib(GenesisPair target) {
+    return Stream.of(ChainKind.values())
+        .filter(kind -> target.of(kind).header().inherits())
+        .map(kind -> new FileTree(environment.disk(), environment.home().staging(kind)))
+        .mapToLong(staged -> staged.bytes() >> 20)
+        .sum();
   }
 
   /**

@@ -47,7 +47,7 @@ final class LevelState {
   private static final long NEVER_HERE = Long.MAX_VALUE;
 
   /** The index of the accounts tree in the list of state trees. */
-  private static final int ACCOUNTS = 0;
+  static final int ACCOUNTS = 0;
 
   private final Function<byte[], Optional<byte[]>> database;
   private final BiFunction<byte[], String, StoreDamage> damaged;

@@ -119,11 +119,11 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
     return nodes;
   }
 
-  private static Optional<byte[]> newest(Path directory, byte[] key) {
+  static Optional<byte[]> newest(Path directory, byte[] key) {
     return values(directory, List.of(key)).values().stream().findFirst();
   }
 
-  private static Map<Bytes, byte[]> values(Path directory, List<byte[]> keys) {
+  static Map<Bytes, byte[]> values(Path directory, List<byte[]> keys) {
     Map<Bytes, byte[]> values =
         new HashMap<>(LevelEntries.values(directory, LevelLog.Content.OF_PEERS, keys));
     values.replaceAll((key, stored) -> CheckedRecords.content(directory, key.toArray(), stored));

@@ -93,7 +93,8 @@ public record FileTree(Disk disk, Path root) {
         : Math.max(0, bytes() - new FileTree(disk, to).bytes());
   }
 
-  private long bytes() {
+  /** Returns the total size of the files, or 0 if the tree does not exist. */
+  public long bytes() {
     return Files.isDirectory(root)
         ? children().stream().mapToLong(FileTree::bytes).sum()
         : root.toFile().length();

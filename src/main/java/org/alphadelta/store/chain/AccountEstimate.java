@@ -1,0 +1,74 @@
+package org.alphadelta.store.chain;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateNode.Branch;
+import org.alphadelta.ledger.tree.StateNode.Leaf;
+import org.alphadelta.ledger.tree.StateNode.Stored;
+import org.alphadelta.ledger.tree.StateTree;
+
+/**
+ * Estimates the number of accounts in a chain's store from a few hundred records. Accounts are
+ * placed by the hash of their key, so all subtrees of one depth are about equally large. The files
+ * are read as by {@link StoredBlocks}, so the node may be running.
+ */
+public final class AccountEstimate {
+  /** The number of records that are read at each depth. The error is a few percent. */
+  private static final int SAMPLE = 128;
+
+  private AccountEstimate() {}
+
+  /** Returns the estimate for the newest state, or 0 if the directory holds no store. */
+  public static long of(Path directory) {
+    List<Stored> level = root(directory);
+    double weight = 1;
+    double accounts = 0;
+    while (!level.isEmpty()) {
+      List<Stored> sample = level.subList(0, Math.min(SAMPLE, level.size()));
+      weight *= (double) level.size() / sample.size();
+      List<StateNode> ends = pages(directory, sample).flatMap(AccountEstimate::ends).toList();
+      accounts += weight * ends.stream().filter(Leaf.class::isInstance).count();
+      level = references(ends.stream());
+    }
+    return Math.round(accounts);
+  }
+
+  private static List<Stored> root(Path directory) {
+    return references(
+        StoredBlocks.newest(directory, BlockKeys.stateRoots(StoredBlocks.height(directory)))
+            .stream()
+            .map(roots -> StateNodes.trees(roots, mapping -> unread -> unread).getFirst())
+            .map(StateTree::root));
+  }
+
+  /** Leaves out records that a running node has deleted meanwhile. */
+  private static Stream<StateNode> pages(Path directory, List<Stored> sample) {
+    var values = StoredBlocks.values(directory, sample.stream().map(AccountEstimate::key).toList());
+    List<StateNode> pages = new ArrayList<>();
+    for (Stored reference : sample) {
+      byte[] page = values.get(Bytes.of(key(reference)));
+      if (page != null) {
+        pages.add(StateNodes.decode(page, reference));
+      }
+    }
+    return pages.stream();
+  }
+
+  private static byte[] key(Stored reference) {
+    return BlockKeys.stateNode(LevelState.ACCOUNTS, reference.number());
+  }
+
+  private static Stream<StateNode> ends(StateNode page) {
+    return page instanceof Branch branch
+        ? Stream.concat(ends(branch.zero()), ends(branch.one()))
+        : Stream.of(page);
+  }
+
+  private static List<Stored> references(Stream<StateNode> nodes) {
+    return nodes.filter(Stored.class::isInstance).map(Stored.class::cast).toList();
+  }
+}
