@@ -108,6 +108,26 @@ final class ProofDefences {
                   "trust.checkState(header, certificate, proof.mappings(), split)",
                   "Optional.empty()")),
           row(
+              "VOTER_WARNED_OF_DROPPED_BALANCES",
+              "cli.proposal.ProposalVerifyTest#exitsWithFourWithoutTheParameterFiles",
+              edit("cli.proposal.ProposalReview", "Optional.of(WARNING)", "Optional.of(\"\")")),
+          row(
+              "VOTER_FILES_YIELD_THE_TERMS",
+              "cli.proposal.ProposalVerifyTest#showDoesNotBelieveFilesThatContradictTheTerms",
+              edit("cli.proposal.ProposedFiles", "return pair;\n      }", "}\n return pair;")),
+          row(
+              "VOTER_FILE_HAS_ITS_CONTENT_ID",
+              "cli.proposal.ProposalVerifyTest#aParameterFileFromTheNodeMustHaveItsContentId",
+              edit("cli.proposal.ProposedFiles", ".filter(cid::names)", "")),
+          row(
+              "SUPPLY_STEP_IS_BOUNDED",
+              "ledger.AccountCounterTest#noStepReadsMoreThanItsLimitAndEachContinuesTheLast",
+              edit("ledger.AccountCounter", "if (nodesLeft == 0)", "if (false)")),
+          row(
+              "SUPPLY_COUNT_KEEPS_ITS_HEIGHT",
+              "api.routes.ChainSupplyTest#aCountEndsOnABusyChainAndIsSharedForAWhile",
+              edit("api.routes.ChainSupply", "countedHeight = Optional.of(height);", "")),
+          row(
               "CERTIFICATE_LEADS_TO_FETCHED_GENESIS",
               "cli.proposal.ProposalVerifyTest#oldPinsReachOnlyTheGenesisThatTheCertificatesName",
               edit(

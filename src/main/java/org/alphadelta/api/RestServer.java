@@ -19,6 +19,7 @@ import org.alphadelta.api.routes.NetworkRoutes;
 import org.alphadelta.api.routes.NodeClient;
 import org.alphadelta.api.routes.NodeRoutes;
 import org.alphadelta.api.routes.OpenApi;
+import org.alphadelta.api.routes.SupplyRoutes;
 import org.alphadelta.crypto.PemTls;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.metrics.HttpMetrics;
@@ -65,6 +66,7 @@ public final class RestServer {
     all.addAll(new NetworkRoutes(client).endpoints());
     all.addAll(new MappingRoutes(client).endpoints());
     all.addAll(new ChainRoutes(client).endpoints());
+    all.addAll(new SupplyRoutes(client).endpoints());
     all.addAll(new GovernanceRoutes(client).endpoints());
     all.addAll(new NodeRoutes(client).endpoints());
     all.addAll(new JournalRoutes(node, codecs).endpoints());

@@ -62,6 +62,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.leveldb.NativeLibrary;
 import org.alphadelta.store.signing.AnchorFile;
@@ -331,7 +332,8 @@ final class NodeProcess {
     } catch (IOException e) {
       throw new BindFailure(peers.listen().host(), peers.listen().port(), e);
     }
-    LiveNode node = new LiveNode(system, () -> network, services, states);
+    LiveNode node =
+        new LiveNode(system, () -> network, services, states, new ParameterStore(disk, home));
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown)
             .open(system, node, storage.others().commands().apply(node), restSettings);

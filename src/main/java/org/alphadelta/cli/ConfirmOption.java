@@ -9,6 +9,10 @@ public final class ConfirmOption {
       description = "Do not ask for confirmation. The warning is still printed.")
   private boolean yes;
 
+  public boolean isGiven() {
+    return yes;
+  }
+
   /**
    * Prints a warning, and asks the user to confirm unless {@code --yes} was given. Fails with exit
    * code 6 if the user declines or there is no terminal.

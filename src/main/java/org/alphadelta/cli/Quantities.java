@@ -31,6 +31,20 @@ public final class Quantities {
     return counted(count, "block") + ", about " + time(count / 1000.0 * intervalMillis);
   }
 
+  /** Like {@link #blocks}, but always with hours: {@code 3,000 blocks, about 100 min (1.67 h)}. */
+  public static String period(long count, long intervalMillis) {
+    double hours = count / 1000.0 * intervalMillis / HOUR;
+    String text = blocks(count, intervalMillis);
+    return text.endsWith(" h")
+        ? text
+        : text + String.format(Locale.ROOT, hours < 2 ? " (%.2f h)" : " (%,.0f h)", hours);
+  }
+
+  /** Returns, for example, {@code 1,000}. */
+  public static String number(long count) {
+    return String.format(Locale.ROOT, "%,d", count);
+  }
+
   /** Returns a height and, if it is above {@code now}, how far ahead it is. */
   public static String height(long height, long now, OptionalLong intervalMillis) {
     if (height <= now) {
@@ -44,7 +58,8 @@ public final class Quantities {
     return height + " (in " + distance + ")";
   }
 
-  private static String counted(long count, String noun) {
+  /** Returns, for example, {@code 1 block} or {@code 1,000 blocks}. */
+  public static String counted(long count, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 

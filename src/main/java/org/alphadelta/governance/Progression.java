@@ -26,7 +26,7 @@ public final class Progression {
    * Lists the networks and generations to which the given network and generation may be upgraded,
    * for error messages.
    */
-  static String allowed(NetworkId source, int generation) {
+  public static String allowed(NetworkId source, int generation) {
     if (source == NetworkId.MAINNET) {
       return "none, because mainnet cannot be upgraded";
     }

@@ -26,6 +26,7 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
@@ -207,6 +208,11 @@ public final class FakeNode implements NodePort {
   @Override
   public CompletionStage<CommandResult> pinParameters(Bytes content) {
     return verdict("pin " + content.length() + " bytes", Sha256.plain(content));
+  }
+
+  @Override
+  public Optional<Bytes> parameterFile(Cid cid) {
+    return Optional.of(world.successor.alpha().parameters().canonical()).filter(cid::names);
   }
 
   @Override

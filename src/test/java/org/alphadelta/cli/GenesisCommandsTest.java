@@ -93,8 +93,36 @@ class GenesisCommandsTest {
   }
 
   @Test
+  void showReadsParameterFilesAndAddsUpTheSupply() throws Exception {
+    Path list = Files.writeString(directory.resolve("list"), governor + "=5\n" + other + "=7\n");
+    createWith("stored", "--generation 0 --accounts " + list).exitsWith(0);
+
+    assertThat(shown("genesis/alpha.params").path("alpha.supply").asText()).isEqualTo("1000");
+    assertThat(shown("stored").path("delta.supply").asText()).isEqualTo("12");
+    assertThat(shown("stored/genesis.pair").path("alpha.supply").asText()).isEqualTo("12");
+    Directories.delete(directory.resolve("stored/state"));
+    assertThat(shown("stored").path("alpha.supply").asText()).isEqualTo("unknown");
+  }
+
+  private JsonNode shown(String name) throws IOException {
+    return cli.run("genesis", "show", directory.resolve(name), "-o", "json").json();
+  }
+
+  @Test
+  void aSuccessorIsCreatedFromAStoppedHome() throws Exception {
+    imports(pair).exitsWith(0);
+
+    cli.type("genesis create --from %s --out %s", home, directory.resolve("next")).exitsWith(0);
+
+    Cli.Outcome drafted = cli.draft(directory.resolve("terms"), directory.resolve("next"), pair);
+    assertThat(drafted.err()).isEmpty();
+    assertThat(drafted.json().path("drops_balances").asBoolean()).isFalse();
+    assertThat(drafted.json().at("/changes/differences")).isEmpty();
+  }
+
+  @Test
   void aLaterGenerationHasNoPairBeforeItsPredecessorIsKnown() throws Exception {
-    createWith("next", "--generation 1").exitsWith(0);
+    assertThat(createWith("next", "--generation 1").exitsWith(0).err()).startsWith("warning: ");
     assertThat(directory.resolve("next/alpha.params")).exists();
     assertThat(directory.resolve("next/genesis.pair")).doesNotExist();
     createWith("third", "--generation 1 --predecessor " + "ab".repeat(32));
@@ -360,6 +388,7 @@ class GenesisCommandsTest {
     Path terms = directory.resolve("upgrade.terms");
 
     Cli.Outcome drafted = cli.draft(terms, directory.resolve("next"), pair).exitsWith(0);
+    assertThat(drafted.json().path("drops_balances").asBoolean()).isTrue();
     assertThat(drafted.json().path("target_generation").asInt()).isEqualTo(1);
     assertThat(new JsonMapper().readTree(Files.readString(directory.resolve("upgrade.terms.json"))))
         .isEqualTo(drafted.json());

@@ -25,6 +25,7 @@ import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.JournalApi.RecordsJson;
 import org.alphadelta.api.json.Json;
@@ -53,6 +54,7 @@ import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.signing.AnchorFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -147,12 +149,35 @@ class NodeCommandsTest {
 
     new Cli().answering("n").run("proposal", "vote", ID, "yes", "--home", home).exitsWith(6);
     cli.run("proposal", "withdraw", ID, "--home", home).exitsWith(6);
-    assertThat(node.asked()).isEmpty();
+    assertThat(node.asked()).noneMatch(request -> request.startsWith("POST"));
 
     new Cli().answering("y").run("proposal", "vote", ID, "yes", "--home", home).exitsWith(0);
     assertThat(cli.type("proposal vote %s yes --home %s --yes", ID, home).exitsWith(0).err())
         .startsWith("warning: ")
         .contains(ID);
+  }
+
+  @Test
+  void aYesIsPrecededByTheChangesAndFirstOfAllByALossOfBalances() throws IOException {
+    GenesisPair source = Pairs.testnet(4);
+    GenesisPair target = Pairs.successor(source, 3, 7);
+    TestChains chains = Pairs.chains(source);
+    Hash id = Pairs.propose(chains, 1, Pairs.terms(source, target, 40));
+    serveGenesis(source);
+    node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}")
+        .on(
+            "GET /v1/proposals/" + ID,
+            ProposalJson.of(chains.alpha.state().governance().proposal(id).orElseThrow()));
+
+    Cli.Outcome early = run("proposal vote ID yes --yes --home HOME").exitsWith(0);
+    assertThat(early.errLines().getFirst()).contains("DROPS ALL BALANCES");
+    assertThat(early.err()).contains(Responses.address(4).toString());
+
+    for (ChainKind kind : ChainKind.values()) {
+      new ParameterStore(new FileDisk(), new HomeLayout(home))
+          .write(target.of(kind).parameters().canonical());
+    }
+    assertThat(run("proposal vote ID yes --home HOME").exitsWith(6).err()).contains("21 credits");
   }
 
   @Test
@@ -405,6 +430,7 @@ class NodeCommandsTest {
         cli.type("proposal submit %s --home %s --params %s", terms, home, directory.resolve("next"))
             .exitsWith(0);
 
+    assertThat(submitted.errLines().getFirst()).contains("DROPS ALL BALANCES");
     assertThat(submitted.out()).contains(drafted.id(alpha, Actors.v(1), 7).hex());
     assertThat(node.asked().get(2))
         .contains(InputFile.read(terms, ProposalTerms.CODEC).canonical().hex());

@@ -113,6 +113,7 @@ public record Facts(
    *
    * @param awaitsVote whether this node's validator is in the committee and has not voted
    * @param divergent the Yes voters that computed other genesis hashes than the proposal expects
+   * @param dropsBalances whether a new chain would not inherit its accounts
    */
   public record Proposal(
       Hash id,
@@ -120,7 +121,8 @@ public record Facts(
       long activationHeight,
       boolean canStillPass,
       boolean awaitsVote,
-      List<PublicKey> divergent) {}
+      List<PublicKey> divergent,
+      boolean dropsBalances) {}
 
   /** The resources of this machine. {@code heap} is in MiB, measured after garbage collection. */
   public record Machine(List<Volume> volumes, Usage heap, Usage descriptors) {}

@@ -51,16 +51,18 @@ final class UpgradeRules {
             : "voting has ended";
     String sentence =
         lenientFormat(
-            "proposal %s for an upgrade at height %s %s; %s",
+            "proposal %s for an upgrade at height %s %s%s; %s",
             proposal.id().brief(),
             proposal.activationHeight(),
+            proposal.dropsBalances() ? "drops all balances and " : "",
             needed ? "waits for this validator's vote" : "is open",
             proposal.canStillPass() ? voting : "it cannot be approved any more");
     return Condition.of(
             needed ? VOTE_NEEDED : PROPOSAL_OPEN, proposal.id().hex(), facts.nowMillis(), sentence)
         .with("voting_ends_height", proposal.votingEndsHeight())
         .with("activation_height", proposal.activationHeight())
-        .with("blocks_left", blocksLeft);
+        .with("blocks_left", blocksLeft)
+        .with("drops_balances", proposal.dropsBalances() ? 1 : 0);
   }
 
   private static Condition divergent(Facts facts, Proposal proposal) {

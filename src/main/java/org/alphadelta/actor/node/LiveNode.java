@@ -22,6 +22,7 @@ import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -31,6 +32,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
+import org.alphadelta.store.genesis.ParameterStore;
 
 /**
  * The {@link NodePort} implementation for a node that runs in this process. It sends most requests
@@ -45,12 +47,15 @@ public final class LiveNode implements NodePort {
   private final Node.Services services;
   private final StreamStates states;
   private final JournalQueries journal;
+  private final ParameterStore parameters;
 
   public LiveNode(
       ActorSystem<Node.Command> system,
       Supplier<NetworkId> network,
       Node.Services services,
-      StreamStates states) {
+      StreamStates states,
+      ParameterStore parameters) {
+    this.parameters = parameters;
     this.system = system;
     this.network = network;
     this.services = services;
@@ -125,6 +130,13 @@ public final class LiveNode implements NodePort {
   @Override
   public CompletionStage<CommandResult> pinParameters(Bytes content) {
     return ask(services.genesisStore(), replyTo -> new GenesisStore.Pin(content, replyTo));
+  }
+
+  @Override
+  public Optional<Bytes> parameterFile(Cid cid) {
+    return parameters.read(cid) instanceof ParameterStore.Found found
+        ? Optional.of(found.content())
+        : Optional.empty();
   }
 
   @Override

@@ -128,6 +128,7 @@ final class NodeFacts {
             .filter(alpha.committee()::contains)
             .filter(self -> state.vote(proposal.id(), self).isEmpty())
             .isPresent(),
-        List.copyOf(Approval.divergent(proposal, state)));
+        List.copyOf(Approval.divergent(proposal, state)),
+        !proposal.terms().alphaHeader().inherits());
   }
 }

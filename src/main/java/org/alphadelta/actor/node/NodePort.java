@@ -11,6 +11,7 @@ import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -69,6 +70,9 @@ public interface NodePort extends ValidatorPort {
    * digest.
    */
   CompletionStage<CommandResult> pinParameters(Bytes content);
+
+  /** Returns a stored parameter file. Unlike the other methods, this one waits for the disk. */
+  Optional<Bytes> parameterFile(Cid cid);
 
   CompletionStage<List<String>> journalStreams();
 

@@ -113,6 +113,9 @@ public interface GenesisApi {
     }
   }
 
+  /** A parameter file. Check {@code canonical} against the content id in the proposal. */
+  record ParameterFileJson(String cid, Bytes canonical) {}
+
   record BalanceJson(Address address, long balance) {}
 
   /**
@@ -132,7 +135,7 @@ public interface GenesisApi {
       long transferFee,
       long memoByteFee,
       long newAccountFee) {
-    static ParametersJson of(ChainParameters p) {
+    public static ParametersJson of(ChainParameters p) {
       return new ParametersJson(
           p.blockIntervalMillis(),
           p.minBlockIntervalMillis(),

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
@@ -38,6 +39,15 @@ public interface StateApi {
       long height,
       Optional<T> value,
       @JsonInclude(NON_ABSENT) Optional<ProofJson> proof) {}
+
+  /**
+   * The number of a chain's accounts and the sum of their balances in credits, after the block at
+   * {@code height}.
+   */
+  record SupplyJson(ChainIdJson chain, long height, @Numeric long accounts, long supply) {
+    /** The code of the problem that a client gets until the node has finished counting. */
+    public static final String COUNTING = "still-counting";
+  }
 
   /**
    * The value of an entry in the chain state. Its type depends on the key-value table (mapping)

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.alphadelta.actor.chain.LedgerView;
@@ -18,6 +19,7 @@ import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.GenesisApi.ParameterFileJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.api.json.GovernanceApi.ChainValidatorsJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
@@ -29,6 +31,7 @@ import org.alphadelta.api.json.GovernanceApi.ValidatorsJson;
 import org.alphadelta.api.json.GovernanceApi.VoteJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -38,6 +41,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.Closing;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Tally;
 
 /** Routes for the proposals, votes and tallies in Alpha's state, and for the validators. */
@@ -64,6 +68,12 @@ public final class GovernanceRoutes {
             .named("listVotes", VotesJson.class),
         ofProposal("/tally", "Get a proposal's tally and approval rules", this::tally)
             .named("getTally", TallyJson.class),
+        Operation.get(
+                "/v1/proposals/{proposal}/parameters/{chain}",
+                "Get one of a proposal's two parameter files",
+                this::parameters)
+            .named("getProposalParameters", ParameterFileJson.class)
+            .ofPair(),
         Operation.get("/v1/validators", "List the validators of both chains", this::validators)
             .named("listValidators", ValidatorsJson.class));
   }
@@ -117,6 +127,30 @@ public final class GovernanceRoutes {
                 .withDetail("This chain has no proposal " + id + ".")
                 .withHint("GET /v1/proposals lists the proposals.")
                 .exception());
+  }
+
+  /** Reads the file on the request's thread, so that no thread of the actors is held up. */
+  private CompletionStage<Answer> parameters(Call call) {
+    Hash id = call.hash("proposal");
+    ChainKind kind = call.chain();
+    ProposalTerms terms =
+        client
+            .chain(call, ChainKind.ALPHA, view -> proposal(view, id).terms())
+            .toCompletableFuture()
+            .join();
+    Cid cid = kind == ChainKind.ALPHA ? terms.alphaParams() : terms.deltaParams();
+    return CompletableFuture.completedFuture(
+        client
+            .node()
+            .parameterFile(cid)
+            .map(content -> Answer.immutable(new ParameterFileJson(cid.toString(), content)))
+            .orElseGet(
+                () ->
+                    Problem.of(
+                            Status.NOT_FOUND, "parameters-missing", cid.toString(), "a stored file")
+                        .withDetail("This node does not have the parameter file " + cid + ".")
+                        .withHint("A node fetches the files of a proposal while it is open.")
+                        .answer()));
   }
 
   private static VotesJson votes(LedgerView view, Proposal proposal) {

@@ -3,6 +3,7 @@ package org.alphadelta.api.routes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
@@ -23,6 +24,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.GenesisPair;
 
 /**
  * The routes that serve the network's genesis blocks, and the signatures with which the governors
@@ -36,7 +38,10 @@ public record NetworkRoutes(NodeClient client) {
     return List.of(
         Operation.get("/network/genesis", "Get the genesis blocks", this::genesis)
             .named("getGenesis", GenesisPairJson.class, GenesisJson.class)
-            .with("chain", CHAIN),
+            .producing(ChainRoutes.BINARY)
+            .with("chain", CHAIN)
+            .with("canonical", "If true, the response is the canonical bytes instead of JSON.")
+            .ofPair(),
         Operation.get("/network/genesis/hash", "Get the genesis hashes", this::hash)
             .named("getGenesisHash", PairJson.class, ChainIdJson.class)
             .with("chain", CHAIN),
@@ -56,13 +61,25 @@ public record NetworkRoutes(NodeClient client) {
 
   private CompletionStage<Answer> genesis(Call call) {
     Optional<ChainKind> kind = call.chainQuery();
-    return client
-        .genesis()
-        .thenApply(ServedGenesis::pair)
+    if (call.flag("canonical")) {
+      return pair(call)
+          .thenApply(pair -> kind.isPresent() ? pair.of(kind.get()).canonical() : pair.canonical())
+          .thenApply(bytes -> Answer.immutable(ChainRoutes.BINARY, bytes));
+    }
+    return pair(call)
         .thenApply(
             pair ->
                 kind.isPresent() ? GenesisJson.of(pair.of(kind.get())) : GenesisPairJson.of(pair))
         .thenApply(Answer::immutable);
+  }
+
+  private CompletionStage<GenesisPair> pair(Call call) {
+    if (call.network().isEmpty() && call.text("generation").isEmpty()) {
+      return client.genesis().thenApply(ServedGenesis::pair);
+    }
+    return client
+        .chain(call, ChainKind.ALPHA, LedgerView::genesis)
+        .thenCombine(client.chain(call, ChainKind.DELTA, LedgerView::genesis), GenesisPair::new);
   }
 
   private CompletionStage<Answer> hash(Call call) {

@@ -47,14 +47,26 @@ public record ProvenEntry(
    * with exit code 3 if the node proves another key.
    */
   public static ProvenEntry fetch(NodeHttpClient node, GenesisPair pair, StateKey at) {
+    return fetch(node, pair, at, "/network", "");
+  }
+
+  /** Like {@link #fetch}, for chains that the node ran before an upgrade. */
+  public static ProvenEntry fetchEarlier(NodeHttpClient node, GenesisPair pair, StateKey at) {
+    return fetch(node, pair, at, "/" + pair.id().network(), "generation=" + pair.id().generation());
+  }
+
+  private static ProvenEntry fetch(
+      NodeHttpClient node, GenesisPair pair, StateKey at, String network, String query) {
     record Stated(long height) {}
-    String path = "/network/program/" + at.program() + "/mapping/" + at.mapping() + "/" + at.key();
-    JsonNode entry = node.get(path + "?proof=true");
+    String path =
+        network + "/program/" + at.program() + "/mapping/" + at.mapping() + "/" + at.key();
+    JsonNode entry = node.get(path + "?proof=true" + (query.isEmpty() ? "" : "&" + query));
     long height = node.read(entry, Stated.class).height();
+    String blockPath = network + "/" + kind(at).label() + "/block/" + height;
     Optional<JsonNode> block =
         height == 0
             ? Optional.empty()
-            : Optional.of(node.get("/network/" + kind(at).label() + "/block/" + height));
+            : Optional.of(node.get(blockPath + (query.isEmpty() ? "" : "?" + query)));
     ProvenEntry proven = verify(pair, entry, block, node);
     proven.requireKey(at, node);
     return proven;

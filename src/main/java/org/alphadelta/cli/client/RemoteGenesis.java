@@ -16,6 +16,7 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.crypto.Ed25519;
@@ -36,6 +37,12 @@ import org.alphadelta.genesis.UpgradeCertificate;
  */
 public final class RemoteGenesis {
   private static final String CERTIFICATE_PATH = "/network/genesis/certificate";
+  private static final String CANONICAL_PATH = "/network/genesis?canonical=true";
+
+  /** The note for a user who has given no pin file. */
+  public static final String UNVERIFIED =
+      "note: the genesis from this node is not verified. Add --pins FILE to require "
+          + "attestations from the governors that you trust.";
 
   private RemoteGenesis() {}
 
@@ -45,10 +52,27 @@ public final class RemoteGenesis {
    */
   public static GenesisPair pair(NodeHttpClient node) {
     GenesisPairJson json = node.get("/network/genesis", GenesisPairJson.class);
+    if (json.alpha().canonical().isEmpty() || json.delta().canonical().isEmpty()) {
+      // The JSON leaves out the bytes of a genesis that lists many accounts.
+      return checked(node, node.findBytes(CANONICAL_PATH).orElse(Bytes.EMPTY));
+    }
     GenesisPair pair =
         new GenesisPair(
-            decoded(json.alpha().canonical().orElse(Bytes.EMPTY), Genesis.CODEC),
-            decoded(json.delta().canonical().orElse(Bytes.EMPTY), Genesis.CODEC));
+            decoded(json.alpha().canonical().get(), Genesis.CODEC),
+            decoded(json.delta().canonical().get(), Genesis.CODEC));
+    Failures.requireValid(node, GenesisGenerator.check(pair));
+    return pair;
+  }
+
+  /** Fetches the genesis blocks of chains from before an upgrade, if the node stores them. */
+  public static Optional<GenesisPair> earlier(
+      NodeHttpClient node, NetworkId network, int generation) {
+    return node.findBytes(CANONICAL_PATH + "&network=" + network + "&generation=" + generation)
+        .map(bytes -> checked(node, bytes));
+  }
+
+  private static GenesisPair checked(NodeHttpClient node, Bytes bytes) {
+    GenesisPair pair = decoded(bytes, GenesisPair.CODEC);
     Failures.requireValid(node, GenesisGenerator.check(pair));
     return pair;
   }
@@ -68,9 +92,7 @@ public final class RemoteGenesis {
       WrongPins.requireMatch(node, pair, governors, pins.get());
       requireAttested(node, pair, governors);
     } else {
-      shell.say(
-          "note: the genesis from this node is not verified. Add --pins FILE to require "
-              + "attestations from the governors that you trust.");
+      shell.say(UNVERIFIED);
     }
     return pair;
   }

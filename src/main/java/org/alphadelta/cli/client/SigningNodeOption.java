@@ -18,6 +18,10 @@ public final class SigningNodeOption {
       description = "Home directory of the running node that signs the transaction.")
   private Path home = Path.of("");
 
+  public Path home() {
+    return home;
+  }
+
   public NodeHttpClient admin() throws IOException {
     return AdminFile.node(HomeFiles.existing(home));
   }

@@ -2,17 +2,43 @@ package org.alphadelta.cli.genesis;
 
 import java.util.Optional;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.genesis.GenesisParameters;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the chain parameters in a genesis. Periods are measured in Alpha blocks. */
 final class ChainParameterOptions {
+  private static final long BLOCK_INTERVAL = 2_000;
+  private static final long VOTING_PERIOD = 43_200;
+  private static final long NOTICE = 21_600;
+  private static final long FREEZE = 3_600;
+  private static final long HORIZON = 1_296_000;
+  private static final long RESUBMISSION_PAUSE = 3_600;
+  private static final long TRANSFER_FEE = 1;
+  private static final long MEMO_BYTE_FEE = 1;
+  private static final long NEW_ACCOUNT_FEE = 100;
+  private static final long DELTA_MIN_ALPHA_BLOCKS = 10;
+  private static final ChainParameters DEFAULTS =
+      new ChainParameters(
+          BLOCK_INTERVAL,
+          VOTING_PERIOD,
+          NOTICE,
+          FREEZE,
+          HORIZON,
+          RESUBMISSION_PAUSE,
+          TRANSFER_FEE,
+          ChainParameters.defaultMinBlockIntervalMillis(BLOCK_INTERVAL),
+          MEMO_BYTE_FEE,
+          NEW_ACCOUNT_FEE);
+
   @Option(
       names = "--block-interval-ms",
       paramLabel = "MS",
       description =
-          "Time to wait before proposing an empty block (default: ${DEFAULT-VALUE}). The "
+          "Time to wait before proposing an empty block (default: "
+              + BLOCK_INTERVAL
+              + "). The "
               + "Delta chain waits at least one second.")
-  private long blockInterval = 2_000;
+  private Optional<Long> blockInterval = Optional.empty();
 
   @Option(
       names = "--min-block-interval-ms",
@@ -26,86 +52,115 @@ final class ChainParameterOptions {
   @Option(
       names = "--voting-period",
       paramLabel = "BLOCKS",
-      description = "Length of an upgrade proposal's voting period (default: ${DEFAULT-VALUE}).")
-  private long votingPeriod = 43_200;
+      description =
+          "Length of an upgrade proposal's voting period (default: " + VOTING_PERIOD + ").")
+  private Optional<Long> votingPeriod = Optional.empty();
 
   @Option(
       names = "--notice",
       paramLabel = "BLOCKS",
       description =
           "Minimum number of blocks between the end of voting on an upgrade and its "
-              + "activation (default: ${DEFAULT-VALUE}). Must be at least --freeze plus the "
+              + "activation (default: "
+              + NOTICE
+              + "). Must be at least --freeze plus the "
               + "committee size.")
-  private long notice = 21_600;
+  private Optional<Long> notice = Optional.empty();
 
   @Option(
       names = "--freeze",
       paramLabel = "BLOCKS",
       description =
           "Validators that vote Yes on an upgrade must report that they are ready at "
-              + "least this many blocks before it activates (default: ${DEFAULT-VALUE}).")
-  private long freeze = 3_600;
+              + "least this many blocks before it activates (default: "
+              + FREEZE
+              + ").")
+  private Optional<Long> freeze = Optional.empty();
 
   @Option(
       names = "--horizon",
       paramLabel = "BLOCKS",
       description =
           "Maximum number of blocks between the submission of an upgrade proposal and its "
-              + "activation (default: ${DEFAULT-VALUE}).")
-  private long horizon = 1_296_000;
+              + "activation (default: "
+              + HORIZON
+              + ").")
+  private Optional<Long> horizon = Optional.empty();
 
   @Option(
       names = "--resubmission-pause",
       paramLabel = "BLOCKS",
       description =
           "Number of blocks that a validator must wait after its upgrade proposal has "
-              + "closed before it can submit another (default: ${DEFAULT-VALUE}).")
-  private long resubmissionPause = 3_600;
+              + "closed before it can submit another (default: "
+              + RESUBMISSION_PAUSE
+              + ").")
+  private Optional<Long> resubmissionPause = Optional.empty();
 
   @Option(
       names = "--transfer-fee",
       paramLabel = "CREDITS",
-      description = "Fee that every transfer pays (default: ${DEFAULT-VALUE}).")
-  private long transferFee = 1;
+      description = "Fee that every transfer pays (default: " + TRANSFER_FEE + ").")
+  private Optional<Long> transferFee = Optional.empty();
 
   @Option(
       names = "--memo-byte-fee",
       paramLabel = "CREDITS",
       description =
-          "Additional fee for each byte of a transfer's memo (default: ${DEFAULT-VALUE}).")
-  private long memoByteFee = 1;
+          "Additional fee for each byte of a transfer's memo (default: " + MEMO_BYTE_FEE + ").")
+  private Optional<Long> memoByteFee = Optional.empty();
 
   @Option(
       names = "--new-account-fee",
       paramLabel = "CREDITS",
       description =
           "Additional fee of a transfer whose recipient has no account yet (default: "
-              + "${DEFAULT-VALUE}).")
-  private long newAccountFee = 100;
+              + NEW_ACCOUNT_FEE
+              + ").")
+  private Optional<Long> newAccountFee = Optional.empty();
 
   @Option(
       names = "--delta-min-alpha-blocks",
       paramLabel = "BLOCKS",
       description =
           "Number of blocks that the Alpha chain must finalize before the Delta chain "
-              + "produces its first block (default: ${DEFAULT-VALUE}).")
-  private long deltaMinAlphaBlocks = 10;
+              + "produces its first block (default: "
+              + DELTA_MIN_ALPHA_BLOCKS
+              + ").")
+  private Optional<Long> deltaMinAlphaBlocks = Optional.empty();
 
-  ChainParameters parameters() {
+  /**
+   * Returns the parameters of the source chain, or else the defaults, as the options change them.
+   *
+   * @throws IllegalArgumentException if the values do not fit together
+   */
+  ChainParameters parameters(Optional<GenesisParameters> source) {
+    ChainParameters base = source.map(GenesisParameters::chain).orElse(DEFAULTS);
+    long interval = blockInterval.orElse(base.blockIntervalMillis());
     return new ChainParameters(
-        blockInterval,
-        votingPeriod,
-        notice,
-        freeze,
-        horizon,
-        resubmissionPause,
-        transferFee,
-        minBlockInterval.orElse(ChainParameters.defaultMinBlockIntervalMillis(blockInterval)),
-        memoByteFee,
-        newAccountFee);
+        interval,
+        votingPeriod.orElse(base.votingPeriod()),
+        notice.orElse(base.notice()),
+        freeze.orElse(base.freeze()),
+        horizon.orElse(base.horizon()),
+        resubmissionPause.orElse(base.resubmissionPause()),
+        transferFee.orElse(base.transferFee()),
+        minBlockInterval.orElse(minimumFor(interval, base)),
+        memoByteFee.orElse(base.memoByteFee()),
+        newAccountFee.orElse(base.newAccountFee()));
   }
 
-  long deltaMinAlphaBlocks() {
-    return deltaMinAlphaBlocks;
+  /** A minimum that is the default share of the block interval keeps that share. */
+  private static long minimumFor(long interval, ChainParameters base) {
+    return base.minBlockIntervalMillis()
+            == ChainParameters.defaultMinBlockIntervalMillis(base.blockIntervalMillis())
+        ? ChainParameters.defaultMinBlockIntervalMillis(interval)
+        : base.minBlockIntervalMillis();
+  }
+
+  long deltaMinAlphaBlocks(Optional<GenesisParameters> source) {
+    return deltaMinAlphaBlocks
+        .or(() -> source.map(GenesisParameters::deltaMinAlphaBlocks))
+        .orElse(DELTA_MIN_ALPHA_BLOCKS);
   }
 }

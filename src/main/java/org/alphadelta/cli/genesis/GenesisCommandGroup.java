@@ -20,11 +20,11 @@ public final class GenesisCommandGroup extends CommandGroup {
 
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new GenesisCommandGroup())
-        .addSubcommand(new GenesisCreate(context.shell()))
+        .addSubcommand(new GenesisCreate(context))
         .addSubcommand(new GenesisImport(context))
         .addSubcommand(new GenesisViews.Export(context))
         .addSubcommand(new GenesisViews.HashOf(context.shell()))
-        .addSubcommand(new GenesisViews.Show(context.shell()))
+        .addSubcommand(new GenesisShow(context.shell()))
         .addSubcommand(new GenesisViews.Fetch(context))
         .addSubcommand(new GenesisViews.Verify(context.shell()))
         .addSubcommand(new GenesisViews.Diff(context.shell()));

@@ -1,34 +1,28 @@
 package org.alphadelta.cli.genesis;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.NetworkOption;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.ScratchFolder;
-import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.genesis.LineageOptions.Lineage;
+import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
@@ -49,69 +43,19 @@ import picocli.CommandLine.Option;
     description =
         "Create the files for a new network or an upgrade: the Alpha and Delta genesis "
             + "blocks, the parameter files from which they are generated, and a pin file (the "
-            + "list of validators that nodes trust to vouch for the genesis).",
-    footer =
-        "  adn genesis create --network testnet --generation 0 --out genesis0 --governor "
-            + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje")
-final class GenesisCreate extends AdnCommand {
-  @Mixin private final NetworkOption network = new NetworkOption();
-
-  @Option(
-      names = "--generation",
-      required = true,
-      paramLabel = "N",
-      description =
-          "Generation of the chains: 0 for a new network, increased by 1 each time the "
-              + "network gets a new genesis.")
-  private int generation;
-
-  @Option(
-      names = "--governor",
-      required = true,
-      paramLabel = "ADDRESS",
-      description =
-          "Address of a governor (a validator whose vote decides on upgrades). Can be "
-              + "repeated.")
-  private List<Address> governors = new ArrayList<>();
-
-  @Option(
-      names = "--public",
-      paramLabel = "ADDRESS",
-      description =
-          "Address of a public validator (a validator that takes part in consensus but, "
-              + "unlike a governor, does not vouch for a genesis). Can be repeated.")
-  private List<Address> publics = new ArrayList<>();
-
-  @Option(
-      names = "--account",
-      paramLabel = "ADDRESS=CREDITS",
-      description = "Initial balance of an account, on both chains. Can be repeated.")
-  private List<String> accounts = new ArrayList<>();
-
-  @Option(
-      names = "--accounts",
-      paramLabel = "FILE",
-      description =
-          "File of initial balances, with one ADDRESS=CREDITS per line. Empty lines and "
-              + "comments that start with # are ignored. The accounts are "
-              + "written to DIR/state, and the genesis holds only their Merkle root and count.")
-  private Optional<Path> accountsFile = Optional.empty();
-
-  @Option(
-      names = "--inherit-accounts",
-      description =
-          "For an upgrade: each new chain starts with the accounts that its source chain has "
-              + "when the upgrade activates.")
-  private boolean inherits;
-
-  @Option(
-      names = "--predecessor",
-      paramLabel = "HASH",
-      description =
-          "For an upgrade, the genesis hash of the Alpha chain that is being upgraded. If "
-              + "this option is omitted and --generation is above 0, the genesis.pair file is "
-              + "not written, and 'adn proposal draft' supplies the hash later.")
-  private Optional<Hash> predecessor = Optional.empty();
+            + "list of validators that nodes trust to vouch for the genesis). The defaults of "
+            + "the chain parameters apply only without --from.",
+    footer = {
+      "  adn genesis create --network testnet --generation 0 --out genesis0 --governor "
+          + "axtest1gs5expjsqj4punzg7nwszkqefsprfx7vvexdjmjqp63xnyv234gsrcaaje",
+      "  adn genesis create --from node1 --out genesis1 --transfer-fee 2",
+      "  adn genesis create --from http://127.0.0.1:4180 --out mainnet0 --network mainnet "
+          + "--inherit-accounts"
+    })
+final class GenesisCreate extends ContextCommand {
+  @Mixin private final LineageOptions lineage = new LineageOptions();
+  @Mixin private final MemberOptions members = new MemberOptions();
+  @Mixin private final AccountOptions accounts = new AccountOptions();
 
   @Option(
       names = "--out",
@@ -122,30 +66,49 @@ final class GenesisCreate extends AdnCommand {
 
   @Mixin private final ChainParameterOptions chain = new ChainParameterOptions();
 
-  GenesisCreate(Shell shell) {
-    super(shell);
+  GenesisCreate(CliContext context) {
+    super(context);
   }
 
   @Override
-  protected int run() throws IOException {
+  protected int run() throws IOException, ConfigException {
     HomeFiles.requireFree(out);
-    if (inherits && (accountsFile.isPresent() || !accounts.isEmpty())) {
-      throw OperatorError.usage("Give either --inherit-accounts or a list of accounts, not both.");
-    }
-    if (accountsFile.isEmpty()) {
-      create(Optional.empty(), Optional.empty());
+    Lineage place = lineage.read(context);
+    requireAccountsChoice(place);
+    Committee committee = members.committee(place.network(), place.source());
+    Optional<Path> file = accounts.file();
+    if (file.isEmpty()) {
+      create(place, committee, Optional.empty(), Optional.empty());
       return ExitCode.DONE;
     }
     try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(out)) {
       AccountsRoot stored;
       try (ProgressLine progress = new ProgressLine(shell())) {
         stored =
-            new AccountsFile(network.id(), accountsFile.get(), accounts())
+            new AccountsFile(place.network(), file.get(), accounts.listed(place.network()))
                 .divide(scratch, progress);
       }
-      create(Optional.of(stored), Optional.of(scratch.path().resolve(AccountsFile.STATE)));
+      Path chunks = scratch.path().resolve(AccountsFile.STATE);
+      create(place, committee, Optional.of(stored), Optional.of(chunks));
     }
     return ExitCode.DONE;
+  }
+
+  private void requireAccountsChoice(Lineage place) {
+    if (!accounts.isChosen()
+        && place.source().isPresent()
+        && place.network() == NetworkId.MAINNET) {
+      throw OperatorError.usage(
+          "Choose whether the present credits become mainnet credits. Give one of "
+              + AccountOptions.CHOICES
+              + ".");
+    }
+    if (accounts.inherits(false)
+        && place.network() == NetworkId.DEVNET
+        && place.generation() == 0) {
+      throw OperatorError.usage(
+          "No upgrade leads to devnet g0, so it has nothing to inherit. List its accounts.");
+    }
   }
 
   /**
@@ -153,23 +116,14 @@ final class GenesisCreate extends AdnCommand {
    * in separate files ({@code chunks}), those are moved into place first, so that no genesis file
    * refers to missing accounts.
    */
-  private void create(Optional<AccountsRoot> stored, Optional<Path> chunks) throws IOException {
-    Committee committee = committee();
-    GenesisParameters alpha = parameters(ChainKind.ALPHA, committee, stored);
-    GenesisParameters delta = parameters(ChainKind.DELTA, committee, stored);
-    Optional<GenesisPair> pair =
-        (generation == 0 && !inherits) || predecessor.isPresent()
-            ? Optional.of(GenesisGenerator.pair(alpha, delta, predecessor))
-            : Optional.empty();
-    // Generations above 0 need a predecessor hash. Any hash will do for this validity check.
-    GenesisPair tried =
-        pair.orElseGet(
-            () -> GenesisGenerator.pair(alpha, delta, Optional.of(alpha.committee().hash())));
-    Optional<Rejection> invalid = GenesisGenerator.check(tried);
-    if (invalid.isPresent()) {
-      throw OperatorError.usage("parameters: " + invalid.get().sentence());
-    }
-    Pins pins = new Pins(network.id(), generation, new TreeSet<>(committee.keys(Role.GOVERNOR)));
+  private void create(
+      Lineage place, Committee committee, Optional<AccountsRoot> stored, Optional<Path> chunks)
+      throws IOException {
+    GenesisParameters alpha = parameters(place, ChainKind.ALPHA, committee, stored);
+    GenesisParameters delta = parameters(place, ChainKind.DELTA, committee, stored);
+    Optional<GenesisPair> pair = checkedPair(alpha, delta, place.predecessor());
+    Pins pins =
+        new Pins(place.network(), place.generation(), new TreeSet<>(committee.keys(Role.GOVERNOR)));
     HomeFiles.directory(out);
     if (chunks.isPresent()) {
       new FileTree(new FileDisk(), chunks.get().toAbsolutePath())
@@ -184,11 +138,60 @@ final class GenesisCreate extends AdnCommand {
       HomeFiles.write(out.resolve("genesis.pair"), pair.get().canonical().toArray(), false);
     }
     HomeFiles.write(out.resolve("pins.json"), PinFile.text(pins), false);
-    printResult(alpha, delta, pair);
+    warn(place, alpha.inherits());
+    printResult(alpha, delta, pair, changes(place, alpha, delta));
+  }
+
+  /** Returns the pair, or empty if it needs a predecessor that is not known yet. */
+  private static Optional<GenesisPair> checkedPair(
+      GenesisParameters alpha, GenesisParameters delta, Optional<Hash> predecessor) {
+    boolean isComplete = predecessor.isPresent() || (alpha.generation() == 0 && !alpha.inherits());
+    // Any hash will do as the predecessor for this validity check.
+    GenesisPair pair =
+        GenesisGenerator.pair(
+            alpha, delta, isComplete ? predecessor : Optional.of(alpha.committee().hash()));
+    Optional<Rejection> invalid = GenesisGenerator.check(pair);
+    if (invalid.isPresent()) {
+      throw OperatorError.usage("parameters: " + invalid.get().sentence());
+    }
+    return isComplete ? Optional.of(pair) : Optional.empty();
+  }
+
+  private void warn(Lineage place, boolean inherits) {
+    boolean mayBeSuccessor =
+        place.generation() > 0
+            || place.predecessor().isPresent()
+            || place.network() == NetworkId.MAINNET;
+    if (place.source().isPresent() && !inherits) {
+      shell().say("warning: an upgrade to this genesis drops all balances.");
+    } else if (place.source().isEmpty() && mayBeSuccessor && !accounts.isChosen()) {
+      shell()
+          .say(
+              "warning: this genesis has no accounts, so an upgrade to it drops all balances. Use"
+                  + " --from to keep the accounts, members and parameters of a running network.");
+    }
+  }
+
+  private Optional<UpgradeChanges> changes(
+      Lineage place, GenesisParameters alpha, GenesisParameters delta) {
+    AccountCounts counts =
+        new AccountCounts(
+            place.node(), List.of(out.resolve(AccountsFile.STATE)), AccountCounts.BRIEF);
+    return place
+        .source()
+        .map(
+            source ->
+                UpgradeChanges.of(
+                    alpha.inherits(),
+                    PairSummary.running(source, counts),
+                    PairSummary.proposed(alpha, delta, counts)));
   }
 
   private void printResult(
-      GenesisParameters alpha, GenesisParameters delta, Optional<GenesisPair> pair) {
+      GenesisParameters alpha,
+      GenesisParameters delta,
+      Optional<GenesisPair> pair,
+      Optional<UpgradeChanges> changes) {
     record Report(
         String directory,
         NetworkId network,
@@ -196,7 +199,8 @@ final class GenesisCreate extends AdnCommand {
         String alphaParamsHash,
         String deltaParamsHash,
         Optional<Hash> alphaHash,
-        Optional<Hash> deltaHash) {}
+        Optional<Hash> deltaHash,
+        Optional<UpgradeChanges> changes) {}
     List<String> lines =
         new ArrayList<>(List.of("alpha.params  " + alpha.cid(), "delta.params  " + delta.cid()));
     pair.ifPresent(
@@ -204,72 +208,45 @@ final class GenesisCreate extends AdnCommand {
           lines.add("alpha genesis " + p.alpha().hash().hex());
           lines.add("delta genesis " + p.delta().hash().hex());
         });
+    changes.ifPresent(
+        all -> {
+          lines.addAll(all.tableOfDifferences());
+          lines.add(
+              (alpha.inherits() ? "The accounts are inherited. " : "")
+                  + "All other members and parameters stay the same.");
+        });
     print(
         lines,
         new Report(
             out.toString(),
-            network.id(),
-            generation,
+            alpha.network(),
+            alpha.generation(),
             alpha.cid().toString(),
             delta.cid().toString(),
             pair.map(p -> p.alpha().hash()),
-            pair.map(p -> p.delta().hash())));
+            pair.map(p -> p.delta().hash()),
+            changes));
   }
 
   private GenesisParameters parameters(
-      ChainKind kind, Committee committee, Optional<AccountsRoot> stored) {
+      Lineage place, ChainKind kind, Committee committee, Optional<AccountsRoot> stored) {
+    Optional<GenesisParameters> before = place.source().map(pair -> pair.of(kind).parameters());
     try {
       GenesisParameters parameters =
           GenesisParameters.of(
-              network.id(),
-              generation,
+              place.network(),
+              place.generation(),
               kind,
-              chain.parameters(),
-              chain.deltaMinAlphaBlocks(),
+              chain.parameters(before),
+              chain.deltaMinAlphaBlocks(before),
               committee,
-              stored.isPresent() ? List.of() : accounts());
+              stored.isPresent() ? List.of() : accounts.listed(place.network()));
       ParameterFiles.requireFits(kind.label() + ".params", parameters.canonical().length());
-      return inherits ? parameters.inheriting() : stored.map(parameters::with).orElse(parameters);
+      return accounts.inherits(before.isPresent())
+          ? parameters.inheriting()
+          : stored.map(parameters::with).orElse(parameters);
     } catch (IllegalArgumentException e) {
       throw new OperatorError(ExitCode.USAGE, "parameters: " + e.getMessage());
     }
-  }
-
-  private Committee committee() {
-    List<Member> members = new ArrayList<>();
-    governors.forEach(a -> members.add(new Member(key("--governor", a), Role.GOVERNOR)));
-    publics.forEach(a -> members.add(new Member(key("--public", a), Role.PUBLIC)));
-    try {
-      return Committee.of(members);
-    } catch (IllegalArgumentException e) {
-      throw new OperatorError(ExitCode.USAGE, "committee: " + e.getMessage());
-    }
-  }
-
-  private PublicKey key(String option, Address address) {
-    if (address.network() != network.id()) {
-      throw OperatorError.usage(
-          lenientFormat(
-              "%s: the address is for %s, but --network is %s.",
-              option, address.network(), network.id()));
-    }
-    if (!Ed25519.isValid(address.key())) {
-      throw OperatorError.usage(
-          lenientFormat(
-              "%s: %s does not contain a valid Ed25519 key. Use the address that 'adn keys list'"
-                  + " shows.",
-              option, address));
-    }
-    return address.key();
-  }
-
-  private List<GenesisAccount> accounts() {
-    List<GenesisAccount> parsed = new ArrayList<>();
-    long sum = 0;
-    for (String text : accounts) {
-      parsed.add(AccountsFile.parse(network.id(), "--account", text));
-      sum = AccountsFile.added(sum, parsed.getLast(), "--account " + text);
-    }
-    return parsed;
   }
 }

@@ -1,9 +1,11 @@
 package org.alphadelta.cli.genesis;
 
+import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.core.Digits;
@@ -12,9 +14,11 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.ledger.AccountTotals;
 
 /**
  * Flattens the genesis blocks of Alpha and Delta into named fields in a fixed order, for display
@@ -22,7 +26,7 @@ import org.alphadelta.genesis.GenesisParameters;
  */
 final class GenesisFields {
   private static final String ABSENT = "absent";
-  private static final Pattern CREDITS = Pattern.compile(".*(_fee|[.]account[.].*)");
+  private static final Pattern CREDITS = Pattern.compile(".*(_fee|[.]supply|[.]account[.].*)");
   private static final Pattern PERIOD =
       Pattern.compile(
           ".*[.](voting_period|notice|freeze|horizon|resubmission_pause|delta_min_alpha_blocks)");
@@ -40,16 +44,15 @@ final class GenesisFields {
   }
 
   /** Returns the fields as text for people: credits with their unit, and periods also as times. */
-  static Map<String, String> withUnits(GenesisPair pair) {
-    long interval = pair.alpha().parameters().chain().blockIntervalMillis();
-    Map<String, String> fields = of(pair);
+  static Map<String, String> withUnits(Map<String, String> plain, long interval) {
+    Map<String, String> fields = new LinkedHashMap<>(plain);
     fields.replaceAll(
         (name, value) -> {
-          if (CREDITS.matcher(name).matches()) {
+          if (CREDITS.matcher(name).matches() && Character.isDigit(value.charAt(0))) {
             return Quantities.credits(Digits.toLong(value));
           }
           return PERIOD.matcher(name).matches()
-              ? Quantities.blocks(Digits.toLong(value), interval)
+              ? Quantities.period(Digits.toLong(value), interval)
               : value;
         });
     return fields;
@@ -77,6 +80,28 @@ final class GenesisFields {
           }
         });
     return differences;
+  }
+
+  /** Returns the number of accounts and the supply, as far as they are known. */
+  static Map<String, String> totals(GenesisParameters chain, Optional<AccountTotals> totals) {
+    String otherwise = chain.inherits() ? "inherited" : "unknown";
+    Optional<Long> count =
+        totals.map(AccountTotals::accounts).or(() -> chain.stored().map(AccountsRoot::count));
+    return ImmutableMap.of(
+        chain.kind() + ".accounts_count",
+        count.map(String::valueOf).orElse(otherwise),
+        chain.kind() + ".supply",
+        totals.map(sum -> String.valueOf(sum.supply())).orElse(otherwise));
+  }
+
+  static Map<String, String> of(GenesisParameters parameters) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    String prefix = parameters.kind() + ".";
+    fields.put(prefix + "network", parameters.network().label());
+    fields.put(prefix + "generation", String.valueOf(parameters.generation()));
+    fields.put(prefix + "delta_min_alpha_blocks", String.valueOf(parameters.deltaMinAlphaBlocks()));
+    parameters(fields, prefix, parameters);
+    return fields;
   }
 
   private static void add(Map<String, String> fields, String prefix, Genesis genesis) {
@@ -114,6 +139,7 @@ final class GenesisFields {
                 fields.put(
                     prefix + "committee." + new Address(parameters.network(), m.key()),
                     m.role().label()));
+    fields.put(prefix + "inherits_accounts", String.valueOf(parameters.inherits()));
     parameters
         .stored()
         .ifPresent(

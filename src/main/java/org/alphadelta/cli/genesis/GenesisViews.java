@@ -8,7 +8,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
@@ -46,8 +45,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The subcommands of {@code adn genesis} that show, verify, compare and export the genesis blocks
- * of Alpha and Delta.
+ * The subcommands of {@code adn genesis} that verify, compare and export the genesis blocks of
+ * Alpha and Delta.
  */
 public final class GenesisViews {
   private GenesisViews() {}
@@ -129,29 +128,6 @@ public final class GenesisViews {
     protected int run() throws IOException {
       GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
       print(text(pair), json(pair));
-      return ExitCode.DONE;
-    }
-  }
-
-  @Command(
-      name = "show",
-      description = "Show all fields of the Alpha and Delta genesis blocks.",
-      footer = "  adn genesis show genesis0/genesis.pair -o json")
-  static final class Show extends AdnCommand {
-    @Parameters(
-        paramLabel = "FILE",
-        description = "File with the Alpha and Delta genesis blocks, such as genesis.pair.")
-    private Path file = Path.of("");
-
-    Show(Shell shell) {
-      super(shell);
-    }
-
-    @Override
-    protected int run() throws IOException {
-      GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-      Map<String, String> fields = GenesisFields.of(pair);
-      print(fieldLines(GenesisFields.withUnits(pair), "%-32s %s"), fields);
       return ExitCode.DONE;
     }
   }

@@ -36,8 +36,13 @@ public final class ParameterFiles {
 
   /** Decodes the parameter file with this CID. Fails with exit code 3 if it is malformed. */
   public static GenesisParameters parameters(Path directory, Cid cid) throws IOException {
+    return decoded(content(directory, cid), cid);
+  }
+
+  /** Decodes the content of the file with this CID. Fails with exit code 3 if it is malformed. */
+  public static GenesisParameters decoded(Bytes content, Cid cid) {
     return GenesisParameters.CODEC
-        .decode(content(directory, cid))
+        .decode(content)
         .orThrow(
             why ->
                 OperatorError.no(

@@ -1,5 +1,6 @@
 package org.alphadelta.cli.proposal;
 
+import org.alphadelta.cli.Failures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -10,6 +11,8 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.cli.CliContext;
@@ -20,6 +23,7 @@ import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.InclusionOption;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.SigningNodeOption;
+import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.AccountsFile;
 import org.alphadelta.cli.genesis.GenesisAccounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
@@ -79,11 +83,17 @@ final class ProposalAdminCommands {
       return signer.state();
     }
 
+    final Path home() {
+      return signer.home();
+    }
+
+    final ProposalLookup proposals() throws IOException, ConfigException {
+      return new ProposalLookup(signer.publicPort(context));
+    }
+
     final Hash proposal(HashPrefix typed) throws IOException, ConfigException {
       Optional<Hash> whole = typed.whole();
-      return whole.isPresent()
-          ? whole.get()
-          : new ProposalLookup(signer.publicPort(context)).id(typed);
+      return whole.isPresent() ? whole.get() : proposals().id(typed);
     }
 
     /** Returns the node's view of a transaction that it has accepted. */
@@ -133,6 +143,8 @@ final class ProposalAdminCommands {
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
       ProposalTerms terms = InputFile.read(file, ProposalTerms.CODEC);
+      TermsJson shown = TermsJson.of(terms);
+      ProposalReview.warning(shown).ifPresent(shell()::say);
       Path directory =
           params.orElseGet(
               () -> Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("")));
@@ -152,10 +164,12 @@ final class ProposalAdminCommands {
       TransactionStatusJson status = status(transaction);
       Optional<Hash> id = status.transaction().map(sent -> id(terms, sent));
       Report report = new Report(id, transaction, status.height());
-      print(
-          List.of(
-              "proposal    " + id.map(Hash::hex).orElse("see 'adn proposal list'"), report.line()),
-          report);
+      ProposalLookup node = proposals();
+      ProposedFiles files = ProposedFiles.in(directory);
+      AccountCounts counts = files.counts(Optional.of(node.node()), AccountCounts.BRIEF);
+      ProposalReview review = ProposalReview.of(shown, node, files, counts);
+      String named = "proposal    " + id.map(Hash::hex).orElse("see 'adn proposal list'");
+      print(review.after(List.of(named, report.line())), review.in(report));
       return ExitCode.DONE;
     }
 
@@ -195,7 +209,8 @@ final class ProposalAdminCommands {
   @Command(
       name = "vote",
       description = {
-        "Vote on an upgrade proposal. A Yes vote cannot be changed.",
+        "Vote on an upgrade proposal. A Yes vote cannot be changed. Before a Yes, the command "
+            + "shows what the upgrade changes.",
         "You can switch between No and Abstain "
             + CastBallot.MAX_CHANGES
             + " times, and to Yes until voting ends."
@@ -219,6 +234,7 @@ final class ProposalAdminCommands {
       NodeHttpClient admin = admin();
       Hash proposal = proposal(id);
       if (ballot == Ballot.YES) {
+        showChanges(proposal);
         confirmation.require(
             shell(),
             "A Yes vote cannot be changed. If proposal "
@@ -227,6 +243,32 @@ final class ProposalAdminCommands {
       }
       return printResult(
           proposal, admin.submit("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
+    }
+
+    /** A vote needs only the admin port, so a failure of the public port is only a warning. */
+    private void showChanges(Hash proposal) throws IOException {
+      ProposalLookup node;
+      TermsJson terms;
+      try {
+        node = proposals();
+        terms = node.get(proposal, "", ProposalJson.class).terms();
+      } catch (OperatorError | ConfigException unread) {
+        shell()
+            .say(
+                "warning: cannot tell whether this proposal drops all balances: "
+                    + Failures.told(unread).lines().getFirst());
+        return;
+      }
+      ProposalReview.warning(terms).ifPresent(shell()::say);
+      progress().busy("Counting accounts");
+      ProposedFiles files = node.files(proposal, Optional.empty(), Optional.of(home()));
+      boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();
+      AccountCounts counts =
+          files.counts(
+              Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);
+      List<String> lines = ProposalReview.of(terms, node, files, counts).after(List.of());
+      progress().erase();
+      lines.forEach(line -> shell().say(names().in(line)));
     }
   }
 

@@ -13,10 +13,10 @@ import java.util.OptionalLong;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
@@ -97,7 +97,7 @@ final class ProposalFileCommands {
         "  adn proposal draft upgrade.terms --params next --source genesis0/genesis.pair "
             + "--activation-height 500 --min-governors 3"
       })
-  static final class Draft extends ContextCommand {
+  static final class Draft extends ReviewingCommand {
 
     @Parameters(
         paramLabel = "FILE",
@@ -164,14 +164,17 @@ final class ProposalFileCommands {
       ProposalTerms terms = terms(from.pair(), next);
       requirePossible(params.toString(), terms, from);
       TermsJson shown = TermsJson.of(terms);
-      ObjectNode json = json(shown);
+      AccountCounts counts = ProposedFiles.in(params).counts(from.node(), AccountCounts.BRIEF);
+      ProposalReview review = ProposalReview.of(shown, from.pair(), next, counts);
+      ObjectNode json = review.in(json(shown));
       Path copy = file.resolveSibling(file.getFileName() + ".json");
       if (Files.exists(copy) && !Files.exists(file)) {
         throw new FileAlreadyExistsException(copy.toString()); // before half of the output exists
       }
       HomeFiles.write(file, terms.canonical().toArray(), false);
       HomeFiles.write(copy, json.toPrettyString() + "\n", false);
-      print(text(shown, from), json);
+      warnFirst(shown);
+      print(review.after(text(shown, from)), json);
       return ExitCode.DONE;
     }
 
@@ -214,10 +217,18 @@ final class ProposalFileCommands {
           "Check a proposal file against the rules of the chain that is to be upgraded. "
               + "Exits with 3 if the proposal breaks a rule.",
       footer = "  adn proposal check upgrade.terms --home node1")
-  static final class Check extends ContextCommand {
+  static final class Check extends ReviewingCommand {
 
     @Parameters(paramLabel = "FILE", description = "Proposal file written by 'adn proposal draft'.")
     private Path file = Path.of("");
+
+    @Option(
+        names = "--params",
+        paramLabel = "DIR",
+        description =
+            "Directory with the proposal's parameter files, to compare them with the chain's "
+                + "(default: the directory of FILE).")
+    private Optional<Path> params = Optional.empty();
 
     @Mixin private final SourceChain source = new SourceChain();
 
@@ -230,15 +241,20 @@ final class ProposalFileCommands {
       ProposalTerms terms = InputFile.read(file, ProposalTerms.CODEC);
       SourceChain.Source from = source.source(context);
       requirePossible(file.toString(), terms, from);
+      TermsJson shown = TermsJson.of(terms);
+      warnFirst(shown);
       if (from.height().isEmpty()) {
         shell()
             .say(
                 "note: the activation height was not checked. Use --node or --home to "
                     + "check it against the chain's current height.");
       }
-      TermsJson shown = TermsJson.of(terms);
-      ObjectNode json = json(shown);
-      print(text(shown, from), json);
+      ProposedFiles files =
+          ProposedFiles.in(params.orElse(file.toAbsolutePath().resolveSibling("")));
+      ProposalReview review =
+          ProposalReview.of(
+              shown, from.pair(), files, files.counts(from.node(), AccountCounts.BRIEF));
+      print(review.after(text(shown, from)), review.in(json(shown)));
       return ExitCode.DONE;
     }
   }

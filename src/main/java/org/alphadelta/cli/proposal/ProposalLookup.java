@@ -2,20 +2,24 @@ package org.alphadelta.cli.proposal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.ParameterFileJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Succession;
 
 /**
@@ -59,6 +63,37 @@ final class ProposalLookup {
   /** Returns the upgrade that a proposal has led to, once the node runs the new chains. */
   Optional<UpgradeCertificateJson> upgrade(Hash id) {
     return upgrades().stream().filter(one -> one.proposalId().equals(id)).findFirst();
+  }
+
+  NodeHttpClient node() {
+    return node;
+  }
+
+  /** Returns the node's running or earlier chains whose Alpha has this genesis hash. */
+  Optional<GenesisPair> pair(Hash alpha) {
+    return Optional.of(RemoteGenesis.pair(node))
+        .filter(running -> running.alpha().hash().equals(alpha))
+        .or(() -> earlier(alpha));
+  }
+
+  /** Returns the chains from before an upgrade whose Alpha has this genesis hash. */
+  Optional<GenesisPair> earlier(Hash alpha) {
+    return upgrades().stream()
+        .map(UpgradeCertificateJson::source)
+        .filter(source -> source.genesisHash().equals(alpha))
+        .findFirst()
+        .flatMap(source -> RemoteGenesis.earlier(node, source.network(), source.generation()))
+        .filter(pair -> pair.alpha().hash().equals(alpha));
+  }
+
+  /** Returns the places of a proposal's files: the given directories, or else this node. */
+  ProposedFiles files(Hash id, Optional<Path> directory, Optional<Path> home) {
+    return new ProposedFiles(
+        directory,
+        home,
+        kind ->
+            find(id, "/parameters/" + kind, ParameterFileJson.class)
+                .map(ParameterFileJson::canonical));
   }
 
   /** Returns the interval of Alpha's empty blocks in milliseconds, if the node states it. */

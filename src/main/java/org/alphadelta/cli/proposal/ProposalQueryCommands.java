@@ -1,9 +1,11 @@
 package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
@@ -19,6 +21,7 @@ import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.WatchOption;
+import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -35,7 +38,7 @@ final class ProposalQueryCommands {
 
   /** Base class of the commands that query one proposal. */
   @Command
-  abstract static class AboutOne extends ContextCommand {
+  abstract static class AboutOne extends ReviewingCommand {
 
     @Mixin private final NodeOption nodeOption = new NodeOption();
 
@@ -51,6 +54,10 @@ final class ProposalQueryCommands {
       ProposalLookup proposals = new ProposalLookup(nodeOption.publicPort(context));
       show(proposals, proposals.id(id));
       return ExitCode.DONE;
+    }
+
+    final Optional<Path> home() {
+      return nodeOption.home();
     }
 
     abstract void show(ProposalLookup proposals, Hash proposal)
@@ -94,9 +101,17 @@ final class ProposalQueryCommands {
 
   @Command(
       name = "show",
-      description = "Show one upgrade proposal.",
+      description =
+          "Show one upgrade proposal, and compare its members, parameters, accounts and supply "
+              + "with those of the chains that it would replace.",
       footer = "  adn proposal show 5f0c93ab --home node1")
   static final class Show extends AboutOne {
+    @Option(
+        names = "--params",
+        paramLabel = "DIR",
+        description = "Directory with the proposal's parameter files (default: the node's copies).")
+    private Optional<Path> params = Optional.empty();
+
     Show(CliContext context) {
       super(context);
     }
@@ -104,15 +119,20 @@ final class ProposalQueryCommands {
     @Override
     void show(ProposalLookup proposals, Hash proposal) {
       ProposalJson json = proposals.get(proposal, "", ProposalJson.class);
-      print(
+      warnFirst(json.terms());
+      List<String> fields =
           json.status() == ProposalStatus.OPEN && format() == OutputFormat.TEXT
               ? ProposalText.fields(
                   json,
                   json.terms().successor(),
                   proposals.get(proposal, "/tally", TallyJson.class).height(),
                   proposals.blockInterval())
-              : ProposalText.fields(json, json.terms().successor()),
-          json);
+              : ProposalText.fields(json, json.terms().successor());
+      progress().busy("Counting accounts");
+      ProposedFiles files = proposals.files(proposal, params, home());
+      AccountCounts counts = files.counts(Optional.of(proposals.node()), AccountCounts.THOROUGH);
+      ProposalReview review = ProposalReview.of(json.terms(), proposals, files, counts);
+      print(review.after(fields), review.in(json));
     }
   }
 

@@ -35,7 +35,7 @@ final class ProposalText {
 
   static String line(ProposalJson p) {
     return format(
-        "%s  %-9s to %s g%s at height %s, voting ends %s, yes %s+%s",
+        "%s  %-9s to %s g%s at height %s, voting ends %s, yes %s+%s%s",
         p.proposalId(),
         p.status(),
         p.terms().targetNetwork(),
@@ -43,7 +43,8 @@ final class ProposalText {
         p.terms().activationHeight(),
         p.votingEndsHeight(),
         p.governorYes(),
-        p.publicYes());
+        p.publicYes(),
+        ProposalReview.dropsBalances(p.terms()) ? ", DROPS ALL BALANCES" : "");
   }
 
   /**

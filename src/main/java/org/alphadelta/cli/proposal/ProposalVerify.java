@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
@@ -18,8 +18,8 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.GenesisViews;
-import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -35,6 +35,7 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,14 +52,15 @@ import picocli.CommandLine.Parameters;
     name = "verify",
     description =
         "Rebuild the Alpha and Delta genesis blocks of a proposed upgrade from its "
-            + "parameter files (alpha.params and delta.params). Exits with 3 if the rebuilt "
+            + "parameter files (alpha.params and delta.params), and show what the upgrade "
+            + "changes. Exits with 3 if the rebuilt "
             + "blocks differ from the proposed blocks, or 4 if a parameter file is missing.",
     footer = {
       "  adn proposal verify 5f0c93ab --home node1",
       "  adn proposal verify 5f0c93ab --node "
           + "http://127.0.0.1:4180 --pins pins.json --params next"
     })
-final class ProposalVerify extends ContextCommand {
+final class ProposalVerify extends ReviewingCommand {
 
   @Parameters(paramLabel = "ID", description = "Proposal id, or its first digits.")
   private HashPrefix typed = HashPrefix.UNSET;
@@ -70,7 +72,7 @@ final class ProposalVerify extends ContextCommand {
       paramLabel = "DIR",
       description =
           "Directory with the parameter files from which the proposed genesis blocks are "
-              + "generated (default with --home: the home's params directory).")
+              + "generated (default: the node's copies).")
   private Optional<Path> params = Optional.empty();
 
   @Option(
@@ -95,26 +97,68 @@ final class ProposalVerify extends ContextCommand {
           "--pins needs --node, because --home trusts the genesis that is stored in the home.");
     }
     NodeHttpClient client = node.publicPort(context);
-    Path directory =
-        params
-            .or(() -> node.home().map(h -> HomeFiles.layout(HomeFiles.existing(h)).parameters()))
-            .orElseThrow(
-                () ->
-                    OperatorError.usage(
-                        "With --node, also give --params with the directory of the parameter files."));
-    GenesisPair source = source(client);
-    Hash id = new ProposalLookup(client).id(typed);
+    GenesisPair running = running(client);
+    ProposalLookup lookup = new ProposalLookup(client);
+    Hash id = lookup.id(typed);
+    progress().busy("Verifying");
+    Found found = find(id, running, lookup);
+    minHeight.require(found.proven().height(), client);
+    Proposal proposal = proposal(id, found.proven(), client);
+    ProposalTerms terms = proposal.terms();
+    TermsJson shown = TermsJson.of(terms);
+    warnFirst(shown);
+    sayWhatIsTrusted(id);
+    progress().busy("Verifying");
+    ProposedFiles files = lookup.files(id, params, node.home());
+    GenesisPair rebuilt =
+        rebuilt(
+            files.parameters(ChainKind.ALPHA, terms.alphaParams()),
+            files.parameters(ChainKind.DELTA, terms.deltaParams()),
+            found.source());
+    requireProposed(id, rebuilt, terms);
+    progress().busy("Counting accounts");
+    AccountCounts counts = files.counts(Optional.of(client), AccountCounts.THOROUGH);
+    printResult(
+        id, proposal, found.proven(), ProposalReview.of(shown, found.source(), rebuilt, counts));
+    return ExitCode.DONE;
+  }
+
+  /** A proven entry for a proposal, and the chains whose state it is from. */
+  private record Found(GenesisPair source, ProvenEntry proven) {}
+
+  /**
+   * Searches the running chain and then its predecessors. Each genesis names the hash of the one
+   * before, so an earlier genesis is as trusted as the running one. If no chain has the proposal,
+   * returns the proof that the running chain lacks it.
+   */
+  private static Found find(Hash id, GenesisPair running, ProposalLookup lookup) {
+    StateKey key = Mappings.proposal(ChainKind.ALPHA, id);
+    Found first = new Found(running, ProvenEntry.fetch(lookup.node(), running, key));
+    Found at = first;
+    while (at.proven().proof().value().isEmpty()) {
+      Optional<GenesisPair> before =
+          at.source().alpha().header().predecessor().flatMap(lookup::earlier);
+      if (before.isEmpty()) {
+        if (lookup.upgrade(id).isPresent()) {
+          throw lookup.missing(id);
+        }
+        return first;
+      }
+      at = new Found(before.get(), ProvenEntry.fetchEarlier(lookup.node(), before.get(), key));
+    }
+    return at;
+  }
+
+  private void sayWhatIsTrusted(Hash id) {
+    if (node.home().isEmpty() && pins.isEmpty()) {
+      shell().say(RemoteGenesis.UNVERIFIED);
+    }
     if (typed.whole().isEmpty()) {
       shell().say("note: the node completed the id to " + id + ".");
     }
-    progress().busy("Verifying");
-    ProvenEntry proven = ProvenEntry.fetch(client, source, Mappings.proposal(ChainKind.ALPHA, id));
-    minHeight.require(proven.height(), client);
-    Proposal proposal = proposal(id, proven, client);
-    ProposalTerms terms = proposal.terms();
-    GenesisParameters alpha = ParameterFiles.parameters(directory, terms.alphaParams());
-    GenesisParameters delta = ParameterFiles.parameters(directory, terms.deltaParams());
-    GenesisPair rebuilt = rebuilt(alpha, delta, source);
+  }
+
+  private void requireProposed(Hash id, GenesisPair rebuilt, ProposalTerms terms) {
     List<Rejection> differences = new ArrayList<>();
     GenesisGenerator.firstDifference(rebuilt.alpha().header(), terms.alphaHeader())
         .ifPresent(differences::add);
@@ -124,19 +168,20 @@ final class ProposalVerify extends ContextCommand {
     requireHash("alpha", rebuilt.alpha().hash(), terms.alphaExpectedHash());
     requireHash("delta", rebuilt.delta().hash(), terms.deltaExpectedHash());
     Failures.requireValid("proposal " + id.brief(), GenesisGenerator.check(rebuilt));
-    printResult(id, proposal, proven);
-    return ExitCode.DONE;
   }
 
   /**
-   * Returns the genesis blocks of the chains that the proposal would upgrade. They list the
-   * validators whose block signatures are needed to check the proposal's Merkle proof.
+   * Returns the genesis blocks of the chains that the node runs. They list the validators whose
+   * block signatures are needed to check the proposal's Merkle proof.
    */
-  private GenesisPair source(NodeHttpClient client) throws IOException, ConfigException {
+  private GenesisPair running(NodeHttpClient client) throws IOException, ConfigException {
     Optional<Path> home = node.home();
-    return home.isPresent()
-        ? GenesisViews.held(HomeFiles.existing(home.get()), context)
-        : RemoteGenesis.pair(client, pins, shell());
+    if (home.isPresent()) {
+      return GenesisViews.held(HomeFiles.existing(home.get()), context);
+    }
+    return pins.isPresent()
+        ? RemoteGenesis.pair(client, pins, shell())
+        : RemoteGenesis.pair(client);
   }
 
   private GenesisPair rebuilt(
@@ -160,7 +205,7 @@ final class ProposalVerify extends ContextCommand {
     }
   }
 
-  private void printResult(Hash id, Proposal proposal, ProvenEntry proven) {
+  private void printResult(Hash id, Proposal proposal, ProvenEntry proven, ProposalReview review) {
     record Report(
         Hash proposalId,
         boolean verified,
@@ -183,14 +228,15 @@ final class ProposalVerify extends ContextCommand {
             proposal.status(),
             terms.activationHeight());
     print(
-        List.of(
-            "verified: both rebuilt genesis blocks match the proposal",
-            "alpha " + terms.alphaExpectedHash(),
-            "delta " + terms.deltaExpectedHash(),
-            lenientFormat(
-                "the proposal is %s at height %s of %s; its activation height is %s",
-                proposal.status(), proven.height(), chain, terms.activationHeight())),
-        json);
+        review.after(
+            List.of(
+                "verified: both rebuilt genesis blocks match the proposal",
+                "alpha " + terms.alphaExpectedHash(),
+                "delta " + terms.deltaExpectedHash(),
+                lenientFormat(
+                    "the proposal is %s at height %s of %s; its activation height is %s",
+                    proposal.status(), proven.height(), chain, terms.activationHeight()))),
+        review.in(json));
   }
 
   /** Decodes the proven proposal, and verifies that its content hashes to the requested id. */

@@ -48,7 +48,7 @@ final class SourceChain {
    * The genesis blocks of the chains that a proposal would upgrade. {@code height} is Alpha's
    * current height, and is present only if a node was queried.
    */
-  record Source(GenesisPair pair, OptionalLong height) {}
+  record Source(GenesisPair pair, OptionalLong height, Optional<NodeHttpClient> node) {}
 
   Source source(CliContext context) throws IOException, ConfigException {
     long named = Stream.of(file, node, home).filter(Optional::isPresent).count();
@@ -58,7 +58,7 @@ final class SourceChain {
     if (file.isPresent()) {
       GenesisPair pair = InputFile.read(file.get(), GenesisPair.CODEC);
       Failures.requireValid(file.get(), GenesisGenerator.check(pair));
-      return new Source(pair, OptionalLong.empty());
+      return new Source(pair, OptionalLong.empty(), Optional.empty());
     }
     NodeHttpClient client =
         node.isPresent()
@@ -66,6 +66,6 @@ final class SourceChain {
             : NodeOption.publicPort(home.orElseThrow(), context);
     GenesisPair pair = RemoteGenesis.pair(client);
     long height = client.get("/network/alpha/height/latest", HeadJson.class).height();
-    return new Source(pair, OptionalLong.of(height));
+    return new Source(pair, OptionalLong.of(height), Optional.of(client));
   }
 }

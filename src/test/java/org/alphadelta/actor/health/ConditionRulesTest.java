@@ -124,6 +124,14 @@ class ConditionRulesTest {
   }
 
   @Test
+  void aProposalThatDropsTheBalancesSaysSo() {
+    assertThat(found(SampleFacts.proposal("dropsBalances", true)).getFirst().sentence())
+        .contains("drops all balances");
+    assertThat(found(SampleFacts.causing(VOTE_NEEDED)).getFirst().sentence())
+        .doesNotContain("drops all balances");
+  }
+
+  @Test
   void anUpgradeIsScheduledUntilItsHeight() {
     Facts scheduled = SampleFacts.causing(UPGRADE_SCHEDULED);
     assertThat(codes(SampleFacts.upgrades("activation", Optional.of(100L)))).isEmpty();

@@ -51,7 +51,7 @@ public final class SampleFacts {
           Optional.of(new Facts.Seat(true, Optional.empty())));
 
   static final Facts.Proposal UNVOTED =
-      new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of());
+      new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
 
   static final Facts.Peers NO_PEERS = new Facts.Peers(0, Set.of(), 3, List.of());
 

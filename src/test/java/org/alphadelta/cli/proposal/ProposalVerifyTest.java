@@ -4,6 +4,7 @@ import static org.alphadelta.actor.genesis.Generations.ONE;
 import static org.alphadelta.actor.genesis.Generations.RIVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +14,17 @@ import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.api.json.GenesisApi.ParameterFileJson;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
+import org.alphadelta.api.json.StateApi.SupplyJson;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.FakeNode;
 import org.alphadelta.config.PinFile;
@@ -58,6 +63,7 @@ class ProposalVerifyTest {
   private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1000);
 
   private static final int ACTIVATION = 40;
+  private static final String DROPS = "DROPS ALL BALANCES";
 
   @TempDir Path parameters;
 
@@ -95,6 +101,70 @@ class ProposalVerifyTest {
     Hash id = serve(propose(terms));
     Files.delete(parameters.resolve("delta.params"));
     refused(id, 4, terms.deltaParams().toString());
+    assertThat(verify(id).out().lines().findFirst().orElseThrow()).contains(DROPS);
+  }
+
+  @Test
+  void showsOldAgainstNewAndBeginsWithTheLossOfBalances() throws IOException {
+    Hash id = serveProposal(serve(propose(terms)));
+    ChainIdJson alpha = ChainIdJson.of(SOURCE.id().chain(ChainKind.ALPHA));
+    node.on("GET /testnet/alpha/supply?generation=0", new SupplyJson(alpha, 5, 4, 3_999));
+    node.on("GET /testnet/delta/supply?generation=0", new SupplyJson(alpha, 5, 4, 3_999));
+
+    Cli.Outcome json = verify(id, "-o", "json");
+    JsonNode changes = json.json().path("changes");
+    assertThat(json.errLines().getFirst()).contains(DROPS);
+    assertThat(changes.at("/old/alpha/supply").asText()).isEqualTo("3999");
+    assertThat(changes.at("/old/delta/supply").isNull()).as("another chain's count").isTrue();
+    assertThat(changes.at("/new/delta/supply").asText()).isEqualTo("3000");
+    assertThat(changes.at("/new/alpha/accounts").intValue()).isEqualTo(3);
+    assertThat(changes.at("/old/members")).hasSize(4);
+    assertThat(changes.at("/new/members")).hasSize(3);
+    assertThat(show(id, "--params", parameters, "-o", "json").json().path("changes"))
+        .isEqualTo(changes);
+    String text = show(id, "--params", parameters).out();
+    assertThat(text.lines().findFirst().orElseThrow()).contains(DROPS);
+    assertThat(text).contains("3,999 credits", "3,000 credits", " h)");
+  }
+
+  @Test
+  void showDoesNotBelieveFilesThatContradictTheTerms() throws IOException {
+    GenesisHeader alpha = withOtherState(TARGET.alpha().header());
+    GenesisHeader delta =
+        Records.with(TARGET.delta().header(), "anchor", Optional.of(new Anchor(0, alpha.hash())));
+    Hash id = serveProposal(propose(Pairs.terms(SOURCE, TARGET, ACTIVATION, alpha, delta)));
+
+    JsonNode shown = show(id, "--params", parameters, "-o", "json").json();
+
+    assertThat(shown.path("drops_balances").asBoolean()).isTrue();
+    assertThat(shown.at("/changes/new/alpha/parameters").isNull()).isTrue();
+  }
+
+  @Test
+  void aParameterFileFromTheNodeMustHaveItsContentId() {
+    Hash id = serve(propose(terms));
+    for (GenesisPair served : List.of(SOURCE, TARGET)) {
+      for (ChainKind kind : ChainKind.values()) {
+        node.on(
+            "GET /v1/proposals/" + id + "/parameters/" + kind,
+            new ParameterFileJson("", served.of(kind).parameters().canonical()));
+      }
+      cli.run("proposal", "verify", id, "--node", node.url())
+          .exitsWith(served.equals(TARGET) ? 0 : 4);
+    }
+  }
+
+  /** Serves a proposal as a closed one, which needs no tally. */
+  private Hash serveProposal(Hash id) {
+    Proposal open = chains.alpha.state().governance().proposal(id).orElseThrow();
+    node.on("GET /v1/proposals/" + id, ProposalJson.of(open.withStatus(ProposalStatus.REJECTED)));
+    return id;
+  }
+
+  private Cli.Outcome show(Hash id, Object... more) {
+    List<Object> words = new ArrayList<>(List.of("proposal", "show", id, "--node", node.url()));
+    words.addAll(List.of(more));
+    return cli.run(words.toArray());
   }
 
   @Test

@@ -1,0 +1,54 @@
+package org.alphadelta.api.routes;
+
+import java.util.Optional;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.StateApi.SupplyJson;
+import org.alphadelta.ledger.AccountCounter;
+import org.alphadelta.ledger.AccountTotals;
+import org.alphadelta.ledger.ChainState;
+
+/**
+ * Counts one chain's accounts and supply for HTTP clients. Each request does one bounded step, and
+ * all clients share the progress. A count stays with the height at which it began, so that it ends
+ * on a busy chain too. Thread-safe.
+ */
+final class ChainSupply {
+  /**
+   * A finished count answers requests for this many blocks while the next one is in progress.
+   * Otherwise one client could take every result, and leave the others only the steps.
+   */
+  static final int VALID_BLOCKS = 100;
+
+  private final AccountCounter counter = new AccountCounter();
+  private final int nodesPerStep;
+  private Optional<Long> countedHeight = Optional.empty();
+  private Optional<SupplyJson> finished = Optional.empty();
+  private long finishedAtHeight;
+
+  ChainSupply(int nodesPerStep) {
+    this.nodesPerStep = nodesPerStep;
+  }
+
+  /** Does one step, and returns the newest recent result. */
+  synchronized Optional<SupplyJson> step(LedgerView view) {
+    Optional<ChainState> begun = countedHeight.flatMap(view::state);
+    long height = begun.isPresent() ? countedHeight.orElseThrow() : view.height();
+    countedHeight = Optional.of(height);
+    try {
+      counter
+          .step(begun.orElseGet(view::state).trees().getFirst(), nodesPerStep)
+          .ifPresent(totals -> finish(view, height, totals));
+    } catch (IllegalArgumentException pruned) {
+      countedHeight = Optional.empty();
+    }
+    return finished.filter(result -> view.height() - finishedAtHeight <= VALID_BLOCKS);
+  }
+
+  private void finish(LedgerView view, long height, AccountTotals totals) {
+    ChainIdJson chain = ChainIdJson.of(view.chain());
+    finished = Optional.of(new SupplyJson(chain, height, totals.accounts(), totals.supply()));
+    finishedAtHeight = view.height();
+    countedHeight = Optional.empty();
+  }
+}

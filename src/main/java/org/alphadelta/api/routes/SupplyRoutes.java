@@ -1,0 +1,62 @@
+package org.alphadelta.api.routes;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.StateApi.SupplyJson;
+import org.alphadelta.core.chain.ChainId;
+
+/** The route for a chain's number of accounts and its supply. */
+public final class SupplyRoutes {
+  /** The tree nodes that one request reads. They hold about 6,700 accounts. */
+  private static final int NODES_PER_REQUEST = 16_384;
+
+  /** More chains than a node has open. */
+  private static final int MAX_CHAINS = 64;
+
+  private final NodeClient client;
+  private final Cache<ChainId, ChainSupply> chains =
+      CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(MAX_CHAINS).build();
+
+  public SupplyRoutes(NodeClient client) {
+    this.client = client;
+  }
+
+  public List<Operation> endpoints() {
+    return List.of(
+        Operation.get(
+                "/{network}/{chain}/supply",
+                "Get the number of accounts and the sum of their balances",
+                this::supply)
+            .named("getSupply", SupplyJson.class)
+            .ofGeneration());
+  }
+
+  /** Counts on the request's thread, so that no thread of the actors is held up. */
+  private CompletionStage<Answer> supply(Call call) {
+    LedgerView view = client.chainOf(call, open -> open).toCompletableFuture().join();
+    return CompletableFuture.completedFuture(
+        chains
+            .asMap()
+            .computeIfAbsent(view.chain(), chain -> new ChainSupply(NODES_PER_REQUEST))
+            .step(view)
+            .map(Answer::ok)
+            .orElseGet(SupplyRoutes::stillCounting));
+  }
+
+  private static Answer stillCounting() {
+    return Problem.of(Status.UNAVAILABLE, SupplyJson.COUNTING, "a partial count", "a whole count")
+        .withDetail("The node is still counting the accounts.")
+        .withHint("Repeat the request at once. Each request continues the count.")
+        .answer()
+        .with("Retry-After", "0");
+  }
+}

@@ -1,0 +1,73 @@
+package org.alphadelta.cli.genesis;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisAccount;
+import picocli.CommandLine.Option;
+
+/** A picocli mixin for the accounts of a genesis: inherited, listed, or none. */
+final class AccountOptions {
+  static final String CHOICES = "--inherit-accounts, --account or --accounts, and --no-accounts";
+
+  @Option(
+      names = "--inherit-accounts",
+      description =
+          "For an upgrade: each new chain starts with the accounts that its source chain has "
+              + "when the upgrade activates (default with --from, except for mainnet).")
+  private boolean inherits;
+
+  @Option(
+      names = "--account",
+      paramLabel = "ADDRESS=CREDITS",
+      description =
+          "Initial balance of an account, on both chains. In an upgrade, all accounts that are "
+              + "not listed are dropped. Can be repeated.")
+  private List<String> accounts = new ArrayList<>();
+
+  @Option(
+      names = "--accounts",
+      paramLabel = "FILE",
+      description =
+          "File of initial balances, with one ADDRESS=CREDITS per line. Empty lines and "
+              + "comments that start with # are ignored. The accounts are "
+              + "written to DIR/state, and the genesis holds only their Merkle root and count.")
+  private Optional<Path> file = Optional.empty();
+
+  @Option(names = "--no-accounts", description = "Start without any account.")
+  private boolean none;
+
+  /** Returns whether the user has chosen. Fails with exit code 2 if the options contradict. */
+  boolean isChosen() {
+    long chosen =
+        Stream.of(inherits, none, file.isPresent() || !accounts.isEmpty()).filter(c -> c).count();
+    if (chosen > 1) {
+      throw OperatorError.usage("Give only one of " + CHOICES + ".");
+    }
+    return chosen == 1;
+  }
+
+  /** Returns whether the accounts are inherited. That is the default for a known source. */
+  boolean inherits(boolean hasSource) {
+    return isChosen() ? inherits : hasSource;
+  }
+
+  Optional<Path> file() {
+    return file;
+  }
+
+  /** Returns the accounts on the command line. Fails with exit code 2 if one is malformed. */
+  List<GenesisAccount> listed(NetworkId network) {
+    List<GenesisAccount> parsed = new ArrayList<>();
+    long sum = 0;
+    for (String text : accounts) {
+      parsed.add(AccountsFile.parse(network, "--account", text));
+      sum = AccountsFile.added(sum, parsed.getLast(), "--account " + text);
+    }
+    return parsed;
+  }
+}

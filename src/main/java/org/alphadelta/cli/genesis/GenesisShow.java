@@ -1,0 +1,102 @@
+package org.alphadelta.cli.genesis;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn genesis show}: prints a genesis pair or parameter files, with the supply. */
+@Command(
+    name = "show",
+    description =
+        "Show all fields of the Alpha and Delta genesis blocks or of parameter files, with the "
+            + "number of accounts and the supply.",
+    footer = {
+      "  adn genesis show genesis0/genesis.pair -o json",
+      "  adn genesis show next",
+      "  adn genesis show next/alpha.params"
+    })
+final class GenesisShow extends AdnCommand {
+  @Parameters(
+      paramLabel = "FILE|DIR",
+      description =
+          "A genesis.pair file, a parameter file, or a directory that 'adn genesis create' wrote.")
+  private Path path = Path.of("");
+
+  GenesisShow(Shell shell) {
+    super(shell);
+  }
+
+  @Override
+  protected int run() throws IOException {
+    Map<String, String> fields = new LinkedHashMap<>();
+    List<GenesisParameters> chains = new ArrayList<>();
+    Optional<GenesisPair> pair = Optional.empty();
+    if (Files.isDirectory(path)) {
+      for (Path file : parameterFiles()) {
+        chains.add(ParameterFiles.read(file));
+      }
+    } else {
+      Bytes content = InputFile.bytes(path, GenesisPair.MAX_BYTES);
+      GenesisParameters.CODEC.decode(content).toOptional().ifPresent(chains::add);
+      if (chains.isEmpty()) {
+        pair = Optional.of(pair(content));
+        chains.addAll(List.of(pair.get().alpha().parameters(), pair.get().delta().parameters()));
+      }
+    }
+    Path directory = Files.isDirectory(path) ? path : path.toAbsolutePath().resolveSibling("");
+    AccountCounts counts =
+        new AccountCounts(
+            Optional.empty(),
+            List.of(directory.resolve(AccountsFile.STATE)),
+            AccountCounts.THOROUGH);
+    progress().busy("Counting accounts");
+    pair.map(GenesisFields::of).ifPresent(fields::putAll);
+    for (GenesisParameters chain : chains) {
+      if (pair.isEmpty()) {
+        fields.putAll(GenesisFields.of(chain));
+      }
+      fields.putAll(GenesisFields.totals(chain, counts.of(chain)));
+    }
+    long interval = chains.getFirst().chain().blockIntervalMillis();
+    print(fieldLines(GenesisFields.withUnits(fields, interval), "%-32s %s"), fields);
+    return ExitCode.DONE;
+  }
+
+  private List<Path> parameterFiles() {
+    List<Path> files =
+        Stream.of("alpha.params", "delta.params").map(path::resolve).filter(Files::exists).toList();
+    if (files.isEmpty()) {
+      throw OperatorError.usage(
+          path + " has neither alpha.params nor delta.params. Give the path of a file.");
+    }
+    return files;
+  }
+
+  private GenesisPair pair(Bytes content) {
+    return GenesisPair.CODEC
+        .decode(content)
+        .orThrow(
+            why ->
+                OperatorError.no(
+                    path
+                        + " is damaged, or is neither a genesis pair nor a parameter file ("
+                        + why.sentence()
+                        + ")."));
+  }
+}

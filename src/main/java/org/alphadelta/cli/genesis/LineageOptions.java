@@ -1,0 +1,154 @@
+package org.alphadelta.cli.genesis;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Progression;
+import picocli.CommandLine.Option;
+
+/** A picocli mixin for the network and generation of a genesis, and the chains that it replaces. */
+final class LineageOptions {
+  @Option(
+      names = "--from",
+      paramLabel = "HOME|URL",
+      description =
+          "For an upgrade: the home of a running or stopped node, or the URL of a node's public "
+              + "port. The new genesis keeps that network's members, parameters and accounts, "
+              + "except for what other options change.")
+  private Optional<String> from = Optional.empty();
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description =
+          "With --from URL, the pin file of the governors that must have signed the node's "
+              + "genesis.")
+  private Optional<Path> pins = Optional.empty();
+
+  @Option(
+      names = "--network",
+      paramLabel = "NETWORK",
+      description = "The network: mainnet, testnet or devnet (default with --from: the same).")
+  private Optional<NetworkId> network = Optional.empty();
+
+  @Option(
+      names = "--generation",
+      paramLabel = "N",
+      description =
+          "Generation of the chains: 0 for a new network, increased by 1 each time the "
+              + "network gets a new genesis (default with --from: the next).")
+  private Optional<Integer> generation = Optional.empty();
+
+  @Option(
+      names = "--predecessor",
+      paramLabel = "HASH",
+      description =
+          "For an upgrade without --from, the genesis hash of the Alpha chain that is being "
+              + "upgraded. If it is omitted, the genesis.pair file of an upgrade is not written, "
+              + "and 'adn proposal draft' supplies the hash later.")
+  private Optional<Hash> predecessor = Optional.empty();
+
+  /**
+   * The place of a new genesis.
+   *
+   * @param source the genesis of the chains that it replaces, if {@code --from} was given
+   * @param node a node of those chains, if one may be running
+   */
+  record Lineage(
+      NetworkId network,
+      int generation,
+      Optional<Hash> predecessor,
+      Optional<GenesisPair> source,
+      Optional<NodeHttpClient> node) {}
+
+  /** Reads the source, if any. Fails with exit code 2 for a missing or impossible option. */
+  Lineage read(CliContext context) throws IOException, ConfigException {
+    boolean isUrl = from.filter(text -> text.contains("://")).isPresent();
+    if (pins.isPresent() && !isUrl) {
+      throw OperatorError.usage("--pins needs --from with a URL.");
+    }
+    if (from.isEmpty()) {
+      if (network.isEmpty() || generation.isEmpty()) {
+        throw OperatorError.usage(
+            "Give --network and --generation, or start from a running network with --from.");
+      }
+      return new Lineage(
+          network.get(), generation.get(), predecessor, Optional.empty(), Optional.empty());
+    }
+    if (isUrl) {
+      NodeHttpClient node = NodeHttpClient.at(url(from.get()));
+      return after(RemoteGenesis.pair(node, pins, context.shell()), Optional.of(node));
+    }
+    Path home = path(from.get());
+    return after(GenesisViews.held(HomeFiles.existing(home), context), running(home, context));
+  }
+
+  private Lineage after(GenesisPair source, Optional<NodeHttpClient> node) {
+    GenesisPairId id = source.id();
+    NetworkId target = network.orElse(id.network());
+    int number = generation.orElse(target == id.network() ? id.generation() + 1 : 0);
+    if (!Progression.allows(id.network(), id.generation(), target, number)) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s g%s cannot be upgraded to %s g%s. Possible targets: %s.",
+              id.network(),
+              id.generation(),
+              target,
+              number,
+              Progression.allowed(id.network(), id.generation())));
+    }
+    if (!predecessor.orElse(id.alpha()).equals(id.alpha())) {
+      throw OperatorError.usage(
+          "--predecessor is not the Alpha genesis hash of --from, which is " + id.alpha() + ".");
+    }
+    return new Lineage(target, number, Optional.of(id.alpha()), Optional.of(source), node);
+  }
+
+  private static Optional<NodeHttpClient> running(Path home, CliContext context)
+      throws IOException, ConfigException {
+    try {
+      return Optional.of(NodeOption.publicPort(home, context));
+    } catch (OperatorError stopped) {
+      return Optional.empty();
+    }
+  }
+
+  /** The error does not repeat the text, which may hold a password. */
+  private static URI url(String text) {
+    OperatorError wrong =
+        OperatorError.usage(
+            "--from: use a URL such as http://127.0.0.1:4180, without a user name or password.");
+    try {
+      URI url = URI.create(text);
+      if (text.matches("https?://.*") && url.getHost() != null && url.getUserInfo() == null) {
+        return url;
+      }
+    } catch (IllegalArgumentException malformed) {
+      throw wrong;
+    }
+    throw wrong;
+  }
+
+  private static Path path(String text) {
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      throw OperatorError.usage("--from: this locale cannot encode the name. Use a UTF-8 locale.");
+    }
+  }
+}

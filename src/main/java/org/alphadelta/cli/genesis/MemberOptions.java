@@ -1,0 +1,96 @@
+package org.alphadelta.cli.genesis;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.GenesisPair;
+import picocli.CommandLine.Option;
+
+/** A picocli mixin for the committee of a genesis. */
+final class MemberOptions {
+  @Option(
+      names = "--governor",
+      paramLabel = "ADDRESS",
+      description =
+          "Address of a governor (a validator whose vote decides on upgrades). With --from, "
+              + "adds the member or changes its role. Can be repeated.")
+  private List<Address> governors = new ArrayList<>();
+
+  @Option(
+      names = "--public",
+      paramLabel = "ADDRESS",
+      description =
+          "Address of a public validator (a validator that takes part in consensus but, "
+              + "unlike a governor, does not vouch for a genesis). With --from, adds the member "
+              + "or changes its role. Can be repeated.")
+  private List<Address> publics = new ArrayList<>();
+
+  @Option(
+      names = "--remove",
+      paramLabel = "ADDRESS",
+      description = "With --from, a member that the new chains do not have. Can be repeated.")
+  private List<Address> removed = new ArrayList<>();
+
+  /**
+   * Returns the members of {@code source}, if there is one, as the options change them. An address
+   * may be written for the source's network too. Fails with exit code 2 for an impossible option.
+   */
+  Committee committee(NetworkId network, Optional<GenesisPair> source) {
+    if (source.isEmpty() && (governors.isEmpty() || !removed.isEmpty())) {
+      throw OperatorError.usage(
+          governors.isEmpty()
+              ? "Give --governor, or start from a running network with --from."
+              : "--remove needs --from.");
+    }
+    List<NetworkId> networks =
+        List.of(network, source.map(pair -> pair.id().network()).orElse(network));
+    Committee before = source.map(GenesisPair::committee).orElse(Committee.EMPTY);
+    List<Member> members = new ArrayList<>();
+    governors.forEach(a -> members.add(new Member(key("--governor", a, networks), Role.GOVERNOR)));
+    publics.forEach(a -> members.add(new Member(key("--public", a, networks), Role.PUBLIC)));
+    SortedSet<PublicKey> named = new TreeSet<>(members.stream().map(Member::key).toList());
+    for (Address address : removed) {
+      if (!before.contains(key("--remove", address, networks))) {
+        throw OperatorError.usage("--remove: " + address + " is not a member of the chains.");
+      }
+      if (!named.add(address.key())) {
+        throw OperatorError.usage("--remove: " + address + " is named twice. Name it once.");
+      }
+    }
+    members.addAll(before.without(named).members());
+    try {
+      return Committee.of(members);
+    } catch (IllegalArgumentException e) {
+      throw OperatorError.usage("committee: " + e.getMessage());
+    }
+  }
+
+  private static PublicKey key(String option, Address address, List<NetworkId> networks) {
+    if (!networks.contains(address.network())) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s: the address is for %s, but the genesis is for %s.",
+              option, address.network(), networks.getFirst()));
+    }
+    if (!Ed25519.isValid(address.key())) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s: %s does not contain a valid Ed25519 key. Use the address that 'adn keys list'"
+                  + " shows.",
+              option, address));
+    }
+    return address.key();
+  }
+}

@@ -1,0 +1,109 @@
+package org.alphadelta.cli.genesis;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.ChainApi.MemberJson;
+import org.alphadelta.api.json.GenesisApi.ParametersJson;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.api.json.StateApi.SupplyJson;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.ledger.AccountTotals;
+
+/** The members, parameters and totals of a chain pair: one side of {@link UpgradeChanges}. */
+public record PairSummary(
+    NetworkId network,
+    int generation,
+    List<MemberJson> members,
+    @Numeric long deltaMinAlphaBlocks,
+    Chain alpha,
+    Chain delta) {
+
+  /**
+   * One chain. An empty value is unknown.
+   *
+   * @param supply the sum of all balances, in credits
+   * @param height the height of the source chain at which the accounts were counted
+   */
+  public record Chain(
+      Optional<ParametersJson> parameters,
+      @Numeric Optional<Long> accounts,
+      Optional<Long> supply,
+      Optional<Long> height) {
+    private static final Chain UNKNOWN =
+        new Chain(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** Describes running chains, with their present accounts. */
+  public static PairSummary running(GenesisPair pair, AccountCounts counts) {
+    return of(
+        pair.alpha().parameters(), running(pair.alpha(), counts), running(pair.delta(), counts));
+  }
+
+  private static Chain running(Genesis genesis, AccountCounts counts) {
+    Optional<SupplyJson> now = counts.of(genesis.header().chain());
+    return new Chain(
+        Optional.of(ParametersJson.of(genesis.parameters().chain())),
+        now.map(SupplyJson::accounts),
+        now.map(SupplyJson::supply),
+        now.map(SupplyJson::height));
+  }
+
+  /** Describes the chains that these parameter files would start. */
+  public static PairSummary proposed(
+      GenesisParameters alpha, GenesisParameters delta, AccountCounts counts) {
+    Optional<AccountTotals> ofAlpha = counts.of(alpha);
+    boolean isShared = alpha.stored().isPresent() && alpha.stored().equals(delta.stored());
+    return of(
+        alpha, proposed(alpha, ofAlpha), proposed(delta, isShared ? ofAlpha : counts.of(delta)));
+  }
+
+  private static Chain proposed(GenesisParameters parameters, Optional<AccountTotals> totals) {
+    return new Chain(
+        Optional.of(ParametersJson.of(parameters.chain())),
+        totals.map(AccountTotals::accounts).or(() -> parameters.stored().map(AccountsRoot::count)),
+        totals.map(AccountTotals::supply),
+        Optional.empty());
+  }
+
+  /** Describes proposed chains as far as the terms do, without the parameter files. */
+  public static PairSummary proposed(TermsJson terms) {
+    return new PairSummary(
+        terms.targetNetwork(),
+        terms.targetGeneration(),
+        terms.successor().members(),
+        terms.deltaMinAlphaBlocks(),
+        Chain.UNKNOWN,
+        Chain.UNKNOWN);
+  }
+
+  private static PairSummary of(GenesisParameters common, Chain alpha, Chain delta) {
+    return new PairSummary(
+        common.network(),
+        common.generation(),
+        CommitteeJson.of(common.network(), common.committee()).members(),
+        common.deltaMinAlphaBlocks(),
+        alpha,
+        delta);
+  }
+
+  /** Returns this summary with the accounts and the supply of {@code source}. */
+  PairSummary inheriting(PairSummary source) {
+    return new PairSummary(
+        network,
+        generation,
+        members,
+        deltaMinAlphaBlocks,
+        inheriting(alpha, source.alpha),
+        inheriting(delta, source.delta));
+  }
+
+  private static Chain inheriting(Chain target, Chain source) {
+    return new Chain(target.parameters, source.accounts, source.supply, source.height);
+  }
+}

@@ -1,0 +1,179 @@
+package org.alphadelta.cli.genesis;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.common.base.Strings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.MemberJson;
+import org.alphadelta.api.json.GenesisApi.ParametersJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.genesis.PairSummary.Chain;
+import org.alphadelta.core.chain.Role;
+
+/**
+ * Compares the source chains of an upgrade with its target chains, for a voter. The record is also
+ * the JSON form.
+ */
+public record UpgradeChanges(
+    boolean inheritsAccounts,
+    @JsonProperty("old") PairSummary source,
+    @JsonProperty("new") PairSummary target) {
+  private static final String UNKNOWN = "unknown";
+
+  /** One line of the table. {@code remark} follows the columns, so its width is free. */
+  private record Row(String name, String before, String after, boolean differs, String remark) {
+    static Row of(String name, String before, String after) {
+      return new Row(name, before, after, !after.equals(UNKNOWN) && !after.equals(before), "");
+    }
+  }
+
+  public static UpgradeChanges of(boolean inherits, PairSummary source, PairSummary target) {
+    return new UpgradeChanges(inherits, source, inherits ? target.inheriting(source) : target);
+  }
+
+  /** Returns the names of the lines that differ. A period also differs if only its hours do. */
+  @JsonProperty
+  public List<String> differences() {
+    return rows().stream().filter(Row::differs).map(Row::name).distinct().toList();
+  }
+
+  /** Returns the whole comparison as a table. */
+  public List<String> table() {
+    return table(row -> true);
+  }
+
+  /** Returns only the lines of the table that differ. */
+  List<String> tableOfDifferences() {
+    return table(Row::differs);
+  }
+
+  private List<String> table(Predicate<Row> isShown) {
+    List<Row> rows = new ArrayList<>();
+    rows.add(new Row("(* differs)", "old: " + name(source), "new: " + name(target), false, ""));
+    rows().stream().filter(isShown).forEach(rows::add);
+    return Json.list(
+        rows,
+        row ->
+            ((row.differs ? "* " : "  ")
+                    + column(rows, row, Row::name)
+                    + column(rows, row, Row::before)
+                    + (row.remark.isEmpty() ? row.after : Strings.padEnd(row.after, 10, ' '))
+                    + row.remark)
+                .stripTrailing());
+  }
+
+  private static String column(List<Row> rows, Row row, Function<Row, String> cell) {
+    int width = rows.stream().map(cell).mapToInt(String::length).max().orElse(0);
+    return Strings.padEnd(cell.apply(row), width + 2, ' ');
+  }
+
+  private static String name(PairSummary pair) {
+    return pair.network() + " g" + pair.generation();
+  }
+
+  private List<Row> rows() {
+    List<Row> rows = new ArrayList<>();
+    rows.addAll(totals("alpha.", source.alpha(), target.alpha()));
+    rows.addAll(totals("delta.", source.delta(), target.delta()));
+    rows.addAll(members());
+    for (String name : Json.keys(ParametersJson.class)) {
+      rows.addAll(parameter(name));
+    }
+    rows.add(Row.of("delta_min_alpha_blocks", gate(source), gate(target)));
+    return rows;
+  }
+
+  private List<Row> totals(String prefix, Chain before, Chain after) {
+    return List.of(
+        total(prefix + "accounts", before, after, one -> one.accounts().map(Quantities::number)),
+        total(prefix + "supply", before, after, one -> one.supply().map(Quantities::credits)));
+  }
+
+  private Row total(
+      String name, Chain before, Chain after, Function<Chain, Optional<String>> text) {
+    Optional<String> then = text.apply(after);
+    return new Row(
+        name,
+        text.apply(before).orElse(UNKNOWN) + before.height().map(h -> " at height " + h).orElse(""),
+        inheritsAccounts ? then.map(n -> n + ", ").orElse("") + "inherited" : then.orElse(UNKNOWN),
+        !inheritsAccounts,
+        "");
+  }
+
+  private List<Row> members() {
+    List<Row> rows = new ArrayList<>(List.of(Row.of("members", sizes(source), sizes(target))));
+    Stream.concat(
+            target.members().stream(),
+            source.members().stream().filter(member -> role(target, member).isEmpty()))
+        .filter(member -> !role(source, member).equals(role(target, member)))
+        .map(
+            member ->
+                new Row(
+                    "member",
+                    role(source, member).map(Role::label).orElse("none"),
+                    role(target, member).map(Role::label).orElse("removed"),
+                    true,
+                    member.address().toString()))
+        .forEach(rows::add);
+    return rows;
+  }
+
+  private static Optional<Role> role(PairSummary pair, MemberJson member) {
+    return pair.members().stream()
+        .filter(other -> other.key().equals(member.key()))
+        .map(MemberJson::role)
+        .findFirst();
+  }
+
+  private static String sizes(PairSummary pair) {
+    long governors = pair.members().stream().filter(m -> m.role() == Role.GOVERNOR).count();
+    return Quantities.counted(governors, "governor")
+        + ", "
+        + (pair.members().size() - governors)
+        + " public";
+  }
+
+  /** Returns one line if it holds for both chains, and otherwise one line for each chain. */
+  private List<Row> parameter(String name) {
+    Row alpha = parameter(name, PairSummary::alpha);
+    Row delta = parameter(name, PairSummary::delta);
+    return alpha.equals(delta)
+        ? List.of(alpha)
+        : List.of(
+            Row.of("alpha." + name, alpha.before, alpha.after),
+            Row.of("delta." + name, delta.before, delta.after));
+  }
+
+  private Row parameter(String name, Function<PairSummary, Chain> chain) {
+    return Row.of(
+        name, value(source, chain.apply(source), name), value(target, chain.apply(target), name));
+  }
+
+  private static String value(PairSummary pair, Chain chain, String name) {
+    return chain
+        .parameters()
+        .map(parameters -> Json.tree(parameters).path(name).asLong())
+        .map(
+            value -> {
+              if (name.endsWith("_millis")) {
+                return Quantities.number(value) + " ms";
+              }
+              return name.endsWith("_fee") ? Quantities.credits(value) : period(pair, value);
+            })
+        .orElse(UNKNOWN);
+  }
+
+  private static String gate(PairSummary pair) {
+    return Quantities.counted(pair.deltaMinAlphaBlocks(), "block");
+  }
+
+  /** Periods are counted in Alpha blocks on both chains. */
+  private static String period(PairSummary pair, long blocks) {
+    return Quantities.period(blocks, pair.alpha().parameters().orElseThrow().blockIntervalMillis());
+  }
+}

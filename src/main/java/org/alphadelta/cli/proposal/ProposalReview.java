@@ -1,0 +1,119 @@
+package org.alphadelta.cli.proposal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.GovernanceApi.TermsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.genesis.AccountCounts;
+import org.alphadelta.cli.genesis.PairSummary;
+import org.alphadelta.cli.genesis.UpgradeChanges;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.genesis.GenesisPair;
+
+/**
+ * Tells a voter what a proposal changes. Whether it drops the balances follows from the terms
+ * alone, so that is known even if nothing else is.
+ *
+ * @param changes empty if the source chains are not available
+ * @param notes say why something is unknown
+ */
+record ProposalReview(boolean dropsBalances, Optional<UpgradeChanges> changes, List<String> notes) {
+  private static final String WARNING =
+      "warning: this proposal DROPS ALL BALANCES. The new chains have only the accounts that their"
+          + " genesis lists.";
+
+  /** The chain accepts a proposal only if Alpha and Delta agree in this. */
+  static boolean dropsBalances(TermsJson terms) {
+    return !terms.alphaHeader().stateRoot().equals(GenesisHeader.INHERITED);
+  }
+
+  /** Returns the line with which a command must begin, if the proposal drops the balances. */
+  static Optional<String> warning(TermsJson terms) {
+    return dropsBalances(terms) ? Optional.of(WARNING) : Optional.empty();
+  }
+
+  /** Compares the terms with the chains of a node, as far as it supplies them. */
+  static ProposalReview of(
+      TermsJson terms, ProposalLookup node, ProposedFiles files, AccountCounts counts) {
+    String reason = "The node does not store them.";
+    try {
+      Optional<GenesisPair> source = terms.alphaHeader().predecessor().flatMap(node::pair);
+      if (source.isPresent()) {
+        return of(terms, source.get(), files, counts);
+      }
+    } catch (OperatorError unavailable) {
+      reason = unavailable.lines().getFirst();
+    }
+    return new ProposalReview(
+        dropsBalances(terms),
+        Optional.empty(),
+        List.of("Cannot compare the proposal with its source chains. " + reason));
+  }
+
+  /** Compares the terms with their source. Parameter files count only if they yield the terms. */
+  static ProposalReview of(
+      TermsJson terms, GenesisPair source, ProposedFiles files, AccountCounts counts) {
+    try {
+      return of(terms, source, files.rebuild(terms), counts);
+    } catch (OperatorError unusable) {
+      return of(terms, PairSummary.running(source, counts), PairSummary.proposed(terms))
+          .noting("The new parameters are unknown. " + unusable.lines().getFirst());
+    }
+  }
+
+  /** Compares a source with the target genesis that the caller has verified against the terms. */
+  static ProposalReview of(
+      TermsJson terms, GenesisPair source, GenesisPair target, AccountCounts counts) {
+    PairSummary after =
+        PairSummary.proposed(target.alpha().parameters(), target.delta().parameters(), counts);
+    ProposalReview review = of(terms, PairSummary.running(source, counts), after);
+    return review.dropsBalances && !hasSupply(after)
+        ? review.noting(
+            "The new supply needs the proposal's 'state' directory, or more time. Run 'adn proposal"
+                + " show' with --home or --params.")
+        : review;
+  }
+
+  private static ProposalReview of(TermsJson terms, PairSummary before, PairSummary after) {
+    boolean drops = dropsBalances(terms);
+    return new ProposalReview(
+        drops,
+        Optional.of(UpgradeChanges.of(!drops, before, after)),
+        hasSupply(before)
+            ? List.of()
+            : List.of(
+                "The old supply needs a running node, or more time. 'adn proposal show' waits for"
+                    + " the node's count."));
+  }
+
+  private static boolean hasSupply(PairSummary pair) {
+    return pair.alpha().supply().isPresent() && pair.delta().supply().isPresent();
+  }
+
+  private ProposalReview noting(String note) {
+    List<String> all = new ArrayList<>(notes);
+    all.add(note);
+    return new ProposalReview(dropsBalances, changes, all);
+  }
+
+  /** Returns a command's own lines, followed by the comparison. */
+  List<String> after(List<String> own) {
+    List<String> lines = new ArrayList<>(own);
+    changes.ifPresent(all -> lines.addAll(all.table()));
+    notes.forEach(note -> lines.add("note: " + note));
+    return lines;
+  }
+
+  /** Returns a command's own JSON object with the keys of this review. */
+  ObjectNode in(Object own) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("drops_balances", dropsBalances);
+    json.setAll((ObjectNode) Json.tree(own));
+    json.set("changes", changes.map(Json::tree).orElseGet(json::nullNode));
+    json.set("notes", Json.tree(notes));
+    return json;
+  }
+}

@@ -1,0 +1,127 @@
+package org.alphadelta.cli.genesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.FakeNode;
+import org.alphadelta.cli.InputFile;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Actors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests {@code adn genesis create --from} on chains of which no two parameters are equal. */
+@Tag("slow")
+class GenesisFromTest {
+  private static final GenesisPair SOURCE =
+      GenesisGenerator.pair(
+          parameters(ChainKind.ALPHA, new ChainParameters(400, 51, 22, 3, 104, 5, 6, 7, 8, 9)),
+          parameters(
+              ChainKind.DELTA, new ChainParameters(1000, 61, 32, 13, 114, 15, 16, 950, 18, 19)),
+          Optional.empty());
+
+  @TempDir private Path out;
+  private FakeNode node;
+
+  private static GenesisParameters parameters(ChainKind kind, ChainParameters chain) {
+    return GenesisParameters.of(
+        NetworkId.TESTNET, 0, kind, chain, 27, Actors.committee(3, 1), List.of());
+  }
+
+  @BeforeEach
+  void startsANode() throws IOException {
+    node = new FakeNode().on("GET /network/genesis", GenesisPairJson.of(SOURCE));
+  }
+
+  @AfterEach
+  void stopsTheNode() {
+    node.close();
+  }
+
+  @Test
+  void keepsEveryMemberAndParameterAndInheritsTheAccounts() throws IOException {
+    assertThat(create("-o json").json().at("/changes/differences")).isEmpty();
+
+    for (ChainKind kind : ChainKind.values()) {
+      assertThat(created().of(kind).parameters())
+          .isEqualTo(Records.with(SOURCE.of(kind).parameters(), "generation", 1).inheriting());
+    }
+    assertThat(created().alpha().header().predecessor()).contains(SOURCE.alpha().hash());
+  }
+
+  @Test
+  void changesOnlyWhatTheOptionsName() throws IOException {
+    JsonNode made =
+        create(
+                "--network mainnet --inherit-accounts --remove V1 --public V2 --governor V9 "
+                    + "--transfer-fee 6 -o json")
+            .json();
+
+    assertThat(created().committee()).isEqualTo(Actors.committee(List.of(3, 9), List.of(2, 4)));
+    assertThat(created().id().generation()).isZero();
+    assertThat(created().alpha().header().inherits()).isTrue();
+    assertThat(made.at("/changes/differences"))
+        .extracting(JsonNode::asText)
+        .containsExactly("members", "member", "delta.transfer_fee");
+  }
+
+  @Test
+  void onlyADefaultMinimumFollowsTheBlockInterval() throws IOException {
+    create("--block-interval-ms 100").exitsWith(0);
+
+    assertThat(created().alpha().parameters().chain().minBlockIntervalMillis()).isEqualTo(7);
+    assertThat(created().delta().parameters().chain().minBlockIntervalMillis()).isEqualTo(95);
+  }
+
+  @Test
+  void listedAccountsReplaceTheInheritedOnesWithAWarning() throws IOException {
+    assertThat(create("--account V1=5").exitsWith(0).err()).contains("warning: ");
+
+    assertThat(created().alpha().header().inherits()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--network mainnet, --inherit-accounts",
+    "--network devnet, testnet g1",
+    "--generation 2, testnet g1",
+    "--inherit-accounts --account V1=5, --no-accounts",
+    "--remove V9, --remove",
+    "--remove V1 --public V1, --remove",
+    "--remove V1 --remove V2 --remove V3, governor"
+  })
+  void refusesImpossibleOptionsAndWritesNothing(String options, String says) {
+    assertThat(create(options).exitsWith(2).errLines().getLast()).contains(says);
+    assertThat(out).isEmptyDirectory();
+  }
+
+  private Cli.Outcome create(String options) {
+    String typed = options;
+    for (int i : List.of(1, 2, 3, 9)) {
+      typed = typed.replace("V" + i, new Address(NetworkId.TESTNET, Actors.v(i)).toString());
+    }
+    return new Cli().type("genesis create --from %s --out %s " + typed, node.url(), out);
+  }
+
+  private GenesisPair created() throws IOException {
+    return InputFile.read(out.resolve("genesis.pair"), GenesisPair.CODEC);
+  }
+}
