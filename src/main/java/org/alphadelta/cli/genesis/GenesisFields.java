@@ -48,7 +48,7 @@ final class GenesisFields {
     Map<String, String> fields = new LinkedHashMap<>(plain);
     fields.replaceAll(
         (name, value) -> {
-          if (CREDITS.matcher(name).matches() && Character.isDigit(value.charAt(0))) {
+          if (CREDITS.matcher(name).matches() && value.matches("[0-9]+")) {
             return Quantities.credits(Digits.toLong(value));
           }
           return PERIOD.matcher(name).matches()

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.proposal;
 
-import org.alphadelta.cli.Failures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -18,6 +17,7 @@ import org.alphadelta.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.InclusionOption;
