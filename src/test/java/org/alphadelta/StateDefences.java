@@ -168,6 +168,33 @@ final class StateDefences {
                   "!unanswered.remove(from) ||",
                   "(unanswered.remove(from) && false) ||")),
           row(
+              "INHERITED_STATES_PINNED",
+              "store.chain.InheritedStoresTest#pruningKeepsTheStateAfterTheSplit",
+              edit("store.chain.LevelState", "filter(at -> at < height)", "filter(at -> false)")),
+          row(
+              "INHERITED_ORIGIN_PINNED",
+              "store.chain.InheritedStoresTest#pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse",
+              edit("store.chain.LevelState", "map(proof -> 0L)", "map(proof -> null)")),
+          row(
+              "INHERITED_BLOCK_ONE_KEPT",
+              "store.chain.InheritedStoresTest#pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse",
+              edit("store.chain.BlockPruning", "header.inherited().isPresent()", "false")),
+          row(
+              "STAGED_COPY_VERIFIED",
+              "store.chain.InheritedStoresTest#aCopyWithADamagedAccountIsRebuilt",
+              edit(
+                  "store.chain.StagingStore",
+                  "LevelFiles.checkTables(directory).requireUndamaged();",
+                  "")),
+          row(
+              "STAGED_COPY_SKIPS_EQUAL_SUBTREES",
+              "store.chain.StagingStoreTest#onlyTheDifferenceIsWritten",
+              edit("store.chain.TreeCopy", "have.hash().equals(want.hash())", "false")),
+          row(
+              "STAGING_NEEDS_VOTES",
+              "actor.chain.AccountStagerTest#aProposalMakesOnlyItsYesVotersCopyUntilItHasEnoughVotes",
+              edit("actor.chain.StagingPlan", "approval.approved()", "true")),
+          row(
               "SNAPSHOT_WITHHOLDER_RANKS_LOWER",
               "actor.genesis.DishonestStatePeerTest#aSnapshotWhoseStateIsWithheldGivesWayToALowerOne",
               edit(

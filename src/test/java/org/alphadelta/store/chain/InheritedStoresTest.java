@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterators;
+import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.ledger.tree.StateTree;
@@ -165,7 +167,9 @@ class InheritedStoresTest {
   @Test
   void pruningKeepsTheInheritedAccountsAndBlockOneAndNothingElse() {
     stores().fromSource(TARGET, PROOF, ACCOUNTS);
+    long inheritedRecords;
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
+      inheritedRecords = ((Stored) store.inheritedAccounts().orElseThrow().root()).number();
       assertThat(store.firstBlockProof()).isEmpty();
       execute(origin(store), store, NEW);
       assertThat(store.block(2)).isEmpty();
@@ -176,7 +180,7 @@ class InheritedStoresTest {
     assertReady();
     assertThat(StoredBlocks.height(blocks())).isEqualTo(NEW.alpha.height());
     try (CheckedRecords records = CheckedRecords.open(blocks(), damage -> {})) {
-      assertThat(records.get(BlockKeys.stateNode(0, 2))).isEmpty();
+      assertThat(records.get(BlockKeys.stateNode(0, inheritedRecords + 1))).isEmpty();
     }
   }
 
@@ -232,7 +236,7 @@ class InheritedStoresTest {
         staging.resolve(
             Iterators.find(disk.list(staging).iterator(), name -> name.endsWith(".sst")));
     byte[] bytes = Files.readAllBytes(table);
-    bytes[bytes.length / 2] ^= 1;
+    bytes[Bytes.indexOf(bytes, ACCOUNTS.leaves().next().key().toArray())] ^= 1;
     Files.write(table, bytes);
 
     stores().fromSource(TARGET, PROOF, ACCOUNTS);

@@ -36,7 +36,7 @@ class StagingStoreTest {
   private static int finish(StagingStore store, StateTree wanted, int changes) {
     int batches = 1;
     while (store.approach(wanted, changes)) {
-      batches++;
+      assertThat(batches++).isLessThan(20);
     }
     return batches;
   }
