@@ -717,6 +717,7 @@ node.stopped.1 exit_code:u32 reason:text
 node.sign-state-created.1 chain:ChainId key:key
 node.sign-state-raised.1 chain:ChainId key:key height:u64
 node.sign-state-ended.1 chain:ChainId key:key last_height:u64
+node.accounts-inherited.1 pair:GenesisPairId kind:1-2 root:hash proof:1-2 proven_on:hash height:u64 block:hash
 node.seat-taken.1 machine:text epoch:u64 reason:text
 node.seat-lost.1 machine:text epoch:u64 reason:text
 node.condition-started.1 code:text subject:text since_millis:u64 sentence:text validators:key* height:u64? skipped:u32
@@ -1151,6 +1152,7 @@ class JournalCheck:
         self.anchored = {position["stream"]: position for position in anchor}
         self.last: dict[str, tuple[int, bytes | None]] = {}
         self.accepted: set[bytes] = set()
+        self.inherited: dict[tuple[bytes, int], bytes] = {}
         self.activated: list[tuple[str, int, bytes]] = []
 
     def record(self, stream: str, sequence: int, record: Value | None) -> None:
@@ -1209,6 +1211,9 @@ class JournalCheck:
                 require(follows(event, sequence - 1), "the pruning event does not match the records before it")
             if manifest in ("genesis.imported.1", "genesis.accepted.1"):
                 self.accepted.add(event["pair"].raw)
+            if manifest == "node.accounts-inherited.1":
+                root = self.inherited.setdefault((event["pair"].raw, event["kind"]), event["root"])
+                require(root == event["root"], "the chain has inherited two different accounts trees")
             if manifest == "succession.activated.1":
                 self.activated.append((stream, sequence, event["source"].raw))
                 self.accepted.add(successor(event["certificate"]["terms"]))

@@ -190,6 +190,14 @@ groups:
           next_step: "Check the generation in the pin file, and that the pinned governors have started their nodes."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/peers.md"
 
+      - alert: AdnInheritanceAwaited
+        expr: adn_condition{code="inheritance-awaited"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} waits for the accounts of a new chain."
+          next_step: "Wait while the node fetches or copies the accounts. If that does not end, check its peers and the old chains in 'adn status'."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/inherited-accounts.md"
+
       - alert: AdnNodeBehind
         expr: adn_condition{code="node-behind"} == 1
         for: 15s

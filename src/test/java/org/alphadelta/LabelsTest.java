@@ -67,6 +67,7 @@ class LabelsTest {
             "too-few-peers",
             "no-committee-peers",
             "genesis-missing",
+            "inheritance-awaited",
             "node-behind",
             "preflight-failed",
             "genesis-differs",

@@ -69,7 +69,8 @@ public final class UpgradeProtocol {
   /**
    * Tells the upgrade actor that this validator has finished voting on the old Delta chain. {@code
    * height} and {@code block} identify the last Delta block that it had to vote on, which this node
-   * has now stored. Repeated for as long as the node keeps the old chains open.
+   * has now stored. If Delta has closed without this validator, they are 0 and the genesis hash.
+   * Repeated for as long as the node keeps the old chains open.
    */
   public record DeltaClosed(GenesisPairId source, long height, Hash block) implements Command {}
 
@@ -139,6 +140,13 @@ public final class UpgradeProtocol {
    * Tells the node to run the new Delta chain of an upgrade, in addition to the new Alpha chain.
    */
   public record StartDelta(GenesisPairId pair) implements Notification {}
+
+  /**
+   * Tells the node that a handover still waits for the old Delta to close. The node asks its peers
+   * for the accounts that the new Delta inherits. Their proof shows that the old Delta has closed,
+   * even if this node can no longer get its last blocks.
+   */
+  public record FindClosing(GenesisPair target) implements Notification {}
 
   /** Asks the node to fetch a missing parameter file from peers and then to send {@link Retry}. */
   public record FetchParameters(Cid cid) implements Notification {}

@@ -22,12 +22,15 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
@@ -52,10 +55,10 @@ import org.alphadelta.store.signing.CertificateStore;
  * the governors that the operator trusts (listed in {@code pins.json}).
  *
  * <p>The data of earlier networks moves to {@link HomeLayout#archive}. The archive may be on
- * another volume, so it is assembled in place. First the pin file, certificates, parameter files
- * and states are copied. Then the journal is moved, and then the old chains. The archive's {@code
- * chains/current} is written last, and marks it as complete. {@code signing/} stays in place. Every
- * step can be repeated after a crash.
+ * another volume, so it is assembled in place. First the mainnet chains get their inherited
+ * accounts, and the pin file, certificates, parameter files and states are copied. Then the journal
+ * is moved, and then the old chains. The archive's {@code chains/current} is written last, and
+ * marks it as complete. {@code signing/} stays in place. Every step can be repeated after a crash.
  *
  * <p>The caller must hold the home's lock and must have checked its files.
  */
@@ -94,6 +97,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     if (!earlier.isEmpty()) {
       requireRoom(earlier);
       validator.ifPresent(key -> attest(genesis, key));
+      inheritAccounts(genesis, earlier.getLast());
       archiveEarlier(genesis, earlier);
     }
     if (isArchiving()) {
@@ -214,6 +218,27 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
           lenientFormat(
               "this governor has already attested %s and must not attest %s",
               refused.earlier().attestation().pair(), id));
+    }
+  }
+
+  /**
+   * Creates the mainnet stores with the accounts of the source chains, before those leave the home.
+   * If the source stores lack the accounts, the node later gets them from its peers.
+   */
+  private void inheritAccounts(GenesisPair target, GenesisPair source) {
+    InheritedStores stores = new InheritedStores(disk, home);
+    // The cache gets the mainnet genesis after this step, and before any source chain is moved.
+    if (!target.alpha().header().inherits() || cached().filter(target.id()::equals).isPresent()) {
+      return;
+    }
+    try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(source.id(), ChainKind.ALPHA));
+        LevelBlockStore delta = LevelBlockStore.open(home.blocks(source.id(), ChainKind.DELTA))) {
+      SourceAccounts.Stores own =
+          new SourceAccounts.Stores(source.alpha(), alpha, Optional.of(delta));
+      for (ChainKind kind : ChainKind.values()) {
+        SourceAccounts.find(target, kind, own, verifier)
+            .ifPresent(found -> stores.fromSource(target, found.proof(), found.tree()));
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.List;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.journal.NodeEvent.ConditionChanged;
 import org.alphadelta.journal.NodeEvent.ConditionEnded;
@@ -78,6 +79,11 @@ final class NodeCodecs {
                       "Key %s will never sign above height %s of %s.",
                       names.on(e.chain().network()).of(e.key()), e.lastHeight(), e.chain())),
           new EventCodec<>(
+              "node.accounts-inherited.1",
+              NodeEvent.AccountsInherited.class,
+              NodeEvent.AccountsInherited.CODEC,
+              e -> describe(e)),
+          new EventCodec<>(
               "node.seat-taken.1",
               SeatTaken.class,
               SeatTaken.CODEC,
@@ -129,6 +135,26 @@ final class NodeCodecs {
             + " All validators: "
             + String.join(", ", validators.stream().map(names::of).toList())
             + ".";
+  }
+
+  private static String describe(NodeEvent.AccountsInherited event) {
+    String proof =
+        switch (event.proof()) {
+          case FIRST_BLOCK -> "as its own certified block 1 names them";
+          case SOURCE_BLOCK ->
+              lenientFormat(
+                  "as they were after the old %s's certified %s block at height %s",
+                  event.kind() == ChainKind.ALPHA ? "Alpha" : "Delta",
+                  event.kind() == ChainKind.ALPHA ? "activation" : "closing",
+                  event.height());
+        };
+    return lenientFormat(
+        "The new %s of %s inherited the accounts with root %s, %s (%s).",
+        event.kind() == ChainKind.ALPHA ? "Alpha" : "Delta",
+        event.pair(),
+        event.root().brief(),
+        proof,
+        event.block().brief());
   }
 
   private static String describe(LinkChain position) {

@@ -4,19 +4,25 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
+import org.alphadelta.genesis.Inheritance;
 
 /**
  * The events of the journal stream {@code node}. They record when the process starts and stops,
- * which conditions it has, and when a key gains or loses permission to sign on a chain. For a
- * validator that runs on several machines, they also record which machine signs. Individual
- * signatures are not recorded.
+ * which conditions it has, which accounts its chains inherit, and when a key gains or loses
+ * permission to sign on a chain. For a validator that runs on several machines, they also record
+ * which machine signs. Individual signatures are not recorded.
  */
 public sealed interface NodeEvent extends Canonical {
   /**
@@ -179,6 +185,82 @@ public sealed interface NodeEvent extends Canonical {
             SignStateEnded::new);
   }
 
+  /** The kind of certified block that proves an inherited root. The numbers are stored. */
+  enum InheritanceProof implements Numbered, Labeled {
+    /** The source Alpha's activation block, or the source Delta's closing block. */
+    SOURCE_BLOCK,
+    /** Block 1 of the chain that inherits. */
+    FIRST_BLOCK;
+
+    public static final FieldType<InheritanceProof> TYPE =
+        Numbered.type("inheritance proof", InheritanceProof.class);
+
+    @Override
+    public String toString() {
+      return label();
+    }
+  }
+
+  /**
+   * The node has decided with which accounts the chain {@code kind} of {@code pair} starts.
+   *
+   * @param root the root of the inherited accounts tree
+   * @param provenOn the Alpha genesis hash of the pair that has the proving block
+   * @param height the height of the proving block, on that pair's chain of the same kind
+   */
+  record AccountsInherited(
+      GenesisPairId pair,
+      ChainKind kind,
+      Hash root,
+      InheritanceProof proof,
+      Hash provenOn,
+      long height,
+      Hash block)
+      implements NodeEvent {
+    public static final Codec<AccountsInherited> CODEC =
+        Codec.of(
+            "accounts inherited",
+            MAX_BYTES,
+            Field.of(1, "pair", GenesisPairId.CODEC, AccountsInherited::pair),
+            Field.of(2, "kind", ChainKind.TYPE, AccountsInherited::kind),
+            Field.of(3, "root", FieldType.HASH, AccountsInherited::root),
+            Field.of(4, "proof", InheritanceProof.TYPE, AccountsInherited::proof),
+            Field.of(5, "proven_on", FieldType.HASH, AccountsInherited::provenOn),
+            Field.of(6, "height", FieldType.UINT64, AccountsInherited::height),
+            Field.of(7, "block", FieldType.HASH, AccountsInherited::block),
+            AccountsInherited::new);
+
+    /** Returns the event for a verified proof. */
+    public static AccountsInherited of(GenesisPairId pair, Inheritance proof) {
+      return switch (proof) {
+        case Inheritance.FromSource from -> {
+          Header last = from.closing().orElse(from.activation()).header();
+          yield new AccountsInherited(
+              pair,
+              proof.kind(),
+              proof.root(),
+              InheritanceProof.SOURCE_BLOCK,
+              from.source().hash(),
+              last.height(),
+              last.hash());
+        }
+        case Inheritance.FromFirstBlock from ->
+            new AccountsInherited(
+                pair,
+                proof.kind(),
+                proof.root(),
+                InheritanceProof.FIRST_BLOCK,
+                pair.alpha(),
+                from.header().height(),
+                from.header().hash());
+      };
+    }
+
+    public ChainId chain() {
+      return pair.chain(kind);
+    }
+  }
+
   /**
    * An event about a condition. {@code code} is a label of docs/conditions.md. It is stored as
    * text, so that a journal with codes of a later version stays readable.
@@ -297,6 +379,7 @@ public sealed interface NodeEvent extends Canonical {
       case SeatTaken e -> SeatTaken.CODEC.encode(e);
       case SeatLost e -> SeatLost.CODEC.encode(e);
       case SignStateEnded e -> SignStateEnded.CODEC.encode(e);
+      case AccountsInherited e -> AccountsInherited.CODEC.encode(e);
     };
   }
 }

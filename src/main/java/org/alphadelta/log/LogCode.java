@@ -47,6 +47,7 @@ public enum LogCode {
   NODE_SIGN_STATE_CREATED(INFO, ALL, "The validator's key may now sign on a chain."),
   NODE_SIGN_STATE_RAISED(INFO, ALL, "The operator has raised the watermark on a chain."),
   NODE_SIGN_STATE_ENDED(INFO, ALL, "The key will never sign on a chain again."),
+  NODE_ACCOUNTS_INHERITED(INFO, ALL, "A new chain starts with the accounts of its predecessor."),
 
   // Conditions
   CONDITION_STARTED(WARN, MANY, "A condition has started. Gives the next step."),

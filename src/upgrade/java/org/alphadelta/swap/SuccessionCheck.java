@@ -48,7 +48,8 @@ import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
  * Checks the journal stream {@code succession}, which records the steps of this node's upgrades.
  * Steps must follow the order of {@link UpgradeStep}, and the new Delta chain may start only after
  * the new Alpha chain has enough blocks. Only one upgrade may start from any chain, and the stream
- * {@code ratifier} must record its approval.
+ * {@code ratifier} must record its approval. If the new chains inherit their accounts, the
+ * certificate is enough, because the node may have skipped the activation block.
  *
  * <p>Each upgrade certificate in the stream is verified, and is compared with the votes that the
  * journal recorded.
@@ -128,8 +129,11 @@ public final class SuccessionCheck implements SemanticCheck {
           target.ifPresent(
               pair -> blocks.add(new BlockClaim(at, pair, ChainKind.DELTA, e.height(), e.block())));
       case SourceClosed e ->
-          source.ifPresent(
-              pair -> blocks.add(new BlockClaim(at, pair, ChainKind.DELTA, e.height(), e.block())));
+          source
+              .filter(pair -> e.height() > 0)
+              .ifPresent(
+                  pair ->
+                      blocks.add(new BlockClaim(at, pair, ChainKind.DELTA, e.height(), e.block())));
       case Preflighted e -> {}
       case AlphaGenesisVerified e -> {}
       case AlphaStarted e -> {}
@@ -301,7 +305,7 @@ public final class SuccessionCheck implements SemanticCheck {
     RatifierEvent decision = decisions.get(e.proposal());
     if (decision instanceof RatifierEvent.ProposalApproved approved) {
       same("approving block", approved.block(), e.block(), wrong);
-    } else {
+    } else if (decision != null || !e.certificate().terms().alphaHeader().inherits()) {
       wrong.accept(
           "proposal " + e.proposal() + " was activated, but the ratifier did not approve it");
     }

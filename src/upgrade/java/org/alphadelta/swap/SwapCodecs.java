@@ -102,9 +102,11 @@ public final class SwapCodecs {
                   SourceClosed.class,
                   SourceClosed.CODEC,
                   e ->
-                      lenientFormat(
-                          "The old Delta closed with block %s at height %s.",
-                          e.block().brief(), e.height())),
+                      e.height() == 0
+                          ? "The old Delta had closed without this validator, which skipped its last blocks."
+                          : lenientFormat(
+                              "The old Delta closed with block %s at height %s.",
+                              e.block().brief(), e.height())),
               new EventCodec<>(
                   "succession.blocked.1",
                   Blocked.class,

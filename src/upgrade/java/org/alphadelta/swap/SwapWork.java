@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.UpgradeProtocol.Activate;
 import org.alphadelta.actor.UpgradeProtocol.ChainAdvanced;
 import org.alphadelta.actor.UpgradeProtocol.ClockCompared;
@@ -134,6 +135,7 @@ final class SwapWork {
     for (Upgrade upgrade : state.line()) {
       if (!upgrade.sourceClosed()) {
         orders.add(retire(upgrade));
+        findClosing(upgrade).ifPresent(orders::add);
       }
       if (upgrade.step() == UpgradeStep.ALPHA_STARTED) {
         orders.add(startAlpha(upgrade));
@@ -343,6 +345,15 @@ final class SwapWork {
 
   private Notification startAlpha(Upgrade upgrade) {
     return new StartAlpha(files.stored(upgrade.target()), files.attestation(upgrade));
+  }
+
+  private Optional<Notification> findClosing(Upgrade upgrade) {
+    return upgrade.isHandover()
+            && upgrade.step() == UpgradeStep.ALPHA_GENESIS_VERIFIED
+            && upgrade.terms().alphaHeader().inherits()
+            && check(upgrade) instanceof RebuiltPair.Ready ready
+        ? Optional.of(new UpgradeProtocol.FindClosing(ready.pair()))
+        : Optional.empty();
   }
 
   private Optional<Notification> handOver(Upgrade upgrade) {

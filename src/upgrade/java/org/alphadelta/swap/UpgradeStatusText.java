@@ -29,6 +29,9 @@ public final class UpgradeStatusText {
           + ".";
     }
     String target = upgrade.target().toString();
+    boolean inherits =
+        upgrade.certificate().filter(c -> c.terms().alphaHeader().inherits()).isPresent();
+    String runs = inherits ? "runs as soon as it has its inherited accounts" : "is running";
     return switch (upgrade.step()) {
       case ANNOUNCED -> "The proposal is known but has not been checked yet.";
       case PREFLIGHTED ->
@@ -46,11 +49,11 @@ public final class UpgradeStatusText {
               : "The genesis of " + target + " is verified; preparing its directory.";
       case ALPHA_STARTED ->
           lenientFormat(
-              "Alpha of %s is running; Delta starts after Alpha height %s.",
-              target, upgrade.terms().deltaMinAlphaBlocks());
+              "Alpha of %s %s; Delta starts after Alpha height %s.",
+              target, runs, upgrade.terms().deltaMinAlphaBlocks());
       case ALPHA_STABLE -> "Alpha of " + target + " is stable; checking Delta's genesis.";
       case DELTA_GENESIS_VERIFIED -> "Delta's genesis is verified; starting Delta.";
-      case DELTA_STARTED -> "Delta of " + target + " is running; waiting for its first block.";
+      case DELTA_STARTED -> "Delta of " + target + " " + runs + "; waiting for its first block.";
       case COMPLETED ->
           target
               + " is running"

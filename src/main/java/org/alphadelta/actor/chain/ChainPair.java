@@ -10,10 +10,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.ChildFailures;
@@ -21,8 +19,10 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -72,8 +72,20 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       ActorRef<Optional<UpgradeCertificate>> replyTo)
       implements Command {}
 
-  /** The background task that opens Delta's block store has finished, successfully or not. */
-  private record DeltaLoaded() implements Command {}
+  /** The accounts that a chain inherits are now on disk, so it may be able to open. */
+  public record AccountsReady() implements Command {}
+
+  /**
+   * It is proven that Delta has closed for an upgrade. A validator that is leaving, and lacks the
+   * closing block, is no longer needed and leaves at once. Its peers may have pruned its next
+   * block.
+   */
+  public record ClosedElsewhere() implements Command {}
+
+  /** The background task that opens a block store has finished, successfully or not. */
+  private record Loaded(ChainKind kind) implements Command {}
+
+  private record Run(ChainKind kind) implements Command {}
 
   private record FromLedger(ChainLedger.Notification notification) implements Command {}
 
@@ -121,6 +133,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
    */
   public record Closed(GenesisPairId pair) implements Notification {}
 
+  /** A chain is about to run on inherited accounts. It waits until {@code journaled} is called. */
+  public record Inherited(GenesisPairId pair, Inheritance proof, Runnable journaled)
+      implements Notification {}
+
   public record Unsafe(GenesisPairId pair, String reason) implements Notification {}
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -128,8 +144,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final GenesisPair pair;
   private final ChainEnvironment environment;
   private final PairLinks links;
-  private final OpenChain.Opener opener;
-  private final Map<ChainKind, OpenChain> chains = new EnumMap<>(ChainKind.class);
+  private final PairChains chains;
   private final Set<ChainKind> marked = EnumSet.noneOf(ChainKind.class);
   private final ChainViews views = new ChainViews();
   private final PairMonitor monitor;
@@ -137,7 +152,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
   private final ActorRef<AccountStager.Command> stager;
-  private Optional<LoadingChain> delta = Optional.empty();
+  private Optional<Long> lastAlphaHeight = Optional.empty();
+  private boolean closedElsewhere;
   private boolean closed;
 
   public static Behavior<Command> create(
@@ -167,7 +183,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             links,
             context.messageAdapter(
                 Submission.class, s -> new Submit(ChainKind.ALPHA, s.payload(), s.replyTo())));
-    this.opener =
+    OpenChain.Opener opener =
         new OpenChain.Opener(
             context,
             pair,
@@ -180,16 +196,16 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             SnapshotWriter.create(pair.id(), environment),
             "snapshots",
             DispatcherSelector.blocking());
-    chains.put(ChainKind.ALPHA, opener.alpha());
-    links.serve(pair, chains, closed);
+    ActorRef<Command> self = context.getSelf();
+    this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
+    links.serve(pair, chains.open(), closed);
     timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
   }
 
   @Override
   public Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
-      delta.ifPresent(LoadingChain::close);
-      chain(ChainKind.ALPHA).store().close();
+      chains.close();
       return this;
     }
     return ChildFailures.escalate(signal);
@@ -198,13 +214,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case StartDelta start -> loadDelta();
-      case DeltaLoaded loaded -> {
-        chains.put(ChainKind.DELTA, opener.run(delta.orElseThrow().get()));
-        links.serve(pair, chains, closed);
+      case StartDelta start -> chains.wantDelta();
+      case AccountsReady ready -> chains.load();
+      case ClosedElsewhere proven -> closedElsewhere = true;
+      case Loaded(ChainKind kind) -> loaded(kind);
+      case Run(ChainKind kind) -> run(kind);
+      case LeaveAlpha(long height) -> {
+        lastAlphaHeight = Optional.of(height);
+        stopAlpha();
       }
-      case LeaveAlpha leave ->
-          chain(ChainKind.ALPHA).consensus().tell(new Consensus.StopAfter(leave.height()));
       case Submit(ChainKind kind, Payload payload, Optional<ActorRef<CommandResult>> replyTo) ->
           to(kind)
               .ifPresentOrElse(
@@ -215,7 +233,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
               .ifPresentOrElse(
                   chain -> chain.broadcast(transaction, replyTo),
                   () -> replyTo.tell(notOpen(transaction.transaction().chain().kind())));
-      case AskView poll -> views.answer(poll, chains.containsKey(poll.kind()));
+      case AskView poll -> views.answer(poll, chains.isStarted(poll.kind()));
       case Certify(Hash proposal, List<SignedAttestation> attestations, var replyTo) ->
           replyTo.tell(
               views
@@ -228,8 +246,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       case FromConsensus from -> onConsensus(from.notification());
       case PollDue due -> poll();
       case Polled polled -> {
-        monitor.polled(
-            polled.standing(), views.get(polled.kind()), lifecycle().awaited(polled.kind()));
+        monitor.polled(polled.standing(), views.get(polled.kind()), awaited(polled.kind()));
         if (polled.kind() == ChainKind.ALPHA) {
           views.get(ChainKind.ALPHA).ifPresent(reports::alphaPolled);
         }
@@ -239,16 +256,33 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     return this;
   }
 
-  private void loadDelta() {
-    if (delta.isEmpty()) {
-      LoadingChain loading = opener.loadDelta(chain(ChainKind.ALPHA));
-      delta = Optional.of(loading);
-      getContext().pipeToSelf(loading.loading(), (loaded, failure) -> new DeltaLoaded());
+  private void loaded(ChainKind kind) {
+    ActorRef<Command> self = getContext().getSelf();
+    chains
+        .inheritance(kind)
+        .ifPresentOrElse(
+            proof ->
+                links.node().tell(new Inherited(pair.id(), proof, () -> self.tell(new Run(kind)))),
+            () -> run(kind));
+  }
+
+  private void run(ChainKind kind) {
+    chains.run(kind);
+    if (kind == ChainKind.ALPHA) {
+      stopAlpha();
     }
+    links.serve(pair, chains.open(), closed);
+  }
+
+  private void stopAlpha() {
+    lastAlphaHeight.ifPresent(
+        last ->
+            to(ChainKind.ALPHA)
+                .ifPresent(alpha -> alpha.consensus().tell(new Consensus.StopAfter(last))));
   }
 
   private Optional<OpenChain> to(ChainKind kind) {
-    return Optional.ofNullable(chains.get(kind));
+    return Optional.ofNullable(chains.open().get(kind));
   }
 
   private OpenChain chain(ChainKind kind) {
@@ -332,26 +366,46 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         closed);
   }
 
+  /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
+  private Committee awaited(ChainKind kind) {
+    long height = views.get(ChainKind.ALPHA).map(ChainLedger.View::height).orElse(0L);
+    return lastAlphaHeight.filter(last -> last > height).isPresent()
+        ? Committee.EMPTY
+        : lifecycle().awaited(kind);
+  }
+
   private void closeIfOver() {
     boolean allMarked = marked.size() == ChainKind.values().length;
-    if (!closed && allMarked && lifecycle().over()) {
+    if (!closed && allMarked && (lifecycle().over() || closedElsewhere)) {
       closed = true;
-      links.serve(pair, chains, closed);
+      links.serve(pair, chains.open(), closed);
       links.node().tell(new Closed(pair.id()));
       progress(ChainKind.DELTA);
     }
   }
 
   private void poll() {
-    chains.forEach(
-        (kind, chain) ->
-            getContext()
-                .ask(
-                    Consensus.Progress.class,
-                    chain.consensus(),
-                    POLL_INTERVAL,
-                    Consensus.AskProgress::new,
-                    (standing, late) -> new Polled(kind, Optional.ofNullable(standing))));
+    if (closedElsewhere && !closed && lastAlphaHeight.isPresent()) {
+      views
+          .get(ChainKind.DELTA)
+          .map(ChainLedger.View::head)
+          .ifPresent(
+              head ->
+                  chain(ChainKind.DELTA)
+                      .consensus()
+                      .tell(new Consensus.StopAfter(head.split().orElse(head.nextHeight()))));
+    }
+    chains
+        .open()
+        .forEach(
+            (kind, chain) ->
+                getContext()
+                    .ask(
+                        Consensus.Progress.class,
+                        chain.consensus(),
+                        POLL_INTERVAL,
+                        Consensus.AskProgress::new,
+                        (standing, late) -> new Polled(kind, Optional.ofNullable(standing))));
   }
 
   private void progress(ChainKind kind) {
@@ -369,7 +423,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       monitor.votedHeight(kind),
                       watermarks.withheldHeight(view.head().chain()),
                       monitor.liveness(kind),
-                      monitor.freshness(view, lifecycle().awaited(kind)),
+                      monitor.freshness(view, awaited(kind)),
                       monitor.clockAheadMillis()),
                   environment.monotonic().millis());
               reports.progress(kind, view, closed);

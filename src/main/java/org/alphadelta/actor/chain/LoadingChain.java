@@ -8,6 +8,11 @@ import java.util.concurrent.CompletionException;
  * takes time.
  */
 record LoadingChain(CompletableFuture<OpenChain.Loaded> loading) {
+  /** Runs {@code action} once the store is open, or has failed to open. */
+  void whenDone(Runnable action) {
+    var unused = loading.whenComplete((loaded, failure) -> action.run());
+  }
+
   /** Returns the opened store, or throws the exception that prevented opening it. */
   OpenChain.Loaded get() {
     try {

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
@@ -73,6 +75,7 @@ public final class MemberHeights {
 
   private final MonotonicClock clock;
   private final Map<ChainId, ChainHeights> chains = new LinkedHashMap<>();
+  private final Set<ChainId> awaited = new HashSet<>();
   private long alphaIntervalMillis;
 
   /** The newest block of each chain that the previous node of this process stored, and when. */
@@ -125,6 +128,11 @@ public final class MemberHeights {
     if (id.kind() == ChainKind.ALPHA) {
       alphaIntervalMillis = blockIntervalMillis;
     }
+  }
+
+  /** Records that a chain cannot open until this node has the accounts that it inherits. */
+  public synchronized void awaits(ChainId id) {
+    awaited.add(id);
   }
 
   /** Returns the block interval of the Alpha chain that was opened last, or 0 if none is open. */
@@ -245,6 +253,10 @@ public final class MemberHeights {
   public synchronized Optional<String> whyNotReady(PublicKey validator, Map<Hash, Long> signing) {
     if (chains.isEmpty()) {
       return Optional.of("it has not opened its chains");
+    }
+    if (awaited.stream()
+        .anyMatch(id -> !chains.containsKey(id) && signing.containsKey(id.genesis()))) {
+      return Optional.of("it waits for the accounts of the new chains");
     }
     for (Map.Entry<ChainId, ChainHeights> newest : newest().entrySet()) {
       ChainHeights chain = newest.getValue();

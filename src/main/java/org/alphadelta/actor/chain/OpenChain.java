@@ -39,6 +39,7 @@ import org.alphadelta.metrics.ChainMetrics;
 import org.alphadelta.metrics.RoundTimer;
 import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.store.chain.ChainStart;
+import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.signing.FileConsensusLog;
@@ -98,14 +99,22 @@ record OpenChain(
       return closingAtFailure(loaded.store(), () -> run(loaded));
     }
 
+    /** Returns whether the accounts with which a chain starts are on disk. */
+    boolean hasAccounts(ChainKind kind) {
+      return !pair.of(kind).header().inherits()
+          || new InheritedStores(environment.node().disk(), environment.node().home())
+              .canOpen(pair.id(), kind);
+    }
+
     /**
-     * Opens Delta's store in the background. Its genesis state may have millions of accounts, and
-     * Alpha must keep running while that state is built.
+     * Opens a store in the background. Its first state may have millions of accounts, and other
+     * chains must keep running while that state is built.
+     *
+     * @param alpha the pair's Alpha chain, if {@code kind} is Delta
      */
-    LoadingChain loadDelta(OpenChain alpha) {
+    LoadingChain loadInBackground(ChainKind kind, Optional<OpenChain> alpha) {
       Executor waiting = parent.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
-      return new LoadingChain(
-          CompletableFuture.supplyAsync(() -> load(ChainKind.DELTA, Optional.of(alpha)), waiting));
+      return new LoadingChain(CompletableFuture.supplyAsync(() -> load(kind, alpha), waiting));
     }
 
     private Loaded load(ChainKind kind, Optional<OpenChain> above) {

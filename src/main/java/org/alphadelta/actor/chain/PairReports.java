@@ -68,8 +68,10 @@ final class PairReports {
     tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));
     if (closed && kind == ChainKind.DELTA) {
       // A chain that started from a snapshot may already be past the closing block.
-      long last = view.head().split().orElse(view.height());
-      tell(new UpgradeProtocol.DeltaClosed(pair, last, view.hash(last).orElseThrow()));
+      long last = view.head().split().orElse(0);
+      tell(
+          new UpgradeProtocol.DeltaClosed(
+              pair, last, last == 0 ? pair.delta() : view.hash(last).orElseThrow()));
     }
   }
 

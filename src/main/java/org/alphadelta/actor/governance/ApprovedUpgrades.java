@@ -48,6 +48,17 @@ public record ApprovedUpgrades(
     return held.stream().anyMatch(c -> c.proposal().equals(proposal));
   }
 
+  /**
+   * Returns the certificate of an upgrade of {@code source} above {@code height}, if its chains
+   * inherit their accounts and this validator has not left yet.
+   */
+  Optional<UpgradeCertificate> unreached(GenesisPairId source, long height) {
+    return held.stream()
+        .filter(c -> c.activation().height() > height && c.terms().alphaHeader().inherits())
+        .filter(c -> UpgradeCertificates.source(c).equals(source) && !left.contains(source))
+        .findFirst();
+  }
+
   /** Returns the certificates of approved proposals. */
   public List<UpgradeCertificate> proven() {
     return held.stream().filter(c -> approved.contains(c.proposal())).toList();

@@ -36,10 +36,13 @@ import org.alphadelta.genesis.UpgradeCertificates;
 public final class CertificateAssembler
     extends AbstractOnMessageBehavior<CertificateAssembler.Command> {
 
-  public sealed interface Command permits Opened, Left, Ratifier.Approved, Private {}
+  public sealed interface Command permits Opened, Reached, Left, Ratifier.Approved, Private {}
 
   /** The node has opened this chain pair, so its blocks can be read. */
   public record Opened(GenesisPairId pair, ActorRef<ChainPair.Command> chains) implements Command {}
+
+  /** The height of an open Alpha chain. Sent after each block, and once a second. */
+  public record Reached(GenesisPairId pair, long height) implements Command {}
 
   /**
    * This validator has begun to carry out an approved upgrade, and is leaving the chain pair {@code
@@ -73,6 +76,9 @@ public final class CertificateAssembler
    */
   static final int ATTEMPTS = 20;
 
+  /** A chain is stuck once its height has been reported this many more times. */
+  static final int STUCK_REPORTS = 10;
+
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
   private final ActorRef<GenesisStore.Command> genesisStore;
@@ -89,6 +95,8 @@ public final class CertificateAssembler
 
   private ApprovedUpgrades approvals = ApprovedUpgrades.NONE;
   private int attempts;
+  private Optional<Reached> lastReached = Optional.empty();
+  private int sameReports;
 
   /**
    * Creates the actor.
@@ -127,6 +135,7 @@ public final class CertificateAssembler
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Opened opened -> pairs.put(opened.pair(), opened.chains());
+      case Reached reached -> reached(reached);
       case Left left -> approvals = approvals.leave(left.source());
       case Ratifier.Approved approved -> approved(approved.pair(), approved.decision().proposal());
       case Held held -> {
@@ -163,6 +172,25 @@ public final class CertificateAssembler
       assembling.put(proposal, source);
       askAttestations(proposal);
     }
+  }
+
+  /**
+   * Acts on a certificate alone if the source Alpha is stuck before the activation height, because
+   * all peers may have pruned the missing blocks. That needs new chains that inherit their
+   * accounts, whose proof later shows that the source Delta no longer needs this validator.
+   */
+  private void reached(Reached now) {
+    approvals
+        .unreached(now.pair(), now.height())
+        .ifPresent(
+            certificate -> {
+              sameReports = lastReached.equals(Optional.of(now)) ? sameReports + 1 : 0;
+              lastReached = Optional.of(now);
+              if (sameReports >= STUCK_REPORTS) {
+                approvals = approvals.approve(certificate.proposal());
+                activate();
+              }
+            });
   }
 
   private void activate() {

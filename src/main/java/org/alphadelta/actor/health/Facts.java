@@ -17,6 +17,7 @@ import org.alphadelta.genesis.Pins;
  * @param nowMillis this machine's clock, in milliseconds since 1970
  * @param self this node's validator, also on a standby machine; empty on an observer
  * @param search present while the node runs no chain and needs its peers for a genesis
+ * @param awaited the current chain that lacks its inherited accounts
  * @param offenders the validators against which evidence was found recently
  * @param seat present on a machine of a clustered validator
  */
@@ -28,6 +29,7 @@ public record Facts(
     List<Chain> chains,
     Peers peers,
     Upgrades upgrades,
+    Optional<AwaitedAccounts> awaited,
     List<PublicKey> offenders,
     Machine machine,
     Optional<Seat> seat) {

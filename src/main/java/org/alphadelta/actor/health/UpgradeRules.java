@@ -38,7 +38,15 @@ final class UpgradeRules {
     }
     now.blocked()
         .ifPresent(why -> found.add(ofNode(facts, SWAP_BLOCKED, "the upgrade is blocked: " + why)));
+    facts.awaited().ifPresent(chain -> found.add(awaited(facts, chain)));
     return found.stream();
+  }
+
+  private static Condition awaited(Facts facts, AwaitedAccounts chain) {
+    return Condition.of(
+            ConditionCode.INHERITANCE_AWAITED, chain.name(), facts.nowMillis(), chain.sentence())
+        .with("activation_height", chain.activationHeight())
+        .with("source_height", chain.sourceHeight());
   }
 
   private static Condition open(Facts facts, Proposal proposal) {

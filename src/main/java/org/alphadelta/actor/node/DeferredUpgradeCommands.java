@@ -57,6 +57,7 @@ final class DeferredUpgradeCommands {
       case UpgradeProtocol.Recovered recovered -> false;
       case UpgradeProtocol.RetireSource retire -> false;
       case UpgradeProtocol.FetchParameters fetch -> false;
+      case UpgradeProtocol.FindClosing find -> false;
       case UpgradeProtocol.Progress progress -> false;
       case UpgradeProtocol.Foreseen foreseen -> false;
       case UpgradeProtocol.NoUpgrade none -> false;

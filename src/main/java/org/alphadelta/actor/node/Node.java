@@ -32,8 +32,10 @@ import org.alphadelta.actor.peer.PeerLog;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.DiskFailure;
@@ -85,6 +87,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private record FromKeeper(EvidenceKeeper.Notification notification) implements Command {}
 
   record FromPair(ChainPair.Notification notification) implements Command {}
+
+  record FromInheritor(Inheritor.Progress progress) implements Command {}
+
+  /** Peers have proven that the Delta of the pair with this Alpha genesis hash has closed. */
+  record ClosingFound(Hash source) implements Command {}
 
   private record JournalStopped() implements Command {}
 
@@ -241,6 +248,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case FromFetcher from -> onFetcher(from.notification());
       case FromGenesisStore from -> onGenesisStore(from.notification());
       case FromPair from -> onPair(from.notification());
+      case FromInheritor(Inheritor.Progress progress) -> {
+        board.awaited(progress.pair().id(), progress.awaited());
+        launcher.inheritors().progressed(progress);
+      }
+      case ClosingFound(Hash source) -> launcher.inheritors().closed(source);
       case Fetched file -> children.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
       case FromKeeper from -> board.kept(from.notification());
     }
@@ -280,6 +292,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
           pairs.of(start.pair()).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
       case UpgradeProtocol.FetchParameters fetch ->
           children.genesisStore().tell(new GenesisStore.Fetch(fetch.cid(), fetched));
+      case UpgradeProtocol.FindClosing find -> launcher.inheritors().findClosing(find.target());
       case UpgradeProtocol.Progress progress -> board.upgrade(progress);
       case UpgradeProtocol.Foreseen foreseen -> board.foreseen(foreseen);
       case UpgradeProtocol.NoUpgrade none -> board.noUpgrade();
@@ -324,7 +337,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case GenesisFetcher.Progress progress -> fetching(progress);
       case GenesisFetcher.Verified now -> verified(now);
       case GenesisFetcher.Followed(GenesisFetcher.Verified later) -> verified(later);
-      case GenesisFetcher.Searched over -> launcher.snapshotSearched();
+      case GenesisFetcher.Searched over -> {
+        board.searched();
+        launcher.snapshotSearched();
+      }
       case GenesisFetcher.AttestedTwice twice -> board.contradicted(twice.evidence());
       case GenesisFetcher.TooLarge large ->
           setup.stop().accept(new Stop(ExitCode.USAGE, large.shortage().sentence()));
@@ -360,6 +376,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     switch (notification) {
       case ChainPair.Advanced advanced -> {
         board.advanced(advanced);
+        launcher.inheritors().advanced(advanced);
+        if (advanced.kind() == ChainKind.ALPHA) {
+          children
+              .assembler()
+              .tell(new CertificateAssembler.Reached(advanced.pair(), advanced.view().height()));
+        }
         boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
         feed.advanced(advanced.pair(), advanced.view(), isCurrent);
       }
@@ -367,6 +389,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         deferred.marked(marked.pair());
         runDeferred();
       }
+      case ChainPair.Inherited(var pair, var proof, Runnable journaled) ->
+          children
+              .journal()
+              .tell(
+                  new NodeJournal.Inherited(
+                      NodeEvent.AccountsInherited.of(pair, proof), journaled));
       case ChainPair.Closed closed -> pairs.close(closed.pair());
       case ChainPair.Unsafe unsafe -> unsafe(unsafe);
     }

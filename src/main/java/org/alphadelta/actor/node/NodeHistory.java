@@ -1,11 +1,14 @@
 package org.alphadelta.actor.node;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.journal.NodeEvent;
@@ -17,13 +20,15 @@ import org.alphadelta.store.signing.SigningFolder;
  * chain).
  *
  * @param conditions the start of each condition whose end is not journaled, by its key
+ * @param inherited the root of the accounts that each chain has inherited
  */
 record NodeHistory(
     Optional<NodeEvent> last,
     SortedMap<String, Known> signStates,
-    SortedMap<String, NodeEvent.ConditionStarted> conditions) {
+    SortedMap<String, NodeEvent.ConditionStarted> conditions,
+    Map<ChainId, Hash> inherited) {
   static final NodeHistory EMPTY =
-      new NodeHistory(Optional.empty(), new TreeMap<>(), new TreeMap<>());
+      new NodeHistory(Optional.empty(), new TreeMap<>(), new TreeMap<>(), Map.of());
 
   /**
    * What the journal has recorded about one signing state (the file that prevents double signing on
@@ -52,6 +57,7 @@ record NodeHistory(
   NodeHistory after(NodeEvent event) {
     SortedMap<String, Known> next = new TreeMap<>(signStates);
     SortedMap<String, NodeEvent.ConditionStarted> open = new TreeMap<>(conditions);
+    Map<ChainId, Hash> roots = new HashMap<>(inherited);
     switch (event) {
       case NodeEvent.SignStateCreated e -> next.put(name(e.chain(), e.key()), Known.NEW);
       case NodeEvent.SignStateRaised e ->
@@ -66,6 +72,7 @@ record NodeHistory(
               (known, ended) -> new Known(known.raised(), ended.lastHeight()));
       case NodeEvent.ConditionStarted e -> open.put(e.key(), e);
       case NodeEvent.ConditionEnded e -> open.remove(e.key());
+      case NodeEvent.AccountsInherited e -> roots.put(e.chain(), e.root());
       case NodeEvent.ConditionChanged e -> {}
       case NodeEvent.JournalBegan e -> {}
       case NodeEvent.NodeStarted e -> {}
@@ -73,7 +80,11 @@ record NodeHistory(
       case NodeEvent.SeatTaken e -> {}
       case NodeEvent.SeatLost e -> {}
     }
-    return new NodeHistory(Optional.of(event), next, open);
+    return new NodeHistory(Optional.of(event), next, open, roots);
+  }
+
+  boolean records(NodeEvent.AccountsInherited event) {
+    return event.root().equals(inherited.get(event.chain()));
   }
 
   /** Returns an end for each condition that still lasted when the previous run ended. */

@@ -19,9 +19,9 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**
- * Journals each start and stop of the node, its conditions, and changes to the files in {@code
- * signing/}, which prevent double signing. It polls that directory, so it also sees changes that an
- * operator made while the node was stopped.
+ * Journals each start and stop of the node, its conditions, inherited accounts, and changes to the
+ * files in {@code signing/}, which prevent double signing. It polls that directory, so it also sees
+ * changes that an operator made while the node was stopped.
  */
 final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent, NodeHistory> {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
@@ -36,6 +36,9 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
 
   /** Conditions have started, changed or ended. */
   record Conditions(List<NodeEvent> events) implements Command {}
+
+  /** Journals a chain's inherited accounts, unless that is done, and then runs {@code then}. */
+  record Inherited(NodeEvent.AccountsInherited event, Runnable then) implements Command {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   record Ending(int exitCode, String reason, ActorRef<Done> replyTo) implements Command {}
@@ -83,6 +86,15 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
           events.addAll(conditions.events());
         }
         yield persist(journal, events, after -> {});
+      }
+      case Inherited(NodeEvent.AccountsInherited event, Runnable then) -> {
+        if (ended) {
+          yield Effect().none();
+        }
+        if (!journal.state().records(event)) {
+          events.add(event);
+        }
+        yield persist(journal, events, after -> then.run());
       }
       case Ending ending -> {
         if (!ended) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.chain.ChainPair;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
 
@@ -48,6 +49,14 @@ final class OpenPairs {
 
   Optional<ActorRef<ChainPair.Command>> of(GenesisPairId id) {
     return Optional.ofNullable(pairs.get(id)).map(OpenPair::ref);
+  }
+
+  /** Returns the actor of the chain pair with this Alpha genesis hash. */
+  Optional<ActorRef<ChainPair.Command>> ofAlpha(Hash alpha) {
+    return pairs.keySet().stream()
+        .filter(id -> id.alpha().equals(alpha))
+        .findFirst()
+        .flatMap(this::of);
   }
 
   /**

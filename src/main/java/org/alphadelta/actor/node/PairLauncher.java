@@ -3,6 +3,7 @@ package org.alphadelta.actor.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -22,6 +23,7 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.FileTree;
 
 /**
@@ -36,6 +38,7 @@ final class PairLauncher {
   private final NodeChildren children;
   private final OpenPairs pairs;
   private final Runnable started;
+  private final Inheritors inheritors;
   private StartGate gate;
   private boolean searched;
 
@@ -52,12 +55,20 @@ final class PairLauncher {
     this.children = children;
     this.pairs = pairs;
     this.started = started;
+    this.inheritors =
+        new Inheritors(
+            node, new ChainEnvironment(environment, setup.chains()), children.fetcher(), pairs);
     this.gate = StartGate.closed(children.upgrade().isPresent());
+  }
+
+  Inheritors inheritors() {
+    return inheritors;
   }
 
   /** Records that the search for a snapshot of the upgraded chain has ended. */
   void snapshotSearched() {
     searched = true;
+    inheritors.snapshotSearched();
     update(UnaryOperator.identity());
   }
 
@@ -112,17 +123,23 @@ final class PairLauncher {
     ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());
     Optional<PublicKey> self = environment.validator().map(Signer::publicKey);
     pointer.pointAtUnless(to -> start.keepsPointer(to, self), id);
-    for (GenesisPair pair : start.predecessors()) {
+    for (GenesisPair pair : start.predecessors().reversed()) {
       open(pair, gate.attestations(pair.id()), true);
     }
     run(id);
-    open(start.pair(), gate.attestations(id), !start.upgraded() || deltaWasStarted(id));
+    open(start.pair(), gate.attestations(id), !start.upgraded() || deltaWasStarted(start.pair()));
     started.run();
   }
 
-  private boolean deltaWasStarted(GenesisPairId pair) {
-    return new FileTree(environment.disk(), environment.home().blocks(pair, ChainKind.DELTA))
-        .isUsed();
+  /** A store with inherited accounts is created before the upgrade starts Delta. */
+  private boolean deltaWasStarted(GenesisPair pair) {
+    Path blocks = environment.home().blocks(pair.id(), ChainKind.DELTA);
+    return new FileTree(environment.disk(), blocks).isUsed()
+        && (!pair.delta().header().inherits()
+            || environment
+                .disk()
+                .exists(environment.home().consensusLog(pair.id(), ChainKind.DELTA))
+            || StoredBlocks.height(blocks) > 0);
   }
 
   /**
@@ -165,6 +182,7 @@ final class PairLauncher {
       ref.tell(new ChainPair.StartDelta());
     }
     pairs.hold(id, ref);
+    inheritors.opened(pair);
     children.assembler().tell(new CertificateAssembler.Opened(id, ref));
   }
 

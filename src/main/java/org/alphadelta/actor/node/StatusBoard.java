@@ -12,6 +12,7 @@ import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.genesis.GenesisFetcher;
+import org.alphadelta.actor.health.AwaitedAccounts;
 import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.node.NodeStatus.ChainProgress;
@@ -40,11 +41,13 @@ final class StatusBoard {
   private final NodeSetup setup;
   private final Map<String, ChainPair.Advanced> chains = new LinkedHashMap<>();
   private final Map<GenesisPairId, List<String>> foreseen = new LinkedHashMap<>();
+  private final Map<GenesisPairId, AwaitedAccounts> awaited = new LinkedHashMap<>();
   private final NodeFacts facts;
   private final RecentOffenders offenders;
   private GenesisProgress genesis;
   private Peers.Connections connections =
       new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of());
+  private Optional<GenesisFetcher.Verified> accepted = Optional.empty();
   private boolean searching;
   private List<PublicKey> unpinned = List.of();
   private List<String> aboutProposals = List.of();
@@ -88,8 +91,14 @@ final class StatusBoard {
             setup.environment().pins().governors().size(),
             "verified (" + verified.source() + ")",
             Optional.of(verified.source()));
+    accepted = Optional.of(verified);
     searching = false;
     phase = NodePhase.VERIFIED;
+  }
+
+  /** A search for a snapshot has ended. The genesis that was verified before it is still valid. */
+  void searched() {
+    accepted.ifPresent(this::verified);
   }
 
   void advanced(ChainPair.Advanced advanced) {
@@ -108,6 +117,10 @@ final class StatusBoard {
 
   void foreseen(UpgradeProtocol.Foreseen now) {
     foreseen.put(now.source(), now.obstacles());
+  }
+
+  void awaited(GenesisPairId pair, Optional<AwaitedAccounts> chain) {
+    chain.ifPresentOrElse(one -> awaited.put(pair, one), () -> awaited.remove(pair));
   }
 
   void proposals(List<String> warnings) {
@@ -169,6 +182,7 @@ final class StatusBoard {
         chains.values().stream().map(chain -> facts.chain(chain, current)).toList(),
         facts.peers(connections, current),
         upgrades(connections.upgrade(), current),
+        current.map(awaited::get),
         offenders.now(),
         facts.machine(),
         facts.seat());

@@ -118,6 +118,14 @@ public enum ConditionCode implements Labeled {
       "The node has peers, but too few of the pinned governors attest the same genesis.",
       "Check the generation in the pin file, and that the pinned governors have started their"
           + " nodes."),
+  INHERITANCE_AWAITED(
+      WARNING,
+      3,
+      0,
+      "inherited-accounts",
+      "A new chain has not started, because this node does not have the accounts that it inherits yet.",
+      "Wait while the node fetches or copies the accounts. If that does not end, check its peers and"
+          + " the old chains in 'adn status'."),
   NODE_BEHIND(
       WARNING,
       5,

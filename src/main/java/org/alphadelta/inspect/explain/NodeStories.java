@@ -38,7 +38,8 @@ public final class NodeStories {
   }
 
   /**
-   * Explains which governors' attestations led the node to accept a genesis.
+   * Explains which governors' attestations led the node to accept a genesis, and which accounts its
+   * chains have inherited.
    *
    * @param alpha the Alpha genesis hash, or empty for every genesis
    */
@@ -46,7 +47,7 @@ public final class NodeStories {
     Story.Draft draft = new Story.Draft(codecs);
     read(
         source,
-        List.of(Streams.GENESIS),
+        List.of(Streams.GENESIS, Streams.NODE),
         codecs,
         (record, event) -> {
           if (event instanceof GenesisEvent genesis
@@ -55,6 +56,9 @@ public final class NodeStories {
             if (genesis instanceof GenesisEvent.GenesisAccepted accepted) {
               draft.say(attested(accepted, codecs), record.id());
             }
+          } else if (event instanceof NodeEvent.AccountsInherited inherited
+              && alpha.filter(hash -> !hash.equals(inherited.pair().alpha())).isEmpty()) {
+            draft.say(record);
           }
         });
     return draft.story();

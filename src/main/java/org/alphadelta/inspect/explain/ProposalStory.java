@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.Ballot;
@@ -62,6 +63,9 @@ public final class ProposalStory {
   private Optional<EventId> blocked = Optional.empty();
 
   private boolean upgraded;
+
+  /** The event with which this node began the upgrade. */
+  private Optional<EventId> activated = Optional.empty();
 
   private record Vote(Hash chain, Ballot ballot, Role role, EventId at) {}
 
@@ -143,7 +147,17 @@ public final class ProposalStory {
         && codecs.read(record) instanceof EventReading.Known known
         && known.event() instanceof NodeEvent event) {
       downtime.see(record, event);
+      if (event instanceof NodeEvent.AccountsInherited inherited && isTarget(inherited.pair())) {
+        downtime.tell();
+        draft.say(record);
+      }
     }
+  }
+
+  private boolean isTarget(GenesisPairId pair) {
+    return proposal
+        .filter(p -> p.proposal().terms().alphaExpectedHash().equals(pair.alpha()))
+        .isPresent();
   }
 
   /**
@@ -270,7 +284,10 @@ public final class ProposalStory {
   }
 
   private void upgraded(JournalRecord record) {
-    upgraded = decision.isPresent() || upgraded;
+    if (is(record, "activated")) {
+      activated = Optional.of(record.id());
+    }
+    upgraded = decision.isPresent() || activated.isPresent() || upgraded;
     blocked = is(record, "blocked") ? Optional.of(record.id()) : Optional.empty();
     draft.say(record);
   }
@@ -280,7 +297,11 @@ public final class ProposalStory {
       downtime.tell();
     }
     addVotes(); // a node that catches up may record them after the decision
-    if (decision.isEmpty()) {
+    if (decision.isEmpty() && activated.isPresent()) {
+      draft.say(
+          "This node never executed the activation block. It relied on the upgrade certificate.",
+          activated.get());
+    } else if (decision.isEmpty()) {
       proposal.ifPresent(
           open ->
               draft.say(

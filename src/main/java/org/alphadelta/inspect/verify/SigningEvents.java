@@ -70,6 +70,7 @@ final class SigningEvents {
       case NodeEvent.NodeStopped e -> stopped = Optional.of(at);
       case NodeEvent.NodeStarted e -> stopped = Optional.empty();
       case NodeEvent.JournalBegan e -> isFirst = e.before().isEmpty();
+      case NodeEvent.AccountsInherited e -> {}
       case NodeEvent.SeatTaken e -> {}
       case NodeEvent.SeatLost e -> {}
       case NodeEvent.OfCondition e -> {}

@@ -54,6 +54,11 @@ public final class InheritedStores {
     return !disk.list(blocks).isEmpty() && !disk.exists(blocks.resolve(UNFINISHED));
   }
 
+  /** Returns whether the chain is ready, or will begin from a downloaded snapshot. */
+  public boolean canOpen(GenesisPairId pair, ChainKind kind) {
+    return isReady(pair, kind) || new SnapshotFiles(disk, home).begin(pair).isPresent();
+  }
+
   /**
    * Creates the store of the chain {@code proof.kind()}, unless it {@linkplain #isReady is ready}.
    *

@@ -12,6 +12,8 @@ import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.Facts.Usage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.Pins;
@@ -43,6 +45,7 @@ public final class SampleFacts {
           List.of(ALPHA),
           new Facts.Peers(3, Set.of(v(2), v(3), v(4)), 3, List.of()),
           new Facts.Upgrades(100, List.of(), Optional.empty(), false, List.of(), Optional.empty()),
+          Optional.empty(),
           List.of(),
           new Facts.Machine(
               List.of(new Facts.Volume("/data", 1_050, 1_000)),
@@ -54,6 +57,13 @@ public final class SampleFacts {
       new Facts.Proposal(Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
 
   static final Facts.Peers NO_PEERS = new Facts.Peers(0, Set.of(), 3, List.of());
+
+  static final AwaitedAccounts AWAITED =
+      new AwaitedAccounts(
+          new ChainId(NetworkId.TESTNET, 1, ChainKind.DELTA, UNVOTED.id()),
+          AwaitedAccounts.Stage.SOURCE,
+          Optional.of(200L),
+          Optional.of(70L));
 
   private SampleFacts() {}
 
@@ -76,6 +86,7 @@ public final class SampleFacts {
       case NO_COMMITTEE_PEERS ->
           with(HEALTHY, "peers", with(HEALTHY.peers(), "validators", Set.of(v(2), v(9))));
       case GENESIS_MISSING -> joiner(List.of());
+      case INHERITANCE_AWAITED -> with(HEALTHY, "awaited", Optional.of(AWAITED));
       case NODE_BEHIND -> chain("freshness", new Freshness(Freshness.State.OLD, 60_000));
       case PREFLIGHT_FAILED -> upgrades("obstacles", List.of("heap-too-small"));
       case GENESIS_DIFFERS -> proposal("divergent", List.of(v(2)));

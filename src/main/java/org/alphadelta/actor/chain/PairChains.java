@@ -1,0 +1,86 @@
+package org.alphadelta.actor.chain;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.Inheritance;
+
+/**
+ * Opens the two chains of a {@link ChainPair}, and holds the open ones. Alpha opens first. A chain
+ * that inherits its accounts opens only when they are on disk. Large stores load in the background,
+ * so that other chains keep the threads of consensus.
+ */
+final class PairChains {
+  private final OpenChain.Opener opener;
+  private final Consumer<ChainKind> loaded;
+  private final Map<ChainKind, LoadingChain> loading = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, OpenChain> open = new EnumMap<>(ChainKind.class);
+  private final Set<ChainKind> wanted = EnumSet.of(ChainKind.ALPHA);
+
+  /** {@code loaded} is called on another thread when a store has loaded, or has failed to. */
+  PairChains(OpenChain.Opener opener, Consumer<ChainKind> loaded) {
+    this.opener = opener;
+    this.loaded = loaded;
+    if (!opener.pair().alpha().header().inherits()) {
+      open.put(ChainKind.ALPHA, opener.alpha());
+    }
+    load();
+  }
+
+  Map<ChainKind, OpenChain> open() {
+    return Collections.unmodifiableMap(open);
+  }
+
+  /** Returns whether a chain is open, or is an Alpha chain that is about to open. */
+  boolean isStarted(ChainKind kind) {
+    return open.containsKey(kind) || (kind == ChainKind.ALPHA && loading.containsKey(kind));
+  }
+
+  void wantDelta() {
+    wanted.add(ChainKind.DELTA);
+    load();
+  }
+
+  /** Begins to load the next chain, if it is wanted and can open. */
+  void load() {
+    Optional<OpenChain> alpha = Optional.ofNullable(open.get(ChainKind.ALPHA));
+    ChainKind kind = alpha.isEmpty() ? ChainKind.ALPHA : ChainKind.DELTA;
+    if (wanted.contains(kind) && !loading.containsKey(kind) && opener.hasAccounts(kind)) {
+      LoadingChain chain = opener.loadInBackground(kind, alpha);
+      loading.put(kind, chain);
+      chain.whenDone(() -> loaded.accept(kind));
+    }
+  }
+
+  /** Returns the proof with which a loaded store began. Throws what kept the store from loading. */
+  Optional<Inheritance> inheritance(ChainKind kind) {
+    return store(kind).store().inheritance();
+  }
+
+  /** Starts the actors of a loaded chain. */
+  void run(ChainKind kind) {
+    open.put(kind, opener.run(store(kind)));
+    load();
+  }
+
+  private OpenChain.Loaded store(ChainKind kind) {
+    return Objects.requireNonNull(loading.get(kind)).get();
+  }
+
+  /** Closes the stores, and first waits for one that is still loading. */
+  void close() {
+    for (ChainKind kind : List.of(ChainKind.DELTA, ChainKind.ALPHA)) {
+      Optional.ofNullable(loading.get(kind))
+          .ifPresentOrElse(
+              LoadingChain::close,
+              () -> Optional.ofNullable(open.get(kind)).ifPresent(chain -> chain.store().close()));
+    }
+  }
+}

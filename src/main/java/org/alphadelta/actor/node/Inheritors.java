@@ -1,0 +1,103 @@
+package org.alphadelta.actor.node;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.ActorContext;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.actor.chain.ChainEnvironment;
+import org.alphadelta.actor.chain.ChainLedger;
+import org.alphadelta.actor.chain.ChainPair;
+import org.alphadelta.actor.genesis.GenesisFetcher;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
+
+/**
+ * Runs an {@link Inheritor} for each open pair that inherits its accounts, and connects it with the
+ * source and the target chains. This class runs inside the root actor.
+ */
+final class Inheritors {
+  private final ActorContext<Node.Command> node;
+  private final ChainEnvironment environment;
+  private final ActorRef<GenesisFetcher.Command> fetcher;
+  private final OpenPairs pairs;
+
+  /** The unfinished actors, by the Alpha genesis hash of their source. A pair has one successor. */
+  private final Map<Hash, ActorRef<Inheritor.Command>> waiting = new HashMap<>();
+
+  /** The newest views, by the Alpha genesis hash of their pair. */
+  private final Table<Hash, ChainKind, ChainLedger.View> views = HashBasedTable.create();
+
+  Inheritors(
+      ActorContext<Node.Command> node,
+      ChainEnvironment environment,
+      ActorRef<GenesisFetcher.Command> fetcher,
+      OpenPairs pairs) {
+    this.node = node;
+    this.environment = environment;
+    this.fetcher = fetcher;
+    this.pairs = pairs;
+  }
+
+  /** Call this once for each pair that the node opens, after its predecessor. */
+  void opened(GenesisPair pair) {
+    if (!pair.alpha().header().inherits()) {
+      return;
+    }
+    Hash source = source(pair);
+    ActorRef<Inheritor.Command> inheritor =
+        node.spawn(
+            Inheritor.create(
+                new Inheritor.Task(pair, pairs.ofAlpha(source).isPresent(), environment),
+                new Inheritor.Links(
+                    node.messageAdapter(Inheritor.Progress.class, Node.FromInheritor::new),
+                    fetcher)),
+            "inheritor-" + pair.id().directory(),
+            DispatcherSelector.blocking());
+    node.watch(inheritor);
+    waiting.put(source, inheritor);
+    views.row(source).values().forEach(view -> inheritor.tell(new Inheritor.SourceAdvanced(view)));
+  }
+
+  void advanced(ChainPair.Advanced chain) {
+    views.put(chain.pair().alpha(), chain.kind(), chain.view());
+    Optional.ofNullable(waiting.get(chain.pair().alpha()))
+        .ifPresent(to -> to.tell(new Inheritor.SourceAdvanced(chain.view())));
+  }
+
+  void snapshotSearched() {
+    waiting.values().forEach(to -> to.tell(new Inheritor.Searched()));
+  }
+
+  /** Delta's accounts prove that the source Delta has closed, even if this node has missed that. */
+  void progressed(Inheritor.Progress progress) {
+    pairs.of(progress.pair().id()).ifPresent(to -> to.tell(new ChainPair.AccountsReady()));
+    progress
+        .awaited()
+        .ifPresent(awaited -> environment.settings().heights().awaits(awaited.chain()));
+    if (progress.awaited().isEmpty()) {
+      waiting.remove(source(progress.pair()));
+      closed(source(progress.pair()));
+    }
+  }
+
+  /** Looks for that proof for a pair that another build will run. There is only one such pair. */
+  void findClosing(GenesisPair target) {
+    ActorRef<GenesisFetcher.InheritanceFound> replyTo =
+        node.messageAdapter(
+            GenesisFetcher.InheritanceFound.class, found -> new Node.ClosingFound(source(target)));
+    fetcher.tell(new GenesisFetcher.FindInheritance(target, ChainKind.DELTA, replyTo));
+  }
+
+  void closed(Hash source) {
+    pairs.ofAlpha(source).ifPresent(to -> to.tell(new ChainPair.ClosedElsewhere()));
+  }
+
+  private static Hash source(GenesisPair pair) {
+    return pair.alpha().header().predecessor().orElseThrow();
+  }
+}

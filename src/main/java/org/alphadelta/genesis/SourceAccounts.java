@@ -1,0 +1,50 @@
+package org.alphadelta.genesis;
+
+import java.util.Optional;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.tree.StateTree;
+
+/**
+ * The accounts that a new chain inherits, read from this node's own stores of the source chains.
+ *
+ * @param proof has been verified against the new genesis
+ * @param tree is read on demand, so the source store must stay open
+ */
+public record SourceAccounts(Inheritance proof, StateTree tree) {
+  /**
+   * The stores of a source pair.
+   *
+   * @param genesis the source Alpha's genesis
+   * @param delta empty if that store is not open
+   */
+  public record Stores(Genesis genesis, BlockStore alpha, Optional<? extends BlockStore> delta) {}
+
+  /**
+   * Returns the accounts after the source Alpha's activation block, or after the source Delta's
+   * closing block. Returns empty if the node has not executed that block, if its store began from a
+   * later snapshot, or if the stores are not those of the predecessor of {@code target}.
+   */
+  public static Optional<SourceAccounts> find(
+      GenesisPair target, ChainKind kind, Stores source, SignatureVerifier verifier) {
+    Optional<? extends BlockStore> store =
+        kind == ChainKind.ALPHA ? Optional.of(source.alpha()) : source.delta();
+    Optional<SplitProof> activation = source.alpha().split();
+    Optional<SplitProof> last = store.flatMap(BlockStore::split);
+    if (activation.isEmpty() || last.isEmpty()) {
+      return Optional.empty();
+    }
+    Inheritance proof =
+        new Inheritance.FromSource(
+            source.genesis().header(),
+            source.genesis().parameters().committee(),
+            activation.get(),
+            last.filter(closing -> kind == ChainKind.DELTA));
+    return store
+        .flatMap(blocks -> blocks.state(last.get().header().height()))
+        .filter(state -> proof.check(target, verifier).isEmpty())
+        .map(state -> new SourceAccounts(proof, state.trees().getFirst()));
+  }
+}
