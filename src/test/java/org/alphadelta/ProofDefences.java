@@ -87,7 +87,7 @@ final class ProofDefences {
                   "Optional.empty()")),
           row(
               "PROOF_KEY_SPELLING",
-              "cli.node.ProofCommandTest#refusesTheAbsenceOfAMisspelledKey",
+              "cli.node.ProofCommandTest#refusesAProofOfAMisspelledKey",
               edit(
                   "api.json.StateApi",
                   "Mappings.normalKey(chain.network(), at).equals(at.key())",

@@ -2,6 +2,7 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.NodeJs;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.RestDocExamples;
 import org.alphadelta.ledger.SignedTransaction;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Fetches every example of docs/rest.md from a node that has a transfer, a proposal and a vote in
- * its chain.
+ * its chain. Also runs the example wallet against that node.
  */
 @NotInMainnetBuild
 class RestExamplesIT {
@@ -128,6 +130,57 @@ class RestExamplesIT {
                 .readOnly()
                 .differences(validator.admin(), Optional.of(validator.token()), places))
         .isEmpty();
+  }
+
+  /** Sends on Delta, where the node itself never uses a sequence number of the validator's key. */
+  @Test
+  void theExampleWalletReceivesProvesSpendsAndFollows() throws IOException {
+    SoleValidator validator = started.orElseThrow();
+    Files.writeString(
+        directory.resolve("chains.json"), validator.get("/network/genesis/hash").body().toString());
+    String own = directory.resolve("wallet.key").toString();
+    String address = wallet("delta", "new-key", own);
+    assertThat(wallet("alpha", "balance", address)).startsWith("0 credits, next sequence 0\n");
+    assertThat(wallet("alpha", "follow", "1", height("alpha")))
+        .contains(validator.address() + " -> ");
+
+    Path keys = validator.home().resolve("keys");
+    String passphrase = "--passphrase-file=" + keys.resolve("passphrase");
+    wallet(
+        "delta",
+        "transfer",
+        keys.resolve("validator.key").toString(),
+        address,
+        "50000",
+        passphrase);
+    wallet("delta", "transfer", own, validator.address(), "7", "--memo=thanks");
+
+    JsonNode account =
+        validator.get("/network/program/credits.delta/mapping/account/" + address).body();
+    assertThat(wallet("delta", "balance", address))
+        .startsWith(account.at("/value/balance").asText() + " credits, next sequence 1\n");
+    assertThat(wallet("delta", "follow", "1", height("delta")))
+        .containsSubsequence(address + " 50000\n", address + " -> " + validator.address() + " 7");
+  }
+
+  private static String height(String chain) {
+    return started
+        .orElseThrow()
+        .get("/network/" + chain + "/height/latest")
+        .body()
+        .path("height")
+        .asText();
+  }
+
+  private static String wallet(String chain, String... words) {
+    List<String> command = new ArrayList<>(List.of("examples/wallet/wallet.mjs"));
+    command.addAll(List.of(words));
+    command.add("--chain=" + chain);
+    command.add("--chains=" + directory.resolve("chains.json"));
+    command.add("--node=" + started.orElseThrow().node().rest());
+    NodeJs.Result result = NodeJs.run(command);
+    assertThat(result.exit()).as("%s: %s", command, result.output()).isZero();
+    return result.output();
   }
 
   private static String hex(Path file) throws IOException {

@@ -226,17 +226,21 @@ class ProofCommandTest {
         .containsOnly(3);
   }
 
+  /** The tree holds only the public key, so two of these proofs fit the state root. */
   @Test
-  void refusesTheAbsenceOfAMisspelledKey() {
+  void refusesAProofOfAMisspelledKey() {
+    StateProof proof = CHAINS.alphaHeads.get(4).state().prove(ACCOUNT).orElseThrow();
     for (String spelling :
         List.of(
             ACCOUNT.key().toUpperCase(Locale.ROOT),
             ACCOUNT.key() + " ",
             new Address(NetworkId.DEVNET, Actors.v(1)).toString())) {
       StateKey at = Records.with(ACCOUNT, "key", spelling);
-      assertThat(exitCode(bare(CHAINS.alphaHeads.get(4).state().prove(at).orElseThrow()), block(4)))
-          .isEqualTo(3);
+      assertThat(exitCode(bare(Records.with(proof, "at", at)), block(4))).isEqualTo(3);
     }
+    StateKey capitals = new StateKey("credits.alpha", "network_upgrade_proposals", "AB".repeat(32));
+    StateProof absent = CHAINS.alphaHeads.get(4).state().prove(capitals).orElseThrow();
+    assertThat(exitCode(bare(absent), block(4))).isEqualTo(3);
   }
 
   /** To a script, a missing value looks like the null of an absent key. */

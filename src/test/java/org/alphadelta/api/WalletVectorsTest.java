@@ -1,0 +1,204 @@
+package org.alphadelta.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.alphadelta.NodeJs;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.GenesisApi;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Holds the test vectors of {@code docs/write-a-wallet.md} against the code, and the example wallet
+ * against the vectors. Run with {@code -Dadn.docs.write=true} to regenerate the vectors' file.
+ */
+@Tag("slow")
+class WalletVectorsTest {
+  private static final Path VECTORS = Path.of("examples/wallet/vectors.json");
+  private static final Path PAGE = Path.of("docs/write-a-wallet.md");
+  private static final int ACTIVATION = 32;
+
+  /** The first key of RFC 8032, section 7.1. */
+  private static final Bytes SEED =
+      Bytes.ofHex("9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60");
+
+  private static final KeyPair KEY = KeyPair.ofSeed(SEED);
+
+  /** A later generation, so that the genesis header has all its fields. */
+  private static final GenesisPair PAIR = Pairs.successor(Pairs.testnet(4), 4, 1000);
+
+  /** A name in a text block of the page, and its value, which may continue on indented lines. */
+  private static final Pattern QUOTED = Pattern.compile("(?m)^(/\\S+) +(\\S+(?:\\n +\\S+)*)");
+
+  @Test
+  void theVectorsAreWhatTheNodeComputes() throws IOException {
+    String vectors = vectors().toPrettyString().replace("\" : ", "\": ") + "\n";
+    if (Boolean.getBoolean("adn.docs.write")) {
+      Files.writeString(VECTORS, vectors);
+    }
+    assertThat(VECTORS).content(UTF_8).isEqualTo(vectors);
+  }
+
+  @Test
+  void thePageQuotesTheVectors() throws IOException {
+    JsonNode vectors = Json.parse(Files.readString(VECTORS));
+    List<MatchResult> quoted = QUOTED.matcher(Files.readString(PAGE)).results().toList();
+    assertThat(quoted).hasSizeGreaterThan(10);
+    for (MatchResult value : quoted) {
+      assertThat(value.group(2).replaceAll("\\s", ""))
+          .as(value.group(1))
+          .isEqualTo(vectors.at(value.group(1)).asText());
+    }
+  }
+
+  @Test
+  void theExampleWalletAgreesWithTheVectorsAndRefusesLies() {
+    NodeJs.Result result = NodeJs.run(List.of("examples/wallet/test.mjs"));
+    assertThat(result.exit()).as(result.output()).isZero();
+  }
+
+  private static ObjectNode vectors() {
+    ObjectNode all = JsonNodeFactory.instance.objectNode();
+    ObjectNode addresses =
+        all.putObject("key")
+            .put("seed", SEED.hex())
+            .put("public_key", KEY.publicKey().hex())
+            .putObject("addresses");
+    for (NetworkId network : NetworkId.values()) {
+      addresses.put(network.label(), new Address(network, KEY.publicKey()).toString());
+    }
+    ChainId mainnet = new ChainId(NetworkId.MAINNET, 0, ChainKind.DELTA, PAIR.delta().hash());
+    all.putArray("transfers")
+        .add(transfer(PAIR.alpha().header().chain(), 0, 250, ""))
+        .add(transfer(mainnet, 300, Long.MAX_VALUE - 1, "invoice 42"));
+    all.set("chains", Json.tree(GenesisApi.PairJson.of(PAIR.id())));
+    ObjectNode genesis = all.putObject("genesis");
+    for (ChainKind kind : ChainKind.values()) {
+      ObjectNode json = (ObjectNode) Json.tree(GenesisApi.GenesisJson.of(PAIR.of(kind)));
+      genesis.set(kind.toString(), json.retain("header", "committee"));
+    }
+    addBlocks(all.putArray("blocks"));
+    return all;
+  }
+
+  private static ObjectNode transfer(ChainId chain, long sequence, long amount, String memo) {
+    Payload payload = new Payload.TransferPublic(v(2), amount, Bytes.utf8(memo));
+    SignedTransaction signed = TestChains.sign(chain, KEY, sequence, payload);
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("network", chain.network().label())
+        .put("generation", chain.generation())
+        .put("chain", chain.kind().toString())
+        .put("genesis_hash", chain.genesis().hex())
+        .put("sequence", Long.toString(sequence))
+        .put("recipient", new Address(chain.network(), v(2)).toString())
+        .put("amount", Long.toString(amount))
+        .put("memo", Bytes.utf8(memo).hex())
+        .put("transaction", signed.transaction().canonical().hex())
+        .put("signing_bytes", signed.transaction().signingBytes().hex())
+        .put("signature", signed.signature().bytes().hex())
+        .put("id", signed.id().hex())
+        .put("signed", signed.canonical().hex());
+  }
+
+  /** Adds a block with three transfers, an empty Delta block, and a block after an upgrade. */
+  private static void addBlocks(ArrayNode blocks) {
+    TestChains chains = Pairs.chains(PAIR);
+    SignedTransaction[] three =
+        IntStream.rangeClosed(1, 3)
+            .mapToObj(
+                i ->
+                    TestChains.sign(
+                        chains.alpha, Actors.pair(i), TestChains.pay(KEY.publicKey(), i)))
+            .toArray(SignedTransaction[]::new);
+    blocks.add(block(chains.alphaBlock(three), chains.alpha));
+    blocks.add(block(chains.deltaBlock(), chains.delta));
+    ProposalTerms terms = Pairs.terms(PAIR, Pairs.successor(PAIR, 3, 1), ACTIVATION);
+    chains.upgrade(Records.with(terms, "readinessRequired", false), List.of(1, 2, 3));
+    Optional<SplitProof> split =
+        SplitProof.of(chains.alphaBlocks.getLast(), chains.alpha.committee(), chains.alpha.state());
+    blocks.add(
+        block(chains.alphaBlock(), chains.alpha)
+            .put("split", split.orElseThrow().canonical().hex()));
+  }
+
+  private static ObjectNode block(CertifiedBlock block, ChainHead after) {
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("chain", after.kind().toString())
+            .put("height", Long.toString(after.height()))
+            .put("hash", after.hash().hex())
+            .put("transaction_root", block.block().header().transactionRoot().hex())
+            .put("state_root", after.state().root().hex())
+            .put("certified", block.canonical().hex());
+    ArrayNode transfers = json.putArray("transfers");
+    block.block().transactions().forEach(signed -> transfers.add(signed.id().hex()));
+    ChainState state = after.state();
+    json.putArray("accounts")
+        .add(account(state, v(1)))
+        .add(account(state, absent(state, StateProof.Other.class)))
+        .add(account(state, absent(state, StateProof.Nothing.class)));
+    return json;
+  }
+
+  /** Returns a key without an account, whose proof ends in this way. */
+  private static PublicKey absent(ChainState state, Class<? extends StateProof.End> end) {
+    return IntStream.range(0, 1000)
+        .mapToObj(i -> new PublicKey(Sha256.plain(Bytes.utf8("absent " + i)).bytes()))
+        .filter(key -> end.isInstance(proof(state, key).end()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static StateProof proof(ChainState state, PublicKey owner) {
+    return state.prove(TestChains.accountKey(state.kind(), owner)).orElseThrow();
+  }
+
+  private static ObjectNode account(ChainState state, PublicKey owner) {
+    Account account = state.account(owner);
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("address", new Address(state.network(), owner).toString())
+        .put("exists", state.existing(owner).isPresent())
+        .put("balance", Long.toString(account.balance()))
+        .put("next_sequence", Long.toString(account.nextSequence()))
+        .put("proof", proof(state, owner).canonical().hex());
+  }
+}
