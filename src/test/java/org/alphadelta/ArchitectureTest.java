@@ -291,8 +291,7 @@ public class ArchitectureTest {
           "org.alphadelta.swap.Upgrade", "whether another build takes over",
           "org.alphadelta.home.Takeover", "whether this build takes over",
           "org.alphadelta.cli.NetworkOption", "the default of an option",
-          "org.alphadelta.cli.genesis.GenesisCreate", "whether the choice of accounts is needed",
-          "org.alphadelta.cli.node.TxCommand$Transfer", "a receiver before it is parsed");
+          "org.alphadelta.cli.genesis.GenesisCreate", "whether the choice of accounts is needed");
 
   @ArchTest
   static final ArchRule noNetworkIsTreatedUnlikeAnother =

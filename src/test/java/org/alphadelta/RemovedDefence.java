@@ -19,6 +19,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             GenesisDefences.ROWS,
             StateDefences.ROWS,
             ProofDefences.ROWS,
+            WalletDefences.ROWS,
             InheritanceRuleDefences.ROWS,
             ProposalDefences.ROWS,
             OperationDefences.ROWS)

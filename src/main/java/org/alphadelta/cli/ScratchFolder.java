@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 
 /**
  * A temporary directory for a command's intermediate files. Closing it deletes it with its content.
@@ -26,6 +28,20 @@ public record ScratchFolder(Path path) implements AutoCloseable {
     return Files.isDirectory(directory)
         ? new ScratchFolder(Files.createTempDirectory(directory, ".adn"))
         : beside(directory);
+  }
+
+  /**
+   * Creates a temporary directory in {@code parent} if that can be written, and otherwise in the
+   * system's. It is also deleted if the command is interrupted.
+   */
+  public static ScratchFolder preferably(Path parent) throws IOException {
+    Path path =
+        Files.isWritable(parent)
+            ? Files.createTempDirectory(parent, ".adn")
+            : Files.createTempDirectory("adn");
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> new FileTree(new FileDisk(), path).delete()));
+    return new ScratchFolder(path);
   }
 
   @Override

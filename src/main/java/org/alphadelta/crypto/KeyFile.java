@@ -33,6 +33,7 @@ import org.bouncycastle.util.io.pem.PemReader;
  */
 public final class KeyFile {
   private static final String PEM_TYPE = "ENCRYPTED PRIVATE KEY";
+  private static final String PLAIN_PEM_TYPE = "PRIVATE KEY";
   private static final String PUBLIC_KEY_LINE = "Ed25519 public key: ";
   private static final long MAX_FILE_BYTES = 16 * 1024;
 
@@ -87,7 +88,31 @@ public final class KeyFile {
    */
   public static KeyPair read(Path file, Passphrase passphrase) throws KeyFileException {
     String text = text(file);
-    KeyPair key = Pkcs8Encryption.decrypt(file, content(file, text), passphrase);
+    return checked(
+        file, text, Pkcs8Encryption.decrypt(file, content(file, text, PEM_TYPE), passphrase));
+  }
+
+  /**
+   * Reads a wallet's key, which may also be an unencrypted PKCS#8 PEM, as {@code openssl genpkey}
+   * writes it. A node's keys must be encrypted.
+   *
+   * @throws KeyFileException like {@link #read}, or if an encrypted key has no passphrase file
+   */
+  public static KeyPair readPlainOrEncrypted(Path file, Optional<Path> passphraseFile)
+      throws KeyFileException {
+    String text = text(file);
+    if (text.contains("-----BEGIN " + PLAIN_PEM_TYPE + "-----")) {
+      return checked(file, text, Pkcs8Encryption.parse(file, content(file, text, PLAIN_PEM_TYPE)));
+    }
+    byte[] content = content(file, text, PEM_TYPE);
+    if (passphraseFile.isEmpty()) {
+      throw new KeyFileException(KeyFileProblem.noPassphrase(file));
+    }
+    Passphrase passphrase = Passphrase.read(passphraseFile.get());
+    return checked(file, text, Pkcs8Encryption.decrypt(file, content, passphrase));
+  }
+
+  private static KeyPair checked(Path file, String text, KeyPair key) throws KeyFileException {
     Optional<String> named = named(text);
     if (named.isPresent() && !named.get().equals(key.publicKey().hex())) {
       throw new KeyFileException(KeyFileProblem.otherKey(file, key.publicKey(), named.get()));
@@ -141,13 +166,13 @@ public final class KeyFile {
     }
   }
 
-  private static byte[] content(Path file, String text) throws KeyFileException {
+  private static byte[] content(Path file, String text, String type) throws KeyFileException {
     try (PemReader reader = new PemReader(new StringReader(text))) {
       PemObject object = reader.readPemObject();
       if (object == null) {
         throw new KeyFileException(KeyFileProblem.notEncryptedPem(file, "no PEM"));
       }
-      if (!object.getType().equals(PEM_TYPE)) {
+      if (!object.getType().equals(type)) {
         throw new KeyFileException(
             KeyFileProblem.notEncryptedPem(file, "a PEM of type '" + object.getType() + "'"));
       }

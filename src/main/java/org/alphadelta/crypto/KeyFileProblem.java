@@ -53,6 +53,12 @@ public record KeyFileProblem(Path file, String code, String found, String expect
         "the passphrase this key was encrypted with");
   }
 
+  /** The key is encrypted, and the command was given no passphrase. */
+  static KeyFileProblem noPassphrase(Path file) {
+    return new KeyFileProblem(
+        file, "passphrase-missing", "an encrypted key", "its passphrase in --passphrase-file FILE");
+  }
+
   /** The file contains a key that is not an Ed25519 key. */
   static KeyFileProblem notEd25519(Path file, String found) {
     return new KeyFileProblem(

@@ -115,6 +115,15 @@ final class Pkcs8Encryption {
     return key(file, info);
   }
 
+  /** Reads an unencrypted PKCS#8 key. */
+  static KeyPair parse(Path file, byte[] plain) throws KeyFileException {
+    return key(
+        file,
+        structure(() -> PrivateKeyInfo.getInstance(plain))
+            .orElseThrow(
+                () -> new KeyFileException(KeyFileProblem.notEd25519(file, "damaged content"))));
+  }
+
   private static byte[] decrypted(Path file, Scheme scheme, Passphrase passphrase)
       throws KeyFileException {
     try {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
@@ -155,6 +156,15 @@ public final class ChainState {
         .getFirst()
         .value(owner.bytes())
         .map(value -> Account.CODEC.decode(value).orThrow());
+  }
+
+  /** Visits all accounts in the order of their keys' hashes, without holding them in memory. */
+  public void forEachAccount(BiConsumer<PublicKey, Account> action) {
+    trees
+        .getFirst()
+        .forEach(
+            (key, value) ->
+                action.accept(new PublicKey(key), Account.CODEC.decode(value).orThrow()));
   }
 
   public GovernanceState governance() {

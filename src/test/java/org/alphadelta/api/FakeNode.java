@@ -22,12 +22,14 @@ import org.alphadelta.actor.node.NodeStatus;
 import org.alphadelta.actor.node.PairName;
 import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.consensus.message.Evidence;
+import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -48,6 +50,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Payload;
@@ -181,6 +184,11 @@ public final class FakeNode implements NodePort {
   public CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction) {
     return CompletableFuture.completedFuture(
         fates.stream().filter(fate -> fate.id().equals(transaction)).findFirst());
+  }
+
+  @Override
+  public CompletionStage<Optional<Account>> available(ChainId chain, PublicKey sender) {
+    return CompletableFuture.completedFuture(Optional.empty());
   }
 
   @Override

@@ -51,7 +51,9 @@ class HelpExamplesIT {
           "adn genesis fetch",
           "genesis.pair",
           "adn proposal draft",
-          "upgrade.terms");
+          "upgrade.terms",
+          "adn tx sign",
+          "pay.tx");
 
   /**
    * Examples to which this node may answer no, with the exit code. It has an open proposal already.
@@ -142,11 +144,23 @@ class HelpExamplesIT {
     files.put(
         "answers.json",
         Files.writeString(directory.resolve("answers.json"), account + "\n" + block));
+    prepareWallet(sole);
     files.put("node1.zip", directory.resolve("node1.zip"));
     tree.type("adn backup create " + files.get("node1.zip") + " --home " + sole.home())
         .exitsWith(0);
     save("node1.jsonl", "adn journal export --home " + sole.home());
     save("node1.checkpoint", "adn journal checkpoint --home " + sole.home());
+  }
+
+  /** The wallet is the validator's key. Its signed transfer is in a block already. */
+  private void prepareWallet(SoleValidator sole) throws IOException {
+    Wallet wallet = Wallet.of(sole);
+    files.put("my.key", wallet.key());
+    Path signed = wallet.sign(directory.resolve("pay.tx"), sole.pair(), sole.nextSequence());
+    files.put("pay.tx", signed);
+    JsonNode sent = Wallet.type("tx send %s --home %s --wait", signed, sole.home()).json();
+    words.put("(?<=tx show )[0-9a-f]{64}", sent.path("transaction").asText());
+    sole.until("/network/delta/block/1", answer -> answer.status() == 200);
   }
 
   private void save(String name, String line) throws IOException {

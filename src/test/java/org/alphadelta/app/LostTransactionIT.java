@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
@@ -40,19 +41,32 @@ class LostTransactionIT {
       SoleValidator.initialize(
           home, SoleValidator.NETWORK, "--observer", "--peer", "127.0.0.1:" + port);
       HomeSetup.pin(validator.genesis(0), home);
+      Wallet wallet = Wallet.generate(directory);
+      Path file = wallet.sign(directory.resolve("third.tx"), validator.pair(), 2);
       SignedTransaction stranded = pay(alpha, A, 1, 1);
 
       try (Adn.RunningNode rpc = Adn.RunningNode.start(home, directory.resolve("rpc.log"))) {
         validator.until(rpc, "/network/delta/height/latest", answer -> answer.status() == 200);
         awaitStatus(validator, rpc, post(rpc, pay(alpha, b, 0, 1_000)), "included");
+        JsonNode funded =
+            Wallet.type(
+                    "tx transfer --home %s --chain alpha --to %s --amount 5000 --wait",
+                    validator.home(), wallet.address())
+                .json();
+        assertThat(funded.path("fee").asLong()).isPositive();
+        validator.until(
+            rpc,
+            "/network/alpha/transaction/" + funded.path("transaction").asText(),
+            answer -> answer.body().has("height"));
         validator.stop();
 
         SignedTransaction first = post(rpc, pay(alpha, A, 0, 1));
-        for (int sequence = 1; sequence <= 100; sequence++) {
+        for (int sequence = 2; sequence <= 100; sequence++) {
           post(rpc, pay(alpha, b, sequence, 1));
         }
+        long spent = spendWithoutBlocks(wallet, rpc, validator.address(), file);
         validator.start();
-
+        checkSpentOnce(wallet, rpc, validator, file, 5_000 - spent);
         awaitStatus(validator, rpc, pay(alpha, b, 100, 1), "included");
         awaitStatus(validator, rpc, first, "included");
 
@@ -66,9 +80,47 @@ class LostTransactionIT {
         JsonNode dropped = awaitStatus(validator, rpc, stranded, "dropped").path("dropped");
         assertThat(dropped.path("reason").asText()).isEqualTo("expired");
         assertThat(dropped.path("scope").asText()).isEqualTo("this-node");
+        JsonNode shown = Wallet.type("tx show %s --node %s", stranded.id(), rpc.rest()).json();
+        assertThat(shown.at("/dropped/reason").asText()).isEqualTo("expired");
         post(rpc, pay(alpha, A, 1, 2)); // The sequence number is free again.
       }
     }
+  }
+
+  /** Sends two equal transfers, and one file twice, while no block is made. Returns their cost. */
+  private static long spendWithoutBlocks(Wallet wallet, Adn.RunningNode rpc, String to, Path file)
+      throws IOException {
+    long spent = 0;
+    for (int sequence = 0; sequence < 2; sequence++) {
+      JsonNode sent = wallet.transfer(rpc, to, 2_000).json();
+      assertThat(sent.path("sequence").asInt()).isEqualTo(sequence);
+      spent += 2_000 + sent.path("fee").asLong();
+    }
+    wallet.transfer(rpc, to, 2_000).isRefused(3, wallet.address());
+    JsonNode sent = Wallet.type("tx send %s --node %s", file, rpc.rest()).json();
+    assertThat(sent.path("status").asText()).isEqualTo("pending");
+    assertThat(Wallet.type("tx send %s --node %s", file, rpc.rest()).json()).isEqualTo(sent);
+    return spent + sent.path("fee").asLong();
+  }
+
+  private void checkSpentOnce(
+      Wallet wallet, Adn.RunningNode rpc, SoleValidator validator, Path file, long left)
+      throws IOException {
+    JsonNode paid = Wallet.type("tx send %s --node %s --wait", file, rpc.rest()).json();
+    assertThat(Wallet.type("tx send %s --node %s", file, rpc.rest()).json()).isEqualTo(paid);
+    String id = paid.path("transaction").asText();
+    assertThat(Wallet.type("tx show %s --node %s", id, rpc.rest()).json()).isEqualTo(paid);
+    JsonNode block =
+        Wallet.type("block show %s --node %s", paid.path("height").asText(), rpc.rest()).json();
+    assertThat(block.path("transactions").findValuesAsText("id")).contains(id);
+    Path pins = validator.genesis(0).resolve("pins.json");
+    JsonNode account =
+        Wallet.type("account show %s --node %s --pins %s", wallet.address(), rpc.rest(), pins)
+            .json();
+    assertThat(account.at("/alpha/balance").asLong()).isEqualTo(left);
+    assertThat(
+            new Cli().type("account export --home %s", directory.resolve("rpc")).exitsWith(0).out())
+        .contains(wallet.address() + "=" + left + "\n");
   }
 
   private static void set(Path home, String setting) throws IOException {

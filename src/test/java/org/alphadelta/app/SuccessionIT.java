@@ -42,11 +42,15 @@ class SuccessionIT {
       throws IOException {
     try (SoleValidator validator = SoleValidator.onDemand(directory)) {
       validator.start();
+      Wallet wallet = Wallet.of(validator);
+      Path early = wallet.sign(directory.resolve("early.tx"), validator.pair(), 0);
+      Wallet.type("tx send %s --node %s --wait", early, validator.node().rest()).exitsWith(0);
       JsonNode proposed = validator.approve();
       validator.runTo(proposed.path("activation_height").asLong());
       validator.until(GENESIS, answer -> generation(answer) == 1);
 
       follows(validator);
+      aWalletFollows(validator, wallet, early);
       stays(validator, proposed.path("activation_height").asLong());
       stops(validator);
     }
@@ -69,6 +73,26 @@ class SuccessionIT {
       }
     }
     assertThat(certificates(home).all()).hasSize(1);
+  }
+
+  /** A wallet has the old pin file, a transfer that was paid, and one that it signed too late. */
+  private void aWalletFollows(SoleValidator validator, Wallet wallet, Path early)
+      throws IOException {
+    String node = validator.node().rest();
+    validator.until("/network/delta/block/1", answer -> answer.status() == 200);
+    Path pins = validator.genesis(0).resolve("pins.json");
+    JsonNode account =
+        Wallet.type("account show %s --node %s --pins %s", wallet.address(), node, pins).json();
+    assertThat(account.at("/pair/generation").asInt()).isEqualTo(1);
+    assertThat(account.path("proven").asBoolean()).isTrue();
+
+    String paid =
+        Wallet.type("tx send %s --node %s", early, node).json().path("transaction").asText();
+    JsonNode shown = Wallet.type("tx show %s --node %s", paid, node).json();
+    assertThat(shown.path("status").asText()).isEqualTo("included");
+    Path late = wallet.sign(directory.resolve("late.tx"), validator.pair(), 77);
+    Wallet.type("tx send %s --node %s", late, node).isRefused(3, "--sequence 77");
+    wallet.transfer(validator.node(), wallet.address(), 1).exitsWith(0);
   }
 
   private void stays(SoleValidator validator, long activation) {

@@ -61,7 +61,7 @@ public final class FakeNode implements AutoCloseable {
   }
 
   /** Returns the requests as "METHOD path token body", in order of arrival. */
-  List<String> asked() {
+  public List<String> asked() {
     return List.copyOf(asked);
   }
 

@@ -56,6 +56,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.signing.AnchorFile;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -344,12 +345,14 @@ class NodeCommandsTest {
     Cli.Outcome sent =
         run("tx transfer --home HOME --chain delta --to ADDRESS --amount 12 --wait").exitsWith(0);
     assertThat(sent.out()).contains("in block 9");
-    assertThat(node.asked().get(0))
+    assertThat(node.asked())
+        .filteredOn(request -> request.startsWith("POST"))
+        .singleElement(InstanceOfAssertFactories.STRING)
         .endsWith("{\"chain\":\"delta\",\"to\":\"" + address + "\",\"amount\":\"12\"}");
   }
 
   @ParameterizedTest
-  @CsvSource({"expired, 4", "sequence-used, 3"})
+  @CsvSource({"expired, 4", "chain-left, 4", "sequence-used, 3"})
   void aDroppedTransferEndsTheWait(String reason, int exitCode) {
     node.on("POST /v1/admin/transfers", 202, "{\"id\":\"" + ID + "\"}")
         .on(

@@ -18,8 +18,10 @@ import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.LedgerRejections;
@@ -99,6 +101,13 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /** Asks whether a transaction is pending or dropped. The reply is empty if it is neither. */
   public record Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) implements Command {}
+
+  /**
+   * Asks for an account as it will be after its pending transactions. The reply is empty if the
+   * chain is not open yet.
+   */
+  public record AskAvailable(PublicKey sender, ActorRef<Optional<Account>> replyTo)
+      implements Command {}
 
   /** This validator has left the chain in an upgrade, so nothing that waits can be passed on. */
   record Leave() implements Command {}
@@ -256,6 +265,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       case GatherDue due -> deliver();
       case Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) ->
           replyTo.tell(pool.flatMap(held -> held.fate(id)));
+      case AskAvailable(PublicKey sender, ActorRef<Optional<Account>> replyTo) ->
+          replyTo.tell(pool.map(held -> held.available(sender)));
       case AskBacklog(String peer) -> pool.ifPresent(held -> backlog(held, peer));
       case Leave leave -> {
         over = true;
@@ -338,7 +349,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
             new Transaction(
                 next.orElseThrow().chain(),
                 signer.publicKey(),
-                held.nextSequence(signer.publicKey()),
+                held.available(signer.publicKey()).nextSequence(),
                 payload),
             signer);
     return result(signed, add(new Batch(List.of(signed), OWN)).getFirst());

@@ -25,6 +25,11 @@ public final class OpenRelays {
         .toList();
   }
 
+  /** Returns the mempool of a chain, or empty if the chain is not open. */
+  public Optional<ActorRef<Mempool.Command>> mempool(ChainId chain) {
+    return Optional.ofNullable(mempools.get(chain));
+  }
+
   void register(ChainId chain, ActorRef<Mempool.Command> mempool) {
     mempools.put(chain, mempool);
   }

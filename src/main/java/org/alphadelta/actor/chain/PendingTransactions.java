@@ -10,6 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SignedTransaction;
@@ -99,8 +100,8 @@ final class PendingTransactions implements AutoCloseable {
     return pool.size();
   }
 
-  long nextSequence(PublicKey sender) {
-    return pool.nextSequence(sender);
+  Account available(PublicKey sender) {
+    return pool.available(sender);
   }
 
   /** Runs the cheap checks. A pending transaction that a client sends again is offered again. */

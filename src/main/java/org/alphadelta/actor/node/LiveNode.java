@@ -21,13 +21,17 @@ import org.alphadelta.actor.chain.TransactionRelay;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.governance.Governor;
+import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
@@ -115,6 +119,14 @@ public final class LiveNode implements NodePort {
       found = found.thenCombine(next, (one, other) -> one.or(() -> other));
     }
     return found;
+  }
+
+  @Override
+  public CompletionStage<Optional<Account>> available(ChainId chain, PublicKey sender) {
+    Optional<ActorRef<Mempool.Command>> mempool = services.relays().mempool(chain);
+    return mempool.isPresent()
+        ? ask(mempool.get(), replyTo -> new Mempool.AskAvailable(sender, replyTo))
+        : CompletableFuture.completedFuture(Optional.empty());
   }
 
   @Override

@@ -14,10 +14,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
@@ -64,6 +66,12 @@ public interface NodePort extends ValidatorPort {
    * Chains from before an upgrade are searched too.
    */
   CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction);
+
+  /**
+   * Returns an account as it will be after its transactions in this node's mempool, or empty if the
+   * chain has no mempool yet.
+   */
+  CompletionStage<Optional<Account>> available(ChainId chain, PublicKey sender);
 
   /**
    * Stores a parameter file locally and serves it to peers. An accepted result carries the file's

@@ -135,6 +135,21 @@ public interface GenesisApi {
       long transferFee,
       long memoByteFee,
       long newAccountFee) {
+    /** Returns these parameters. Throws IllegalArgumentException if they are impossible. */
+    public ChainParameters toParameters() {
+      return new ChainParameters(
+          blockIntervalMillis,
+          votingPeriod,
+          notice,
+          freeze,
+          horizon,
+          resubmissionPause,
+          transferFee,
+          minBlockIntervalMillis,
+          memoByteFee,
+          newAccountFee);
+    }
+
     public static ParametersJson of(ChainParameters p) {
       return new ParametersJson(
           p.blockIntervalMillis(),

@@ -23,10 +23,14 @@ import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.api.json.RequestApi.BroadcastRequestJson;
+import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
@@ -66,6 +70,12 @@ public record ChainRoutes(NodeClient client) {
                 "Get a transaction's status: pending, included, dropped or pruned",
                 this::transaction)
             .named("getTransaction", TransactionStatusJson.class)
+            .ofGeneration(),
+        Operation.get(
+                "/{network}/{chain}/mempool/account/{address}",
+                "Get an account as it will be after its pending transactions",
+                this::available)
+            .named("getAvailableAccount", AccountJson.class)
             .ofGeneration(),
         Operation.post(
                 "/{network}/transaction/broadcast",
@@ -225,6 +235,26 @@ public record ChainRoutes(NodeClient client) {
     }
     TransactionJson transaction = TransactionJson.of(block.transactions().get(index));
     return TransactionStatusJson.included(block.height(), block.hash(), index, transaction);
+  }
+
+  private CompletionStage<Answer> available(Call call) {
+    record Stored(ChainId chain, PublicKey owner, Account account) {}
+    return client
+        .chainOf(
+            call,
+            view -> {
+              PublicKey owner =
+                  Call.key("address", view.chain().network(), call.pathParam("address"));
+              return new Stored(view.chain(), owner, view.state().account(owner));
+            })
+        .thenCompose(
+            stored ->
+                client
+                    .node()
+                    .available(stored.chain(), stored.owner())
+                    .thenApply(pooled -> pooled.orElse(stored.account())))
+        .thenApply(
+            account -> Answer.ok(new AccountJson(account.balance(), account.nextSequence())));
   }
 
   private CompletionStage<Answer> broadcast(Call call) {

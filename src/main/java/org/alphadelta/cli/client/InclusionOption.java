@@ -2,10 +2,12 @@ package org.alphadelta.cli.client;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.api.json.ChainApi.DropJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.pool.DropReasons;
@@ -40,11 +42,36 @@ public final class InclusionOption {
    */
   public TransactionStatusJson await(NodeHttpClient node, ChainKind chain, Hash id)
       throws InterruptedException {
-    long rounds = Duration.ofSeconds(timeout).dividedBy(POLL_INTERVAL);
-    for (long i = 0; i <= rounds; i++) {
-      Optional<TransactionStatusJson> found =
-          node.find(
-              "/network/" + chain.label() + "/transaction/" + id, TransactionStatusJson.class);
+    String path = "/network/" + chain.label() + "/transaction/" + id;
+    return poll(id, () -> node.find(path, TransactionStatusJson.class));
+  }
+
+  /**
+   * Like {@link #await(NodeHttpClient, ChainKind, Hash)}, but it outlasts a node that restarts or
+   * switches chains.
+   */
+  public TransactionStatusJson await(Hash id, Supplier<Optional<TransactionStatusJson>> lookup)
+      throws InterruptedException {
+    return poll(
+        id,
+        () -> {
+          try {
+            return lookup.get();
+          } catch (OperatorError failure) {
+            if (failure.exitCode() == ExitCode.UNREACHABLE) {
+              return Optional.empty();
+            }
+            throw failure;
+          }
+        });
+  }
+
+  private TransactionStatusJson poll(Hash id, Supplier<Optional<TransactionStatusJson>> lookup)
+      throws InterruptedException {
+    MonotonicClock clock = MonotonicClock.system();
+    long end = clock.millis() + Duration.ofSeconds(timeout).toMillis();
+    do {
+      Optional<TransactionStatusJson> found = lookup.get();
       Optional<DropJson> drop = found.flatMap(TransactionStatusJson::dropped);
       if (drop.isPresent()) {
         throw dropped(id, drop.get());
@@ -53,7 +80,7 @@ public final class InclusionOption {
         return found.get();
       }
       Thread.sleep(POLL_INTERVAL);
-    }
+    } while (clock.millis() <= end);
     throw new OperatorError(
         ExitCode.CANNOT_TELL,
         "Transaction "
@@ -65,9 +92,17 @@ public final class InclusionOption {
 
   /** Only a used sequence number proves that no node will include the transaction. */
   private static OperatorError dropped(Hash id, DropJson drop) {
-    String what = "Transaction " + id + " was dropped (" + drop.reason() + "). " + drop.detail();
-    return drop.reason().equals(DropReasons.SEQUENCE_USED.code())
-        ? OperatorError.no(what)
-        : new OperatorError(ExitCode.CANNOT_TELL, what + " " + drop.note());
+    return new OperatorError(
+        drop.reason().equals(DropReasons.SEQUENCE_USED.code()) ? ExitCode.NO : ExitCode.CANNOT_TELL,
+        "Transaction " + id + " was " + explain(drop));
+  }
+
+  /** Says why a node dropped a transaction, and what to do. */
+  public static String explain(DropJson drop) {
+    String what = "dropped (" + drop.reason() + "). " + drop.detail();
+    if (drop.reason().equals(DropReasons.CHAIN_LEFT.code())) {
+      return what + " Keep its sequence number, so that it cannot count twice.";
+    }
+    return drop.reason().equals(DropReasons.SEQUENCE_USED.code()) ? what : what + " " + drop.note();
   }
 }

@@ -29,6 +29,10 @@ public final class NodeOption {
       description = "Home directory of a node on this machine.")
   private Optional<Path> home = Optional.empty();
 
+  public boolean isGiven() {
+    return node.isPresent() || home.isPresent();
+  }
+
   public Optional<Path> home() {
     requireOne();
     return home;

@@ -114,15 +114,14 @@ public final class KeysCommand extends CommandGroup {
       description = "Show the public key and addresses of a key file.",
       footer = "  adn keys show node1/keys/validator.key --passphrase-file node1/keys/passphrase")
   static final class Show extends AdnCommand {
-    @Parameters(paramLabel = "FILE", description = "Encrypted key file.")
+    @Parameters(paramLabel = "FILE", description = "Key file, encrypted or not.")
     private Path file = Path.of("");
 
     @Option(
         names = "--passphrase-file",
-        required = true,
         paramLabel = "FILE",
-        description = "File whose first line is the passphrase of the key.")
-    private Path passphraseFile = Path.of("");
+        description = "File whose first line is the passphrase, if the key is encrypted.")
+    private Optional<Path> passphraseFile = Optional.empty();
 
     @Mixin private final Addresses addresses = new Addresses();
 
@@ -132,7 +131,7 @@ public final class KeysCommand extends CommandGroup {
 
     @Override
     protected int run() throws KeyFileException {
-      PublicKey key = KeyFile.read(file, Passphrase.read(passphraseFile)).publicKey();
+      PublicKey key = KeyFile.readPlainOrEncrypted(file, passphraseFile).publicKey();
       print(addresses.text(key), addresses.json(key));
       return ExitCode.DONE;
     }

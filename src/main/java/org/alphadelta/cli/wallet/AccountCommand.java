@@ -14,6 +14,8 @@ public final class AccountCommand extends CommandGroup {
   private AccountCommand() {}
 
   public static CommandLine tree(CliContext context) {
-    return new CommandLine(new AccountCommand()).addSubcommand(new AccountShow(context));
+    return new CommandLine(new AccountCommand())
+        .addSubcommand(new AccountShow(context))
+        .addSubcommand(new AccountExport(context.shell()));
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
@@ -143,6 +144,9 @@ final class AccountShow extends ContextCommand {
       NodeHttpClient client, Optional<GenesisPair> trusted, ChainKind kind) {
     Balance balance;
     try {
+      if (trusted.isPresent() && lacksProof(client, trusted.get(), kind)) {
+        return Optional.empty();
+      }
       balance =
           trusted.isPresent()
               ? Balance.proven(client, trusted.get(), kind, address.orElseThrow())
@@ -175,6 +179,12 @@ final class AccountShow extends ContextCommand {
             time,
             age,
             balance.isUpgraded()));
+  }
+
+  /** Only block 1 certifies the balances that a chain has inherited. */
+  private static boolean lacksProof(NodeHttpClient client, GenesisPair pair, ChainKind kind) {
+    return pair.of(kind).header().inherits()
+        && client.get("/network/" + kind + "/height/latest", HeadJson.class).height() == 0;
   }
 
   private List<String> lines(Report report) {
@@ -218,11 +228,11 @@ final class AccountShow extends ContextCommand {
           .say(
               "warning: these chains have been upgraded. For the balances on the new chains, ask a"
                   + " node that runs them.");
-    } else if (chains.stream().anyMatch(chain -> chain.ageSeconds().orElse(0L) > OLD_SECONDS)) {
+    } else if (chains.stream()
+        .anyMatch(chain -> chain.ageSeconds().orElse(Long.MAX_VALUE) > OLD_SECONDS)) {
       shell()
           .say(
-              "warning: a balance is from an old block. The node may be behind or withhold newer"
-                  + " blocks, or the chain has stalled. Compare with another node.");
+              "warning: a balance is not from a recent block. The node may be behind or withhold blocks, or the chain makes none. Compare with another node.");
     }
   }
 }

@@ -103,7 +103,15 @@ public final class TransactionPool {
    * transactions.
    */
   public long nextSequence(PublicKey sender) {
-    return queue(sender).after(state.account(sender)).nextSequence();
+    return available(sender).nextSequence();
+  }
+
+  /**
+   * Returns an account as it will be after its pending transactions. Credits that it is about to
+   * receive do not count.
+   */
+  public Account available(PublicKey sender) {
+    return queue(sender).after(state.account(sender));
   }
 
   /** Checks everything about a transaction except its {@link CostlyCheck}s. */

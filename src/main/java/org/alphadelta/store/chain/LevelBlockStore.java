@@ -103,7 +103,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * Returns the chain's starting point (its genesis and initial state) from the store, or empty if
    * the store was not initialized for this genesis.
    */
-  Optional<ChainOrigin> begun(Genesis genesis) {
+  public Optional<ChainOrigin> begun(Genesis genesis) {
     GenesisHeader header = genesis.header();
     return get(BlockKeys.ORIGIN)
         .filter(present -> Arrays.equals(present, header.hash().bytes().toArray()))

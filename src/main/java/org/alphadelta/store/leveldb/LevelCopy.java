@@ -30,16 +30,28 @@ public record LevelCopy(Path from, Path to) {
 
   /** Creates or updates the copy. The copy of a damaged database is damaged too. */
   public void update() throws IOException {
+    update(false);
+  }
+
+  /**
+   * Like {@link #update()}, but shares the tables through hard links where the file system allows
+   * it. Such a copy is quick and small, but no backup.
+   */
+  public void updateWithLinks() throws IOException {
+    update(true);
+  }
+
+  private void update(boolean linksTables) throws IOException {
     Files.createDirectories(to);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      copyLiveFiles();
+      copyLiveFiles(linksTables);
       if (isDatabase(to) && LevelFiles.checkBeforeOpening(to).damages().isEmpty()) {
         return;
       }
     }
   }
 
-  private void copyLiveFiles() throws IOException {
+  private void copyLiveFiles(boolean linksTables) throws IOException {
     Set<Path> kept = new HashSet<>();
     copy(from.resolve(CURRENT), kept);
     for (String name : new FileDisk().list(from)) {
@@ -60,7 +72,8 @@ public record LevelCopy(Path from, Path to) {
       }
     }
     for (LevelManifest.Table table : live.get().tables().values()) {
-      if (table.in(to).toFile().length() == table.size()) {
+      if (table.in(to).toFile().length() == table.size()
+          || (linksTables && link(table.in(from), table.in(to)))) {
         kept.add(table.in(to));
       } else {
         copy(table.in(from), kept);
@@ -70,6 +83,15 @@ public record LevelCopy(Path from, Path to) {
       if (!kept.contains(to.resolve(name))) {
         Files.delete(to.resolve(name));
       }
+    }
+  }
+
+  private static boolean link(Path table, Path link) {
+    try {
+      Files.createLink(link.resolveSibling(table.getFileName()), table);
+      return true;
+    } catch (IOException | UnsupportedOperationException otherVolume) {
+      return false;
     }
   }
 

@@ -1,0 +1,207 @@
+package org.alphadelta.cli.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.OutputFormat;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.ScratchFolder;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.leveldb.LevelCopy;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code adn account export}: prints all balances of a chain at one height.
+ *
+ * <p>A running node holds LevelDB's lock and prunes old states, so the command opens a copy of the
+ * store. The copy shares the store's tables through hard links where it can.
+ */
+@Command(
+    name = "export",
+    description = {
+      "Print all balances of a chain, as the ADDRESS=CREDITS lines that 'adn genesis create "
+          + "--accounts' reads.",
+      "The node may be running or stopped. Sequence numbers appear only under -o json."
+    },
+    footer = {
+      "  adn account export --home node1",
+      "  adn account export --home node1 --chain delta --for-network mainnet"
+    })
+final class AccountExport extends AdnCommand {
+  /** Output is written, and checked for errors, in pieces of this many characters. */
+  private static final int PIECE = 64 * 1024;
+
+  @Mixin private final HomeOption home = new HomeOption();
+
+  @Option(names = "--chain", paramLabel = "alpha|delta", description = "Chain (default: alpha).")
+  private ChainKind chain = ChainKind.ALPHA;
+
+  @Option(
+      names = "--height",
+      paramLabel = "HEIGHT",
+      description =
+          "Export the balances after this block (default: the latest). A node keeps the last "
+              + "adn.state.keep-heights.")
+  private Optional<Long> height = Optional.empty();
+
+  @Option(
+      names = "--generation",
+      paramLabel = "NUMBER",
+      description = "Generation of the chain, for balances from before an upgrade.")
+  private Optional<Integer> generation = Optional.empty();
+
+  @Option(
+      names = "--for-network",
+      paramLabel = "NETWORK",
+      description = "Write the addresses of the same keys on this network, for its genesis.")
+  private Optional<NetworkId> forNetwork = Optional.empty();
+
+  private final StringBuilder unwritten = new StringBuilder();
+  private long count;
+  private long supply;
+
+  AccountExport(Shell shell) {
+    super(shell);
+  }
+
+  @Override
+  protected int run() throws IOException {
+    HomeLayout layout = HomeFiles.layout(home.existing());
+    GenesisPair pair = pair(layout);
+    Path blocks = layout.blocks(pair.id(), chain);
+    if (!LevelCopy.isDatabase(blocks)) {
+      throw notStarted();
+    }
+    progress().busy("Reading the block store");
+    try (ScratchFolder scratch = ScratchFolder.preferably(layout.temporary())) {
+      Path copy = scratch.path().resolve("blocks");
+      new LevelCopy(blocks, copy).updateWithLinks();
+      try (LevelBlockStore store = LevelBlockStore.open(copy)) {
+        long at = height.orElse(store.height());
+        ChainState state = state(store, pair.of(chain), at);
+        progress().erase();
+        write(pair.id().chain(chain), at, state);
+      }
+    }
+    return ExitCode.DONE;
+  }
+
+  private GenesisPair pair(HomeLayout layout) {
+    GenesisPairId current =
+        new ChainPointer(new FileDisk(), layout).read().orElseThrow(this::notStarted);
+    int wanted = generation.orElse(current.generation());
+    return ChainDirectory.all(new FileDisk(), layout).stream()
+        .filter(pair -> pair.id().generation() == wanted && !pair.id().isLaterThan(current))
+        .max(Comparator.comparing(GenesisPair::id, GenesisPairId.BY_SUCCESSION))
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    lenientFormat(
+                        "%s has no chains of generation %s. It runs %s.",
+                        home.path(), wanted, current)));
+  }
+
+  private OperatorError notStarted() {
+    return new OperatorError(
+        ExitCode.CANNOT_TELL,
+        home.path() + " has not started " + chain + " yet. Start the node, and try again.");
+  }
+
+  private ChainState state(LevelBlockStore store, Genesis genesis, long at) {
+    if (at > store.height()) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          lenientFormat(
+              "Block %s does not exist on this node, whose %s is at height %s. For a chain from"
+                  + " before an upgrade, add --generation.",
+              at, genesis.header().chain(), store.height()));
+    }
+    if (store.height() == 0) {
+      return store.begun(genesis).orElseThrow(this::notStarted).state();
+    }
+    if (at == 0) {
+      throw OperatorError.usage("--height must be at least 1.");
+    }
+    return store
+        .state(at)
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    lenientFormat(
+                        "This node no longer keeps the balances of height %s. Choose a height near"
+                            + " %s, or see the setting adn.state.keep-heights.",
+                        at, store.height())));
+  }
+
+  private void write(ChainId id, long at, ChainState state) {
+    NetworkId network = forNetwork.orElse(id.network());
+    boolean isJson = format() == OutputFormat.JSON;
+    emit(
+        isJson
+            ? lenientFormat(
+                "{\"chain\":%s,\"height\":\"%s\",\"accounts\":[\n",
+                Json.write(ChainIdJson.of(id)).utf8(), at)
+            : lenientFormat("# balances of %s at height %s\n", id, at));
+    state.forEachAccount(
+        (owner, account) -> {
+          Address address = new Address(network, owner);
+          emit(isJson ? json(address, account) : address + "=" + account.balance() + "\n");
+          supply += account.balance();
+          progress().count(++count, "accounts written");
+        });
+    emit(
+        isJson
+            ? lenientFormat("],\"count\":%s,\"supply\":\"%s\"}\n", count, supply)
+            : lenientFormat("# %s accounts with %s\n", count, Quantities.credits(supply)));
+    flush();
+  }
+
+  private String json(Address address, Account account) {
+    record Row(Address address, long balance, long nextSequence) {}
+    Row row = new Row(address, account.balance(), account.nextSequence());
+    return (count == 0 ? "" : ",") + Json.write(row).utf8() + "\n";
+  }
+
+  private void emit(String text) {
+    if (unwritten.append(text).length() >= PIECE) {
+      flush();
+    }
+  }
+
+  /** A shortened list would be a valid accounts file, so a failed write must not go unnoticed. */
+  private void flush() {
+    shell().out().append(unwritten);
+    unwritten.setLength(0);
+    if (shell().out().checkError()) {
+      throw new OperatorError(
+          ExitCode.FAILURE,
+          "The output is incomplete, because it was closed or its disk is full. Do not use it.");
+    }
+  }
+}

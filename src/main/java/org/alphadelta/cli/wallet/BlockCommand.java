@@ -1,0 +1,114 @@
+package org.alphadelta.cli.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.api.json.ChainApi.HeaderJson;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransferJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.cli.client.NodeOption;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn block}: reads blocks from a node. */
+@Command(name = "block", description = "Show blocks.", footer = "  adn block show" + Examples.NODE)
+public final class BlockCommand extends CommandGroup {
+  private BlockCommand() {}
+
+  public static CommandLine tree(CliContext context) {
+    return new CommandLine(new BlockCommand()).addSubcommand(new Show(context));
+  }
+
+  @Command(
+      name = "show",
+      description = "Show a block with its transactions, as a node reports it.",
+      footer = {
+        "  adn block show" + Examples.NODE,
+        "  adn block show 1 --chain delta --home node1 -o json"
+      })
+  static final class Show extends ContextCommand {
+    @Parameters(
+        paramLabel = "HEIGHT|HASH|latest",
+        arity = "0..1",
+        description = "The block (default: latest).")
+    private String block = "latest";
+
+    @Mixin private final NodeOption node = new NodeOption();
+
+    @Option(names = "--chain", paramLabel = "alpha|delta", description = "Chain (default: alpha).")
+    private ChainKind chain = ChainKind.ALPHA;
+
+    @Option(
+        names = "--generation",
+        paramLabel = "NUMBER",
+        description = "Generation of the chain, for a block from before an upgrade.")
+    private Optional<Integer> generation = Optional.empty();
+
+    Show(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws IOException, ConfigException {
+      if (!block.matches("latest|[1-9][0-9]{0,17}|[0-9a-f]{64}")) {
+        throw OperatorError.usage(
+            "'" + block + "' names no block. Give a height from 1, a whole hash, or 'latest'.");
+      }
+      String query = generation.map(number -> "?generation=" + number).orElse("");
+      BlockJson json =
+          node.publicPort(context)
+              .get("/network/" + chain + "/block/" + block + query, BlockJson.class);
+      print(lines(json), json);
+      return ExitCode.DONE;
+    }
+
+    private static List<String> lines(BlockJson block) {
+      HeaderJson json = block.header();
+      Header header = RemoteGenesis.decoded(json.canonical(), Header.CODEC);
+      List<String> lines = new ArrayList<>();
+      lines.add("block         " + header.height() + " of " + header.chain());
+      lines.add("hash          " + header.hash());
+      lines.add("time          " + Instant.ofEpochMilli(header.timeMillis()));
+      lines.add("previous      " + header.previous());
+      lines.add("state root    " + header.stateRoot());
+      header.inherited().ifPresent(root -> lines.add("inherits      accounts with root " + root));
+      header.anchor().ifPresent(at -> lines.add("anchor        alpha block " + at.height()));
+      header.upgrade().ifPresent(id -> lines.add("upgrade       activates proposal " + id));
+      lines.add("proposer      " + json.proposer());
+      lines.add(
+          lenientFormat(
+              "signatures    %s, in round %s",
+              block.certificate().signatures().size(), block.certificate().round()));
+      lines.add("transactions  " + block.transactions().size());
+      block.transactions().forEach(one -> lines.add("  " + one.id() + "  " + summary(one)));
+      return lines;
+    }
+
+    private static String summary(TransactionJson transaction) {
+      return transaction.payload() instanceof TransferJson transfer
+          ? lenientFormat(
+              "%s from %s to %s",
+              Quantities.credits(transfer.amount()), transaction.sender(), transfer.recipient())
+          : Json.tree(transaction.payload()).path("type").asText() + " by " + transaction.sender();
+    }
+  }
+}

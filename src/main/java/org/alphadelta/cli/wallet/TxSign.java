@@ -1,0 +1,81 @@
+package org.alphadelta.cli.wallet;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.Failures;
+import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn tx sign}: writes a signed transfer to a file, without a network connection. */
+@Command(
+    name = "sign",
+    description = {
+      "Sign a transfer offline and write it to a file for 'adn tx send'.",
+      "Bring the genesis from 'adn genesis fetch', and the sender's next sequence number from "
+          + "'adn account show'."
+    },
+    footer =
+        "  adn tx sign pay.tx"
+            + Examples.KEY
+            + " --genesis genesis.pair --sequence 0"
+            + Examples.TRANSFER)
+final class TxSign extends AdnCommand {
+  @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
+  private Path file = Path.of("");
+
+  @Mixin private final KeyOption key = new KeyOption();
+
+  @Option(
+      names = "--genesis",
+      required = true,
+      paramLabel = "FILE",
+      description = "Genesis file of the chains. The signature is valid on no others.")
+  private Path genesis = Path.of("");
+
+  @Option(
+      names = "--sequence",
+      required = true,
+      paramLabel = "NUMBER",
+      description = "The sender's next sequence number on the chain. Add 1 for each transfer.")
+  private long sequence;
+
+  @Mixin private final TransferOptions transfer = new TransferOptions();
+
+  TxSign(Shell shell) {
+    super(shell);
+  }
+
+  @Override
+  protected int run() throws IOException, KeyFileException {
+    Payload.TransferPublic payload = transfer.payload();
+    GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
+    Failures.requireValid(genesis, GenesisGenerator.check(pair));
+    ChainId chain = pair.id().chain(transfer.chain());
+    transfer.requireNetwork(chain, genesis);
+    KeyPair sender = key.read();
+    SignedTransaction signed =
+        SignedTransaction.sign(
+            new Transaction(chain, sender.publicKey(), sequence, payload), sender);
+    SignedFile.write(file, signed);
+    Fee fee = Fee.of(pair.of(transfer.chain()).parameters().chain(), payload, true);
+    TransactionReport report = TransactionReport.of(signed, Optional.empty(), Optional.of(fee));
+    print(report.lines(), report.json());
+    shell().say("signed, but not sent. Send it with 'adn tx send " + file + " --node URL'.");
+    return ExitCode.DONE;
+  }
+}
