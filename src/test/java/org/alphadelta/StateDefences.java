@@ -181,7 +181,7 @@ final class StateDefences {
               edit("store.chain.BlockPruning", "header.inherited().isPresent()", "false")),
           row(
               "STAGED_COPY_VERIFIED",
-              "store.chain.InheritedStoresTest#aCopyWithADamagedAccountIsRebuilt",
+              "store.chain.StagingStoreTest#damageIsFoundEvenInASubtreeThatNeedsNoChange",
               edit(
                   "store.chain.StagingStore",
                   "LevelFiles.checkTables(directory).requireUndamaged();",

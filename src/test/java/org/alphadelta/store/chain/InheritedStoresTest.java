@@ -4,8 +4,6 @@ import static org.alphadelta.core.chain.ChainKind.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.collect.Iterators;
-import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +33,12 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.GenesisFiles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three of four validators leave at height 30, and their new Alpha inherits the accounts. */
+@Tag("slow")
 class InheritedStoresTest {
   private static final Retention SHORT = new Retention(1, 2, 0);
   private static final int ACTIVATION = 30;
@@ -219,26 +219,6 @@ class InheritedStoresTest {
   void aCopyThatHasLostAFileIsRebuilt() throws IOException {
     stageAnEarlierState();
     Files.delete(home().staging(ALPHA).resolve("CURRENT"));
-    stores().fromSource(TARGET, PROOF, ACCOUNTS);
-    assertReady();
-  }
-
-  /** The copy already has the right root, so only the check of its files can find the damage. */
-  @Test
-  void aCopyWithADamagedAccountIsRebuilt() throws IOException {
-    InheritedStores early = stores();
-    for (int opening = 0; opening < 2; opening++) {
-      early.stage(ALPHA, ACCOUNTS);
-      early.release(ALPHA);
-    }
-    Path staging = home().staging(ALPHA);
-    Path table =
-        staging.resolve(
-            Iterators.find(disk.list(staging).iterator(), name -> name.endsWith(".sst")));
-    byte[] bytes = Files.readAllBytes(table);
-    bytes[Bytes.indexOf(bytes, ACCOUNTS.leaves().next().key().toArray())] ^= 1;
-    Files.write(table, bytes);
-
     stores().fromSource(TARGET, PROOF, ACCOUNTS);
     assertReady();
   }

@@ -1,8 +1,11 @@
 package org.alphadelta.store.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +18,9 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.StoreDamage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +115,26 @@ class StagingStoreTest {
     assertThat(whole).isGreaterThan(800);
     assertThat(closed(store, StagingStoreTest::written) - whole).isBetween(5L, 25L);
     assertHoldsExactly(store, after);
+  }
+
+  @Test
+  void damageIsFoundEvenInASubtreeThatNeedsNoChange() throws IOException {
+    StagingStore store = StagingStore.at(directory);
+    StateTree source = changed(StateTree.EMPTY, 1_000, Integer.MAX_VALUE);
+    finish(store, source, 1_000);
+    // Opening the database again moves its log into a table.
+    assertHoldsExactly(store, source);
+    Path table =
+        directory.resolve(
+            Iterables.find(new FileDisk().list(directory), name -> name.endsWith(".sst")));
+    byte[] bytes = Files.readAllBytes(table);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(table, bytes);
+
+    assertThatThrownBy(() -> store.approach(source, 1)).isInstanceOf(StoreDamage.class);
+    Runnable delete = new FileTree(new FileDisk(), directory)::delete;
+    store.rebuildingIfDamaged(() -> store.approach(source, 1_000), delete);
+    assertHoldsExactly(store, source);
   }
 
   /** A copy of the open files equals the state that a killed process leaves. */
