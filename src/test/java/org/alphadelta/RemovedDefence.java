@@ -21,6 +21,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             ProofDefences.ROWS,
             WalletDefences.ROWS,
             InheritanceRuleDefences.ROWS,
+            InheritanceFetchDefences.ROWS,
             ProposalDefences.ROWS,
             OperationDefences.ROWS)
         .flatMap(List::stream)

@@ -1,0 +1,174 @@
+package org.alphadelta.chaos;
+
+import static org.alphadelta.harness.ProposedUpgrade.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.store.chain.InheritanceFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * All four validators vote for chains that inherit their accounts, so nobody stays. Four nodes that
+ * were not there at the activation height must then arrive at the same balances.
+ *
+ * <p>The new committee has two punctual validators, a late one and a new member, and needs three of
+ * them. The fourth voter only follows the new chains. It prunes its states but keeps its blocks.
+ */
+@NotInMainnetBuild
+class InheritingJoinersIT {
+  private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
+  private static final int KEPT = 100;
+
+  /** Short timeouts, because an absent validator is the proposer of every fourth block. */
+  private static final Map<String, String> KEEPS_BLOCKS =
+      Map.of(
+          "ADN_CONSENSUS_PROPOSE_TIMEOUT", "100ms",
+          "ADN_CONSENSUS_PRECOMMIT_TIMEOUT", "10ms",
+          "ADN_STATE_KEEP_HEIGHTS", String.valueOf(KEPT),
+          "ADN_STATE_SNAPSHOT_HEIGHTS", "25");
+
+  private static final Map<String, String> PRUNES = pruning();
+
+  @TempDir private Path directory;
+
+  private static Map<String, String> pruning() {
+    Map<String, String> settings = new HashMap<>(KEEPS_BLOCKS);
+    settings.put("ADN_LEDGER_KEEP_BLOCKS", String.valueOf(KEPT));
+    return Map.copyOf(settings);
+  }
+
+  @Test
+  void aNewMemberALateVoterAndJoinersGetTheInheritedAccounts() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, TIMING)) {
+      LiveMember late = network.proposer(0);
+      LiveMember follower = network.proposer(1);
+      List<LiveMember> punctual = List.of(network.proposer(2), network.proposer(3));
+      LiveMember first = punctual.getFirst();
+      LiveMember newMember = network.newcomer("new-member");
+      punctual.forEach(member -> network.start(member, PRUNES));
+      List.of(late, follower).forEach(member -> network.start(member, KEEPS_BLOCKS));
+      ProposedUpgrade upgrade =
+          approved(network, List.of(first, punctual.getLast(), late, newMember), follower);
+      upgrade.holdBeforeActivation(late);
+      network.kill(late);
+
+      // Without the late voter, too few governors attest the genesis for a download.
+      pinTarget(newMember);
+      HomeSetup.QUIET.importGenesis(directory.resolve("successor"), newMember.home());
+      network.start(newMember, KEEPS_BLOCKS);
+      await("an answer", () -> newMember.status().isPresent());
+      upgrade.activate();
+      await("pruning", () -> isAt(first, KEPT + 10) && isAt(follower, KEPT + 10));
+      await("the new Delta", () -> hasAccounts(newMember));
+      assertSameAccounts(network, newMember, first);
+      assertThat(first.ask("/network/alpha/block/2")).isEmpty();
+      network.kill(newMember);
+
+      joinersArrive(network, upgrade.target(), first);
+
+      network.start(late, KEEPS_BLOCKS);
+      await("the late voter's upgrade", () -> late.hasUpgraded() && hasAccounts(late));
+      assertSameAccounts(network, late, first);
+      long height = first.newestHeight();
+      await("blocks that need the late voter", () -> isAt(first, height + 3));
+    }
+  }
+
+  private static ProposedUpgrade approved(
+      LiveNetwork network, List<LiveMember> committee, LiveMember leftOut) {
+    ProposedUpgrade upgrade =
+        ProposedUpgrade.submit(
+            network, network.pair(), TIMING, committee, ChainTiming.running(10).inheriting());
+    upgrade.vote(leftOut, "yes");
+    upgrade.approve(network.members().stream().filter(committee::contains).toList());
+    String tally = "/v1/proposals/" + upgrade.id() + "/tally";
+    await("all votes", () -> leftOut.node().get(tally).at("/governors/yes").asInt() == 4);
+    return upgrade;
+  }
+
+  /** One joiner has the old pin file and executes every block. The other has the new pin file. */
+  private void joinersArrive(LiveNetwork network, GenesisPairId target, LiveMember witness)
+      throws IOException {
+    LiveMember replaying = network.newcomer("replaying", List.of("--observer"));
+    network.start(replaying, KEEPS_BLOCKS);
+    LiveMember skipping = network.newcomer("skipping", List.of("--observer"));
+    pinTarget(skipping);
+    network.start(skipping, PRUNES);
+
+    for (LiveMember joiner : List.of(replaying, skipping)) {
+      await("blocks at " + joiner.name(), () -> isAt(joiner, KEPT + 10) && hasAccounts(joiner));
+      assertSameAccounts(network, joiner, witness);
+    }
+    assertThat(replaying.ask("/network/alpha/block/2")).isPresent();
+    for (ChainKind kind : ChainKind.values()) {
+      assertThat(proof(replaying, target, kind))
+          .containsInstanceOf(Inheritance.FromFirstBlock.class);
+      assertThat(proof(skipping, target, kind)).isEmpty();
+    }
+    List.of(replaying, skipping).forEach(network::kill);
+  }
+
+  private void pinTarget(LiveMember node) throws IOException {
+    Files.delete(new HomeLayout(node.home()).pins());
+    HomeSetup.pin(directory.resolve("successor"), node.home());
+  }
+
+  private static Optional<Inheritance> proof(LiveMember node, GenesisPairId pair, ChainKind kind) {
+    return new InheritanceFiles(new FileDisk(), new HomeLayout(node.home()))
+        .proof(pair.chain(kind));
+  }
+
+  private static boolean isAt(LiveMember node, long height) {
+    return node.ask("/network/alpha/height/latest?generation=1")
+        .filter(head -> head.path("height").asLong() >= height)
+        .isPresent();
+  }
+
+  private static boolean hasAccounts(LiveMember node) {
+    return isAt(node, 1)
+        && node.ask("/network/delta/height/latest?generation=1")
+            .filter(head -> head.path("height").asLong() > 0)
+            .isPresent();
+  }
+
+  /** Nobody sends a transaction on the new chains, so their accounts stay as they were. */
+  private static void assertSameAccounts(LiveNetwork network, LiveMember node, LiveMember witness) {
+    for (ChainKind kind : ChainKind.values()) {
+      for (LiveMember owner : network.members()) {
+        JsonNode before = account(witness, 0, kind, owner);
+        assertThat(before.path("balance").asLong()).isPositive();
+        assertThat(account(node, 1, kind, owner))
+            .as("%s at %s", kind, node.name())
+            .isEqualTo(before);
+      }
+    }
+  }
+
+  private static JsonNode account(
+      LiveMember node, int generation, ChainKind kind, LiveMember owner) {
+    String path = "/network/program/%s/mapping/account/%s?generation=%d";
+    return node.node()
+        .get(path.formatted(Mappings.program(kind), owner.address(), generation))
+        .path("value");
+  }
+}
