@@ -10,7 +10,7 @@ import org.alphadelta.ledger.tree.StateTree;
 /**
  * The accounts that a new chain inherits, read from this node's own stores of the source chains.
  *
- * @param proof has been verified against the new genesis
+ * @param proof proves the root of {@code tree}
  * @param tree is read on demand, so the source store must stay open
  */
 public record SourceAccounts(Inheritance proof, StateTree tree) {
@@ -23,12 +23,20 @@ public record SourceAccounts(Inheritance proof, StateTree tree) {
   public record Stores(Genesis genesis, BlockStore alpha, Optional<? extends BlockStore> delta) {}
 
   /**
-   * Returns the accounts after the source Alpha's activation block, or after the source Delta's
-   * closing block. Returns empty if the node has not executed that block, if its store began from a
-   * later snapshot, or if the stores are not those of the predecessor of {@code target}.
+   * Like {@link #read}, and verifies the proof. Also returns empty if the stores are not those of
+   * the predecessor of {@code target}.
    */
   public static Optional<SourceAccounts> find(
       GenesisPair target, ChainKind kind, Stores source, SignatureVerifier verifier) {
+    return read(kind, source).filter(found -> found.proof.check(target, verifier).isEmpty());
+  }
+
+  /**
+   * Returns the accounts after the source Alpha's activation block, or after the source Delta's
+   * closing block. Returns empty if the node has not executed that block, or if its store began
+   * from a later snapshot.
+   */
+  public static Optional<SourceAccounts> read(ChainKind kind, Stores source) {
     Optional<? extends BlockStore> store =
         kind == ChainKind.ALPHA ? Optional.of(source.alpha()) : source.delta();
     Optional<SplitProof> activation = source.alpha().split();
@@ -44,7 +52,6 @@ public record SourceAccounts(Inheritance proof, StateTree tree) {
             last.filter(closing -> kind == ChainKind.DELTA));
     return store
         .flatMap(blocks -> blocks.state(last.get().header().height()))
-        .filter(state -> proof.check(target, verifier).isEmpty())
         .map(state -> new SourceAccounts(proof, state.trees().getFirst()));
   }
 }

@@ -22,6 +22,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.store.chain.InheritanceFiles;
+import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
@@ -32,20 +33,20 @@ import org.junit.jupiter.api.io.TempDir;
  * were not there at the activation height must then arrive at the same balances.
  *
  * <p>The new committee has two punctual validators, a late one and a new member, and needs three of
- * them. The fourth voter only follows the new chains. It prunes its states but keeps its blocks.
+ * them. The fourth voter only follows the new chains. It keeps its blocks, which the punctual
+ * validators prune.
  */
 @NotInMainnetBuild
 class InheritingJoinersIT {
   private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
-  private static final int KEPT = 100;
+  private static final int KEPT = 10;
 
   /** Short timeouts, because an absent validator is the proposer of every fourth block. */
   private static final Map<String, String> KEEPS_BLOCKS =
       Map.of(
           "ADN_CONSENSUS_PROPOSE_TIMEOUT", "100ms",
           "ADN_CONSENSUS_PRECOMMIT_TIMEOUT", "10ms",
-          "ADN_STATE_KEEP_HEIGHTS", String.valueOf(KEPT),
-          "ADN_STATE_SNAPSHOT_HEIGHTS", "25");
+          "ADN_STATE_SNAPSHOT_HEIGHTS", "5");
 
   private static final Map<String, String> PRUNES = pruning();
 
@@ -80,6 +81,8 @@ class InheritingJoinersIT {
       upgrade.activate();
       await("pruning", () -> isAt(first, KEPT + 10) && isAt(follower, KEPT + 10));
       await("the new Delta", () -> hasAccounts(newMember));
+      SnapshotFiles snapshots = new SnapshotFiles(new FileDisk(), new HomeLayout(first.home()));
+      await("a snapshot", () -> snapshots.offered(upgrade.target()).isPresent());
       assertSameAccounts(network, newMember, first);
       assertThat(first.ask("/network/alpha/block/2")).isEmpty();
       network.kill(newMember);
@@ -98,7 +101,7 @@ class InheritingJoinersIT {
       LiveNetwork network, List<LiveMember> committee, LiveMember leftOut) {
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
-            network, network.pair(), TIMING, committee, ChainTiming.running(10).inheriting());
+            network, network.pair(), TIMING, committee, ChainTiming.running(100).inheriting());
     upgrade.vote(leftOut, "yes");
     upgrade.approve(network.members().stream().filter(committee::contains).toList());
     String tally = "/v1/proposals/" + upgrade.id() + "/tally";

@@ -13,12 +13,12 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.chain.LevelBlockStore;
 
@@ -58,7 +58,7 @@ final class InheritedTrees {
     views.forEach(
         (one, source) -> {
           if (source.head().split().isPresent() && hasActivated()) {
-            once(passedOn, one, () -> passedOn(source), found);
+            once(passedOn, one, () -> passedOn(one), found);
           }
         });
     return found;
@@ -90,26 +90,18 @@ final class InheritedTrees {
   }
 
   /** Returns empty if the upgrade inherits nothing, or if this node began after the split. */
-  private Optional<Tree> passedOn(ChainLedger.View source) {
+  private Optional<Tree> passedOn(ChainKind kind) {
     ChainLedger.View alpha = alpha().orElseThrow();
-    ChainKind kind = source.head().kind();
-    Optional<ProposalTerms> terms =
-        alpha.state().governance().approved().map(Proposal::terms).filter(this::inherits);
-    Optional<SplitProof> activation = alpha.split();
-    Optional<SplitProof> closing = kind == ChainKind.DELTA ? source.split() : Optional.empty();
-    Optional<ChainState> state = source.store().state(source.head().split().orElseThrow());
-    if (terms.isEmpty() || activation.isEmpty() || source.split().isEmpty() || state.isEmpty()) {
+    Optional<BlockStore> delta =
+        Optional.ofNullable(views.get(ChainKind.DELTA)).map(ChainLedger.View::store);
+    Optional<ProposalTerms> upgrade = alpha.state().governance().approved().map(Proposal::terms);
+    if (upgrade.isEmpty() || !upgrade.get().alphaHeader().inherits()) {
       return Optional.empty();
     }
-    Inheritance proof =
-        new Inheritance.FromSource(
-            alpha.genesis().header(), alpha.head().origin().founders(), activation.get(), closing);
-    ChainId heir = UpgradeCertificates.successor(terms.get()).chain(kind);
-    return Optional.of(tree(heir, terms.get().successor(), proof, state.get().trees().getFirst()));
-  }
-
-  private boolean inherits(ProposalTerms terms) {
-    return terms.alphaHeader().inherits();
+    ChainId heir = UpgradeCertificates.successor(upgrade.get()).chain(kind);
+    return SourceAccounts.read(
+            kind, new SourceAccounts.Stores(alpha.genesis(), alpha.store(), delta))
+        .map(own -> tree(heir, upgrade.get().successor(), own.proof(), own.tree()));
   }
 
   private static Tree tree(ChainId heir, Committee members, Inheritance proof, StateTree accounts) {

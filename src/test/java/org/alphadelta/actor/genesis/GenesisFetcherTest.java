@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.alphadelta.TestFiles;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.InheritingUpgrade;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
@@ -199,6 +200,28 @@ class GenesisFetcherTest extends RestartedActorTest {
         .singleElement()
         .isInstanceOfSatisfying(
             GenesisEvent.GenesisAccepted.class, e -> assertThat(e.attestations()).hasSize(5));
+  }
+
+  @Test
+  void dialsAgainWhileAChainWaitsForItsInheritedAccounts() {
+    join();
+    assertThat(searching()).isTrue();
+    assertThat(searching()).isFalse();
+    TestProbe<GenesisFetcher.InheritanceFound> heir = life.probe();
+    GenesisPair target = InheritingUpgrade.TARGET;
+    for (ChainKind kind : ChainKind.values()) {
+      fetcher.tell(new GenesisFetcher.FindInheritance(target, kind, heir.getRef()));
+      assertThat(searching()).isTrue();
+    }
+
+    for (ChainKind kind : ChainKind.values()) {
+      dialer.expectNoMessage(ActorSystemRun.SILENCE);
+      var found =
+          new GenesisFetcher.InheritanceFound(target.id(), InheritingUpgrade.REAL.fromSource(kind));
+      fetcher.tell(new GenesisFetcher.Inherited(found));
+      heir.expectMessage(found);
+    }
+    assertThat(searching()).isFalse();
   }
 
   @Test
