@@ -75,6 +75,17 @@ install_npm_packages() {
   export TEST_EVENTSOURCE=$folder/node_modules/eventsource
 }
 
+# Installs the IPFS node that KuboIT uses. Debian has no package of it.
+install_kubo() {
+  local folder=$PWD/target/kubo
+  if [ -x "$folder/bin/ipfs" ] ||
+    { command -v micromamba >/dev/null && micromamba create -q -y -p "$folder" -c conda-forge kubo=0.40.1; }; then
+    export TEST_KUBO=$folder/bin/ipfs
+  elif [ -z "${TEST_KUBO:-}" ]; then
+    echo "No Kubo, which needs micromamba: KuboIT will be skipped."
+  fi
+}
+
 # install_server PROGRAM PACKAGE: installs a server that tests start themselves. Under systemd its service is masked
 # first, so that the package cannot start it.
 install_server() {

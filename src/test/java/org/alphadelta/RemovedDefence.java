@@ -23,6 +23,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             InheritanceRuleDefences.ROWS,
             InheritanceFetchDefences.ROWS,
             ProposalDefences.ROWS,
+            IpfsDefences.ROWS,
             OperationDefences.ROWS)
         .flatMap(List::stream)
         .toList();

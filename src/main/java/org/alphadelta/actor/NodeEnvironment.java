@@ -5,6 +5,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -18,6 +19,7 @@ import org.alphadelta.store.disk.HomeLayout;
  * @param pins the operator's trust settings: the network to join and the validators that may vouch
  *     for its genesis
  * @param budget limits the resources that an upgrade proposal may use
+ * @param gateways supply the parameter files that peers do not
  */
 public record NodeEnvironment(
     Disk disk,
@@ -27,7 +29,8 @@ public record NodeEnvironment(
     Optional<Signer> validator,
     Pins pins,
     ProposalBudget budget,
-    NodeMetrics metrics) {
+    NodeMetrics metrics,
+    Gateways gateways) {
 
   public NodeEnvironment(
       Disk disk,
@@ -43,14 +46,22 @@ public record NodeEnvironment(
         validator,
         pins,
         ProposalBudget.STANDARD,
-        new NodeMetrics());
+        new NodeMetrics(),
+        Gateways.NONE);
   }
 
   public NodeEnvironment with(ProposalBudget other) {
-    return new NodeEnvironment(disk, home, verifier, checks, validator, pins, other, metrics);
+    return new NodeEnvironment(
+        disk, home, verifier, checks, validator, pins, other, metrics, gateways);
   }
 
   public NodeEnvironment with(NodeMetrics other) {
-    return new NodeEnvironment(disk, home, verifier, checks, validator, pins, budget, other);
+    return new NodeEnvironment(
+        disk, home, verifier, checks, validator, pins, budget, other, gateways);
+  }
+
+  public NodeEnvironment with(Gateways other) {
+    return new NodeEnvironment(
+        disk, home, verifier, checks, validator, pins, budget, metrics, other);
   }
 }

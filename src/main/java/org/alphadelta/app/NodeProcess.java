@@ -36,6 +36,7 @@ import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.RestKeys;
 import org.alphadelta.core.ExitCode;
@@ -374,7 +375,10 @@ final class NodeProcess {
             Runtime.getRuntime().maxMemory(),
             new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())::warning);
     NodeEnvironment environment =
-        new NodeEnvironment(disk, home, verifier, validator, pins).with(budget).with(metrics);
+        new NodeEnvironment(disk, home, verifier, validator, pins)
+            .with(budget)
+            .with(metrics)
+            .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
     ValidatorNames names = config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(self);
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)

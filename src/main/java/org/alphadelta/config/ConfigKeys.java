@@ -289,6 +289,8 @@ public final class ConfigKeys {
           SNAPSHOT_HEIGHTS,
           DISK_WARN,
           PROPOSAL_MIB,
+          IpfsKeys.GATEWAYS,
+          IpfsKeys.TIMEOUT,
           JOURNAL_NATIVE,
           JOURNAL_SNAPSHOT_EVENTS,
           LOG_FORMAT);

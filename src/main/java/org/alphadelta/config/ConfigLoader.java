@@ -251,13 +251,13 @@ public final class ConfigLoader {
       return Optional.empty();
     }
     Raw found = raw.get();
+    String shown = setting.format().censor().apply(found.value()).orElse(found.shown());
     Optional<?> value = setting.format().read(found.value());
     if (value.isEmpty()) {
       problems.add(
-          new ConfigProblem(
-              setting.key(), found.shown(), setting.format().expected(), found.origin()));
+          new ConfigProblem(setting.key(), shown, setting.format().expected(), found.origin()));
     }
-    return value.map(v -> new Settings.Entry(setting.key(), v, found.shown(), found.origin()));
+    return value.map(v -> new Settings.Entry(setting.key(), v, shown, found.origin()));
   }
 
   private void portsDiffer(Settings settings) {

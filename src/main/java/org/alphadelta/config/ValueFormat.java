@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.ipfs.IpfsUrl;
 import org.alphadelta.wire.ListenAddress;
 
 /**
@@ -20,8 +23,19 @@ import org.alphadelta.wire.ListenAddress;
  * (text).
  *
  * @param expected describes valid values; it follows the word "expected" in an error message
+ * @param censor gives the text to show in place of a value that may hold credentials
  */
-public record ValueFormat<T>(String expected, Function<Object, Optional<T>> reader) {
+public record ValueFormat<T>(
+    String expected,
+    Function<Object, Optional<T>> reader,
+    Function<Object, Optional<String>> censor) {
+  /** Finds a user, a query or a path in something that was meant to be a URL. */
+  private static final Pattern BEYOND_THE_PORT = Pattern.compile("[@?#]|[^:/]/[^,\\]]");
+
+  public ValueFormat(String expected, Function<Object, Optional<T>> reader) {
+    this(expected, reader, raw -> Optional.empty());
+  }
+
   /** Returns the parsed value, or empty if it is malformed. */
   public Optional<T> read(Object raw) {
     return reader.apply(raw);
@@ -107,6 +121,30 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
     return new ValueFormat<>("a list of " + elements, raw -> elements(raw, parser));
   }
 
+  /** Accepts a list of HTTP URLs, and shows only their schemes, hosts and ports. */
+  public static ValueFormat<List<IpfsUrl>> urls() {
+    return new ValueFormat<>(
+        "a list of " + IpfsUrl.EXPECTED,
+        raw -> elements(raw, IpfsUrl::parse),
+        raw ->
+            Optional.of(raw)
+                .filter(any -> BEYOND_THE_PORT.matcher(any.toString()).find())
+                .map(ValueFormat::censoredUrls));
+  }
+
+  private static String censoredUrls(Object raw) {
+    List<String> texts = texts(raw);
+    for (int i = 0; i < texts.size(); i++) {
+      if (IpfsUrl.parse(texts.get(i)).isEmpty()) {
+        return "a malformed URL at position " + (i + 1) + " (not shown, as it may hold a password)";
+      }
+    }
+    return texts.stream()
+        .flatMap(text -> IpfsUrl.parse(text).stream())
+        .map(url -> "\"" + url + "\"")
+        .collect(Collectors.joining(",", "[", "]"));
+  }
+
   /** Accepts a list of {@code name=address}. */
   public static ValueFormat<ValidatorNames> validatorNames() {
     return new ValueFormat<>(
@@ -153,6 +191,12 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
   }
 
   private static <T> Optional<List<T>> elements(Object raw, Function<String, Optional<T>> parser) {
+    List<String> texts = texts(raw);
+    List<T> parsed = texts.stream().flatMap(t -> parser.apply(t).stream()).toList();
+    return parsed.size() == texts.size() ? Optional.of(parsed) : Optional.empty();
+  }
+
+  private static List<String> texts(Object raw) {
     List<String> texts = new ArrayList<>();
     if (raw instanceof List<?> list) {
       list.forEach(element -> texts.add(String.valueOf(element)));
@@ -162,8 +206,7 @@ public record ValueFormat<T>(String expected, Function<Object, Optional<T>> read
           .filter(t -> !t.isEmpty())
           .forEach(texts::add);
     }
-    List<T> parsed = texts.stream().flatMap(t -> parser.apply(t).stream()).toList();
-    return parsed.size() == texts.size() ? Optional.of(parsed) : Optional.empty();
+    return texts;
   }
 
   private static Optional<String> text(Object raw) {

@@ -231,7 +231,8 @@ public final class GovernanceRejections {
         PARAMETERS_NOT_PINNED,
         lenientFormat(
             "This node has no copy of the %s parameter file %s. It requests the file from its"
-                + " peers; vote again once it has arrived. A file above 2 MiB never arrives.",
+                + " peers, and then from the IPFS gateways in adn.ipfs.gateways; vote again once it has"
+                + " arrived. A file above 2 MiB never arrives.",
             kind, cid));
   }
 

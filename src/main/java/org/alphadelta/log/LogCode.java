@@ -99,6 +99,10 @@ public enum LogCode {
   // Governance
   GOVERNANCE_PROPOSAL_RECORDED(INFO, ALL, "A block holds a new upgrade proposal."),
   GOVERNANCE_PARAMETERS_PINNED(INFO, ALL, "A proposal's parameter file is verified and stored."),
+  GOVERNANCE_PARAMETERS_FETCHED(
+      INFO, MANY, "A parameter file has arrived. Names the peer or the IPFS gateway."),
+  GOVERNANCE_GATEWAY_FAILED(
+      WARN, VARIED, "An IPFS gateway did not supply a parameter file. Repeats are not logged."),
   GOVERNANCE_GENESIS_REBUILT(INFO, ALL, "The node has rebuilt a proposal's genesis."),
   GOVERNANCE_GENESIS_FAILED(WARN, FEW, "A proposal's genesis cannot be built, so Yes is refused."),
   GOVERNANCE_VOTE_CAST(INFO, ALL, "This validator has voted."),

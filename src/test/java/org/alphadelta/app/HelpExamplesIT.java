@@ -30,12 +30,12 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 class HelpExamplesIT {
   /**
-   * Examples that never end, or need a database, an upgrade or a second machine. They are only
-   * parsed.
+   * Examples that never end, or need a database, an IPFS node, an upgrade or a second machine. They
+   * are only parsed.
    */
   private static final Pattern NOT_RUN =
       Pattern.compile(
-          "^adn (start|cluster|certificate|testnet|bench|chaos (?!twins|simulate)|backup (restore|ticket))|watch( |$)| -f |--move-to|raise .*--node");
+          "^adn (start|cluster|certificate|proposal publish|testnet|bench|chaos (?!twins|simulate)|backup (restore|ticket))|watch( |$)| -f |--move-to|raise .*--node");
 
   /** The input that a command creates, and that must therefore not exist. */
   private static final Map<String, String> CREATES =

@@ -24,6 +24,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ipfs.FakeGateway;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateOutline;
@@ -37,6 +38,7 @@ import org.alphadelta.store.genesis.GenesisRebuild;
 import org.alphadelta.swap.Preflight.Answer;
 import org.alphadelta.swap.Preflight.Check;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +118,22 @@ class PreflightTest {
     Files.createFile(home.resolve(installed));
     assertThat(Preflight.build(BuildInfo.Kind.NETWORK_UPGRADES::runs, launcher, terms))
         .isEqualTo(new Check("build", Answer.OK, "hands over to the build for mainnet"));
+  }
+
+  @Test
+  @Tag("slow")
+  void aFileFromAGatewayIsCheckedButNotStored() throws Exception {
+    Path file = environment.home().parameters(WORLD.proposal.terms().deltaParams());
+    try (FakeGateway gateway = FakeGateway.serving(Bytes.of(Files.readAllBytes(file)))) {
+      Files.delete(file);
+      environment = environment.with(FakeGateway.client(gateway));
+
+      List<Check> checks = genesis();
+
+      assertThat(answer(checks, "delta parameters")).isEqualTo(Answer.NOT_YET);
+      assertThat(answer(checks, "genesis")).isEqualTo(Answer.OK);
+      assertThat(file).doesNotExist();
+    }
   }
 
   @Test

@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -18,11 +21,13 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.home.Takeover;
+import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.wire.Limits;
 
 /**
@@ -103,17 +108,20 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
 
   /**
    * Checks that this node has the two parameter files from which a proposal's Alpha and Delta
-   * genesis blocks are generated. If it has both, rebuilds the genesis and checks heap and disk
-   * space.
+   * genesis blocks are generated. A missing file is fetched from the IPFS gateways, but not stored.
+   * With both files, it rebuilds the genesis and checks heap and disk space.
    */
-  public List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms) throws IOException {
+  public List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms)
+      throws IOException, InterruptedException {
     List<Check> checks = new ArrayList<>();
     if (Upgrade.isHandover(UpgradeCertificates.successor(terms))) {
       archiveProblem().ifPresent(checks::add);
     }
-    checks.add(pinned("alpha parameters", terms.alphaParams()));
-    checks.add(pinned("delta parameters", terms.deltaParams()));
-    if (checks.stream().anyMatch(c -> c.answer() != Answer.OK)) {
+    Map<Cid, ParameterStore.Reading> found = new HashMap<>();
+    checks.add(pinned("alpha parameters", terms.alphaParams(), found));
+    checks.add(pinned("delta parameters", terms.deltaParams(), found));
+    if (!found.keySet().containsAll(terms.parameterFiles())
+        || checks.stream().anyMatch(c -> c.answer() == Answer.FAILS)) {
       checks.add(
           new Check(
               "genesis",
@@ -122,7 +130,9 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
       return checks;
     }
     SwapFiles files = new SwapFiles(environment);
-    switch (files.rebuild(source, terms)) {
+    Rebuild rebuild =
+        new Rebuild(environment, cid -> found.getOrDefault(cid, new ParameterStore.Absent()));
+    switch (rebuild.check(source, terms)) {
       case RebuiltPair.Ready ready -> {
         checks.add(new Check("genesis", Answer.OK, "rebuilt as expected: " + ready.pair().id()));
         checks.add(heap(files, source, ready.pair()));
@@ -156,17 +166,42 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, OptionalL
                         + " MiB are enough for the source and target genesis"));
   }
 
-  private Check pinned(String name, Cid cid) throws IOException {
+  /** Checks a parameter file, and adds it to {@code found} if it matches its content id. */
+  private Check pinned(String name, Cid cid, Map<Cid, ParameterStore.Reading> found)
+      throws IOException, InterruptedException {
     Path file = environment.home().parameters(cid);
     if (!Files.exists(file)) {
-      return new Check(name, Answer.NOT_YET, "found no file, expected " + cid);
+      return fetched(name, cid, found);
     }
     if (Files.size(file) > Limits.PARAMETERS_BYTES) {
       return new Check(name, Answer.FAILS, "found " + Files.size(file) + " bytes, expected " + cid);
     }
     Bytes content = Bytes.of(Files.readAllBytes(file));
-    return cid.names(content)
-        ? new Check(name, Answer.OK, cid.toString())
-        : new Check(name, Answer.FAILS, "found " + Cid.ofContent(content) + ", expected " + cid);
+    if (!cid.names(content)) {
+      return new Check(name, Answer.FAILS, "found " + Cid.ofContent(content) + ", expected " + cid);
+    }
+    found.put(cid, new ParameterStore.Found(content));
+    return new Check(name, Answer.OK, cid.toString());
+  }
+
+  private Check fetched(String name, Cid cid, Map<Cid, ParameterStore.Reading> found)
+      throws InterruptedException {
+    List<String> details = new ArrayList<>(List.of("found no file, expected " + cid));
+    Optional<Gateways.Fetched> file =
+        environment
+            .gateways()
+            .fetch(
+                cid, failure -> details.add(failure.gateway() + " " + failure.fault().predicate()));
+    if (file.isEmpty()) {
+      details.add(
+          "the node asks its peers, and then the IPFS gateways in " + IpfsKeys.GATEWAYS.key());
+      return new Check(name, Answer.NOT_YET, String.join("; ", details));
+    }
+    found.put(cid, new ParameterStore.Found(file.get().content()));
+    // A running node refuses a Yes until it has stored the file itself.
+    return new Check(
+        name,
+        heapBytes.isPresent() ? Answer.NOT_YET : Answer.OK,
+        cid + " is on the IPFS gateway " + file.get().gateway() + ", but not yet in the home");
   }
 }

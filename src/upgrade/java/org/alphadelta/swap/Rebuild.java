@@ -1,6 +1,7 @@
 package org.alphadelta.swap;
 
 import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
@@ -20,11 +21,16 @@ import org.alphadelta.store.genesis.ParameterStore;
  * moves a damaged parameter file to quarantine.
  */
 final class Rebuild {
-  private final ParameterStore store;
+  private final Function<Cid, ParameterStore.Reading> files;
   private final StateFiles state;
 
   Rebuild(NodeEnvironment environment) {
-    this.store = new ParameterStore(environment.disk(), environment.home());
+    this(environment, new ParameterStore(environment.disk(), environment.home())::read);
+  }
+
+  /** Reads the parameter files from {@code files}, which verifies them against their ids. */
+  Rebuild(NodeEnvironment environment, Function<Cid, ParameterStore.Reading> files) {
+    this.files = files;
     this.state = new StateFiles(environment.disk(), environment.home().state());
   }
 
@@ -46,7 +52,7 @@ final class Rebuild {
   private record Obstructed(Obstacle obstacle) implements Parameters {}
 
   private Parameters read(ChainKind kind, Cid cid) {
-    return switch (store.read(cid)) {
+    return switch (files.apply(cid)) {
       case ParameterStore.Absent absent -> new Obstructed(Obstacle.missing(kind, cid));
       case ParameterStore.Damaged damaged ->
           new Obstructed(Obstacle.damaged(kind, cid, damaged.reason()));

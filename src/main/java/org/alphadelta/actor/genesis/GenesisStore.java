@@ -3,6 +3,7 @@ package org.alphadelta.actor.genesis;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -33,6 +34,7 @@ import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.wire.Destination;
@@ -42,8 +44,8 @@ import org.alphadelta.wire.StateMessage;
 
 /**
  * Stores self-verifying data: genesis pairs, attestations, upgrade certificates and parameter
- * files. It collects this data from peers, and {@link GenesisServer} serves it. {@link
- * GenesisFetcher} decides which genesis to accept.
+ * files. It collects this data from peers, and parameter files also from IPFS gateways. {@link
+ * GenesisServer} serves it. {@link GenesisFetcher} decides which genesis to accept.
  */
 public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.Command> {
 
@@ -122,6 +124,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   private record FetchDue() implements Command {}
 
+  private record FromGateways(GatewayRequests.Report report) implements Command {}
+
   /** The signatures of a peer's attestations have been verified. */
   private record Checked(CheckedAttestations attestations) implements Command {}
 
@@ -164,6 +168,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final ActorRef<Peers.Command> peers;
   private final ActorRef<Notification> node;
   private final ParameterRequests requests = new ParameterRequests();
+  private final GatewayRequests gateways;
   private final ProposalFiles files;
   private final HeldCertificates certificates;
   private final AttestationPool pool;
@@ -206,6 +211,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     this.server = spawn(GenesisServer.create(environment), "server");
     timers.startTimerWithFixedDelay(new FetchDue(), FETCH_EVERY);
     ActorRef<Command> self = context.getSelf();
+    this.gateways =
+        GatewayRequests.of(environment.gateways(), report -> self.tell(new FromGateways(report)));
     peers.tell(
         new Peers.ServeGenesis(
             Recipient.of(Destination.GENESIS_STORE, self, Event::new),
@@ -222,6 +229,9 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   @Override
   public Behavior<Command> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      gateways.cancelAll();
+    }
     return ChildFailures.escalate(signal);
   }
 
@@ -257,7 +267,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case FetchDue due -> {
         writeCertificates();
         updateFiles(files::tick);
+        gateways.tick(requests.files(), files::isUrgent);
       }
+      case FromGateways(GatewayRequests.Report report) ->
+          gateways.receive(report).ifPresent(this::take);
     }
     return this;
   }
@@ -327,9 +340,16 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     if (answer.content().isEmpty() || !requests.contains(answer.cid())) {
       requests.lacks(from, answer.cid()); // or the response is late
     } else if (answer.cid().names(answer.content())) {
-      updateFiles(() -> files.take(answer.cid(), answer.content()));
+      updateFiles(() -> files.take(answer.cid(), answer.content(), "peer " + from.address()));
     } else {
       from.close(GoodbyeReason.MISBEHAVED, "the parameter file does not match its content id");
+    }
+  }
+
+  private void take(Gateways.Fetched file) {
+    if (requests.contains(file.cid())) {
+      updateFiles(
+          () -> files.take(file.cid(), file.content(), "the IPFS gateway " + file.gateway()));
     }
   }
 

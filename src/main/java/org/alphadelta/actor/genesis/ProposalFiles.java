@@ -24,6 +24,7 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.GovernanceRejections;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.wire.Limits;
@@ -149,12 +150,26 @@ final class ProposalFiles {
     requests.files().stream().filter(files::exists).forEach(this::read);
   }
 
-  /** Stores a requested file, which the caller has verified against its content id. */
-  void take(Cid cid, Bytes content) {
+  /** Returns whether this validator needs a file for its own vote or upgrade. */
+  boolean isUrgent(Cid cid) {
+    return required.containsKey(cid)
+        || open().stream().anyMatch(one -> one.supported() && one.files().contains(cid));
+  }
+
+  /**
+   * Stores a requested file, which the caller has verified against its content id.
+   *
+   * @param source the sender, for the log
+   */
+  void take(Cid cid, Bytes content, String source) {
     if (needed().contains(cid) && !permanent.contains(cid)) {
       files.markFetched(cid);
     }
     found(files.write(content), content);
+    LogCode.GOVERNANCE_PARAMETERS_FETCHED
+        .with("cid", cid)
+        .with("source", source)
+        .log("fetched parameter file {} from {}", cid, source);
   }
 
   /**

@@ -18,6 +18,7 @@ public final class ProposalCommand extends CommandGroup {
         new CommandLine(new ProposalCommand())
             .addSubcommand(new ProposalFileCommands.Draft(context))
             .addSubcommand(new ProposalFileCommands.Check(context))
+            .addSubcommand(new ProposalPublish(context))
             .addSubcommand(new ProposalVerify(context))
             .addSubcommand(new ProposalQueryCommands.ListAll(context))
             .addSubcommand(new ProposalQueryCommands.Show(context))

@@ -34,6 +34,7 @@ import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine.Command;
@@ -84,6 +85,7 @@ final class ProposalVerify extends ReviewingCommand {
               + "--home, which trusts the genesis stored in the home directory.")
   private Optional<Path> pins = Optional.empty();
 
+  @Mixin private final GatewayOption gateway = new GatewayOption();
   @Mixin private final MinHeightOption minHeight = new MinHeightOption();
 
   ProposalVerify(CliContext context) {
@@ -91,12 +93,13 @@ final class ProposalVerify extends ReviewingCommand {
   }
 
   @Override
-  protected int run() throws IOException, ConfigException {
+  protected int run() throws IOException, ConfigException, InterruptedException {
     if (pins.isPresent() && node.home().isPresent()) {
       throw OperatorError.usage(
           "--pins needs --node, because --home trusts the genesis that is stored in the home.");
     }
     NodeHttpClient client = node.publicPort(context);
+    Gateways gateways = gateway.gateways(node.home(), context);
     GenesisPair running = running(client);
     ProposalLookup lookup = new ProposalLookup(client);
     Hash id = lookup.id(typed);
@@ -112,8 +115,10 @@ final class ProposalVerify extends ReviewingCommand {
     ProposedFiles files = lookup.files(id, params, node.home());
     GenesisPair rebuilt =
         rebuilt(
-            files.parameters(ChainKind.ALPHA, terms.alphaParams()),
-            files.parameters(ChainKind.DELTA, terms.deltaParams()),
+            GatewayOption.parameters(
+                ChainKind.ALPHA, terms.alphaParams(), files, gateways, shell()),
+            GatewayOption.parameters(
+                ChainKind.DELTA, terms.deltaParams(), files, gateways, shell()),
             found.source());
     requireProposed(id, rebuilt, terms);
     progress().busy("Counting accounts");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,6 +39,8 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ipfs.FakeGateway;
+import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateOutline;
@@ -64,6 +67,7 @@ class ProposalFilesIT extends RestartedActorTest {
   private final Set<Cid> stored = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean diskIsFull = new AtomicBoolean();
   private volatile Map<Hash, Rejection> obstacles = Map.of();
+  private Gateways gateways = Gateways.NONE;
   private NodeEnvironment environment;
   private ActorRef<GenesisStore.Command> store;
   private ActorRef<GenesisStore.Report> governor;
@@ -73,6 +77,7 @@ class ProposalFilesIT extends RestartedActorTest {
   protected void live() {
     environment =
         Pairs.observer(home, PAIR)
+            .with(gateways)
             .with(
                 new ProposalBudget(
                     4, 1L << 30, () -> Optional.of("full").filter(full -> diskIsFull.get())));
@@ -213,6 +218,52 @@ class ProposalFilesIT extends RestartedActorTest {
 
   private boolean has(Hash root, long count) {
     return state().has(new AccountsRoot(root, count));
+  }
+
+  @Test
+  void filesFromAGatewayHaveTheSameBudgetAndAreDeletedLikewise() throws IOException {
+    OpenProposal large = proposal(hash("large"), 40_000);
+    try (FakeGateway liar = FakeGateway.lying();
+        FakeGateway honest = FakeGateway.serving(files.values().toArray(Bytes[]::new))) {
+      files.clear();
+      gateways = FakeGateway.client(liar, honest);
+      restart();
+
+      open(large);
+
+      awaitObstacle(large, "proposal-over-budget");
+      assertThat(liar.requests()).hasSize(2);
+      open();
+      until(() -> onDisk().isEmpty());
+    }
+  }
+
+  /** A swap that lacks a file sends {@code Fetch}, also before a handover. */
+  @Test
+  void aBlockedSwapGetsItsFileWhileOtherSearchesHang() throws IOException {
+    Bytes file = PAIR.alpha().parameters().canonical();
+    Cid cid = Cid.ofContent(file);
+    try (FakeGateway gateway =
+        new FakeGateway(
+            (request, out) -> {
+              if (request.contains(cid.toString())) {
+                FakeGateway.response(200, "", file).answer(request, out);
+              }
+            })) {
+      gateways = FakeGateway.client(gateway);
+      restart();
+      open(
+          IntStream.range(0, 10)
+              .mapToObj(n -> new OpenProposal(hash(n), List.of(new Cid(hash(n))), false))
+              .toArray(OpenProposal[]::new));
+      until(() -> gateway.requests().size() >= GatewayRequests.SLOTS);
+
+      store.tell(new GenesisStore.Fetch(cid, governor.narrow()));
+
+      until(() -> stored.contains(cid));
+      open();
+      until(() -> gateway.openConnections() == 0);
+    }
   }
 
   @Test

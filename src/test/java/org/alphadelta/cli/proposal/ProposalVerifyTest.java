@@ -40,6 +40,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ipfs.FakeGateway;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -51,6 +52,7 @@ import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -165,6 +167,23 @@ class ProposalVerifyTest {
     List<Object> words = new ArrayList<>(List.of("proposal", "show", id, "--node", node.url()));
     words.addAll(List.of(more));
     return cli.run(words.toArray());
+  }
+
+  @Test
+  @Tag("slow")
+  void fetchesOnlyAMissingFileFromGatewaysAndBelievesNoLiar() throws IOException {
+    Hash id = serve(propose(terms));
+    Files.delete(parameters.resolve("delta.params"));
+    try (FakeGateway liar = FakeGateway.lying();
+        FakeGateway honest = FakeGateway.serving(TARGET.delta().parameters().canonical())) {
+      verify(id, "--gateway", liar.url()).exitsWith(4);
+      Cli.Outcome verified = verify(id, "--gateway", liar.url(), "--gateway", honest.url());
+
+      assertThat(verified.exitsWith(0).err())
+          .containsOnlyOnce(liar.url() + " ")
+          .contains(honest.url());
+      assertThat(honest.requests()).hasSize(1);
+    }
   }
 
   @Test

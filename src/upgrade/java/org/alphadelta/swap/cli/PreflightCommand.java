@@ -19,6 +19,7 @@ import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
+import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.Launcher;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -77,11 +78,12 @@ final class PreflightCommand extends ContextCommand {
     NodeConfig config = HomeFiles.config(existing, context);
     NodeEnvironment environment =
         new NodeEnvironment(
-            new FileDisk(),
-            HomeFiles.layout(existing),
-            Ed25519.verifier(),
-            Optional.empty(),
-            HomeFiles.pins(config));
+                new FileDisk(),
+                HomeFiles.layout(existing),
+                Ed25519.verifier(),
+                Optional.empty(),
+                HomeFiles.pins(config))
+            .with(IpfsKeys.gateways(config.settings(), shell().environment()));
     SwapJournal journal = JournalSourceOption.journal(existing, context);
     Optional<NodeChecks> running =
         journal.node().map(node -> new NodeChecks(node, InstantSource.system()));
@@ -112,7 +114,7 @@ final class PreflightCommand extends ContextCommand {
   }
 
   private List<Check> genesis(Preflight preflight, NodeEnvironment environment, Proposal proposal)
-      throws IOException {
+      throws IOException, InterruptedException {
     GenesisPairId source =
         new ChainPointer(environment.disk(), environment.home())
             .read()
