@@ -22,6 +22,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             WalletDefences.ROWS,
             InheritanceRuleDefences.ROWS,
             InheritanceFetchDefences.ROWS,
+            InheritanceNodeDefences.ROWS,
             ProposalDefences.ROWS,
             IpfsDefences.ROWS,
             OperationDefences.ROWS)

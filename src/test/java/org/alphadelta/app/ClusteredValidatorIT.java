@@ -139,6 +139,36 @@ class ClusteredValidatorIT extends OnPostgres {
                 .contains("node.seat-lost.1"));
   }
 
+  /** The second machine gets the blocks of both generations only from the database. */
+  @Test
+  @Tag("full")
+  void aMachineThatMissedAnUpgradeInheritsTheAccountsAndSignsOn() throws IOException {
+    try (SoleValidator sole = SoleValidator.inheriting(directory, SoleValidator.NETWORK)) {
+      join(sole.home(), 0);
+      Path home = another(sole);
+      join(home, 1);
+      SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
+      String latest = "/network/delta/height/latest?generation=1";
+      Adn.RunningNode first = Adn.RunningNode.start(sole.home(), directory.resolve("m0.log"));
+      until(() -> sole.get(first, "/v1/node/status").body().hasNonNull("validator"));
+      sole.started(first);
+      try (Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("m1.log"))) {
+        until(() -> second.isAlive() && server().joined() == 2);
+      }
+      sole.runTo(sole.approve().path("activation_height").asLong());
+      sole.until(first, latest, answer -> answer.body().path("height").asLong() > 0);
+      long reached = height(sole, first);
+      sole.stop();
+      Directories.copy(new HomeLayout(sole.home()).parameters(), new HomeLayout(home).parameters());
+
+      try (Adn.RunningNode second = Adn.RunningNode.start(home, directory.resolve("back.log"))) {
+        until(
+            () -> sole.get(second, latest).status() == 200 && height(sole, second) > reached + 50);
+      }
+      SoleValidator.command("journal", "verify", "--home", home.toString());
+    }
+  }
+
   @Test
   @Tag("full")
   void outlivesItsJournalAndABackupAndGoesBackToOneMachine() throws Exception {

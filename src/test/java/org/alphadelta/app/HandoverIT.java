@@ -51,6 +51,7 @@ import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
@@ -223,6 +224,43 @@ class HandoverIT {
   }
 
   @Test
+  @Tag("full")
+  void mainnetInheritsItsAccountsWhereverTheTakeoverEnds() throws IOException {
+    try (SoleValidator sole =
+        SoleValidator.inheriting(directory.resolve("heir"), NetworkId.TESTNET)) {
+      Adn.RunningNode old = sole.started(testnet(sole.home(), "heir-testnet"));
+      sole.runTo(sole.approve().path("activation_height").asLong());
+      assertThat(old.awaitEnd()).as(old.log()).isEqualTo(OTHER_BUILD);
+      Optional<KeyPair> key = Optional.of(sole.key());
+      boolean finished = false;
+      for (int last = 0; !finished; last++) {
+        HomeLayout home = new HomeLayout(directory.resolve("heir-" + last));
+        Directories.copy(sole.home(), home.home());
+        try {
+          takeOver(new EndingDisk(last).disk, home.home(), key);
+          finished = true;
+        } catch (DiskFailure ended) {
+          takeOver(new FileDisk(), home.home(), key);
+        }
+        GenesisPairId pair = Takeover.handedOver(new FileDisk(), home).orElseThrow();
+        assertThat(ChainKind.values())
+            .as("ended after change " + last)
+            .allMatch(kind -> new InheritedStores(new FileDisk(), home).isReady(pair, kind));
+      }
+
+      Address own = new Address(NetworkId.MAINNET, key.get().publicKey());
+      try (Adn.RunningNode node = run(mainnet, sole.home(), "heir-mainnet")) {
+        sole.until(node, "/mainnet/delta/block/1", a -> a.status() == 200);
+        JsonNode account =
+            sole.get(node, "/mainnet/program/credits.alpha/mapping/account/" + own).body();
+        assertThat(account.at("/value/next_sequence").asLong())
+            .as("proposal, vote and readiness")
+            .isEqualTo(3);
+      }
+    }
+  }
+
+  @Test
   void aHomeOnSeveralVolumesGoesOnAsMainnet() throws IOException {
     Path home = copy("volumes");
     HomeLayout layout = new HomeLayout(home);
@@ -380,10 +418,14 @@ class HandoverIT {
 
   /** Takes over the home, as the mainnet build does when it starts. */
   private static void takeOver(Disk disk, Path home) {
+    takeOver(disk, home, validator);
+  }
+
+  private static void takeOver(Disk disk, Path home, Optional<KeyPair> key) {
     HomeLayout layout = new HomeLayout(home);
     GenesisPairId pair = Takeover.handedOver(disk, layout).orElseThrow();
     StartCheck.run(new FileDisk(), layout);
-    new Takeover(disk, layout, Ed25519.verifier()).run(pins(home), pair, validator);
+    new Takeover(disk, layout, Ed25519.verifier()).run(pins(home), pair, key);
   }
 
   private static JournalAnchor anchor(Path home) {

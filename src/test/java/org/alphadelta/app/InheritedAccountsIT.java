@@ -2,12 +2,15 @@ package org.alphadelta.app;
 
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
@@ -20,6 +23,9 @@ import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.journal.NodeEvent.AccountsInherited;
 import org.alphadelta.journal.NodeEvent.InheritanceProof;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,10 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NotInMainnetBuild
 @Tag("full")
 class InheritedAccountsIT {
-  /** With this setting, the old Alpha keeps too few blocks for a node that stops before the end. */
-  private static final Map<String, String> PRUNING = Map.of("ADN_LEDGER_KEEP_BLOCKS", "2");
-
-  private static final Map<String, String> KEEPING_MORE =
+  private static final Map<String, String> PRUNING =
       Map.of("ADN_LEDGER_KEEP_BLOCKS", "200", "ADN_STATE_SNAPSHOT_HEIGHTS", "5");
 
   private static final ChainTiming TIMING = ChainTiming.ON_DEMAND;
@@ -63,6 +66,8 @@ class InheritedAccountsIT {
       network.stop(both);
       both.forEach(node -> ProposedUpgrade.adn("journal", "verify", "--home", node.home()));
       assertThat(explanation(validator)).contains(root);
+      assumeTrue(SecondVerifier.isPresent(), "no python3");
+      assertThat(SecondVerifier.second(validator.home()).verdict()).isEqualTo("ok");
     }
   }
 
@@ -92,8 +97,8 @@ class InheritedAccountsIT {
           "accounts of the others",
           () -> inherited(network.proposer(1)).size() == 1 && inherited(retiring).size() == 1);
       network.stop(others(network, late));
-      others(network, late).forEach(network::start);
-      network.start(late);
+      others(network, late).forEach(other -> prune(other, network.pair()));
+      network.members().forEach(network::start);
 
       network.members().forEach(node -> awaitDelta(node, upgrade));
       await("end of the upgrade", late::hasUpgraded);
@@ -112,12 +117,11 @@ class InheritedAccountsIT {
       List<LiveMember> others = others(network, late);
       ProposedUpgrade upgrade = upgradeWithout(late, network, network.members());
       others.forEach(
-          other ->
-              await(
-                  "pruning",
-                  () -> other.hasUpgraded() && other.ask("/network/alpha/block/2").isEmpty()));
+          other -> await("new blocks", () -> other.hasUpgraded() && other.newestHeight() > 5));
       network.stop(others);
-      network.members().forEach(member -> network.start(member, KEEPING_MORE));
+      others.forEach(other -> prune(other, network.pair()));
+      others.forEach(other -> prune(other, upgrade.target()));
+      network.members().forEach(member -> network.start(member, PRUNING));
 
       awaitDelta(late, upgrade);
       await("end of the upgrade", late::hasUpgraded);
@@ -130,17 +134,30 @@ class InheritedAccountsIT {
 
   private static ProposedUpgrade upgradeWithout(
       LiveMember late, LiveNetwork network, List<LiveMember> next) {
-    network.members().forEach(member -> network.start(member, PRUNING));
+    network.members().forEach(network::start);
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
             network, network.pair(), TIMING, next, ChainTiming.running(100).inheriting());
-    upgrade.approve(network.members());
+    network.members().stream()
+        .filter(member -> !next.contains(member))
+        .forEach(member -> upgrade.vote(member, "yes"));
+    upgrade.approve(next);
     upgrade.holdBeforeActivation(late);
     network.kill(late);
     upgrade.activate();
     others(network, late)
         .forEach(other -> await("closing block", () -> other.has("succession", "source-closed")));
     return upgrade;
+  }
+
+  /** Prunes all but the newest Alpha block. Running nodes could lag by more than that. */
+  private static void prune(LiveMember stopped, GenesisPairId pair) {
+    Path blocks = new HomeLayout(stopped.home()).blocks(pair, ChainKind.ALPHA);
+    try (LevelBlockStore store = LevelBlockStore.open(blocks, new Retention(1_000, 1, 0))) {
+      CompletableFuture<Boolean> pruned = new CompletableFuture<>();
+      store.pruneBacklog(() -> pruned.complete(true), pruned::completeExceptionally);
+      assertThat(pruned).succeedsWithin(Duration.ofMinutes(1));
+    }
   }
 
   private static void assertSkipped(LiveNetwork network, LiveMember late, ProposedUpgrade upgrade) {

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -139,6 +140,27 @@ final class SoleValidator implements AutoCloseable {
 
   /** Creates keys, a genesis with these options, and the parameter files of its successor. */
   static SoleValidator create(Path directory, NetworkId network, List<String> options) {
+    NetworkId next = network == NetworkId.TESTNET ? NetworkId.MAINNET : network;
+    return create(
+        directory, network, options, address -> governedBy(address, RUNNING.options(next)));
+  }
+
+  /** Like {@link #create}, for an on-demand chain whose successor inherits its accounts. */
+  static SoleValidator inheriting(Path directory, NetworkId network) {
+    return create(
+        directory,
+        network,
+        ChainTiming.ON_DEMAND.options(network),
+        address ->
+            Stream.concat(RUNNING.inheriting().stream(), Stream.of("--governor", address))
+                .toList());
+  }
+
+  private static SoleValidator create(
+      Path directory,
+      NetworkId network,
+      List<String> options,
+      Function<String, List<String>> successorOptions) {
     SoleValidator sole = new SoleValidator(directory, directory.resolve("v1"));
     String address = initialize(sole.home, network);
     GenesisPairId first =
@@ -152,10 +174,7 @@ final class SoleValidator implements AutoCloseable {
     Generation next = ProposedUpgrade.successor(first);
     Address successor = new Address(next.network(), Address.parse(network, address).key());
     HomeSetup.QUIET.genesis(
-        sole.genesis(1),
-        next,
-        Optional.of(first),
-        governedBy(successor.toString(), RUNNING.options(next.network())));
+        sole.genesis(1), next, Optional.of(first), successorOptions.apply(successor.toString()));
     HomeSetup.pin(sole.genesis(0), sole.home);
     Adn.Outcome imported =
         OtherBuild.run(

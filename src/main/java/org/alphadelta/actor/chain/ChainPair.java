@@ -10,10 +10,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -145,16 +143,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final ChainEnvironment environment;
   private final PairLinks links;
   private final PairChains chains;
-  private final Set<ChainKind> marked = EnumSet.noneOf(ChainKind.class);
+  private final PairDeparture departure = new PairDeparture();
   private final ChainViews views = new ChainViews();
   private final PairMonitor monitor;
   private final RaisedWatermarks watermarks;
   private final PairReports reports;
   private final ActorRef<SnapshotWriter.Command> snapshots;
   private final ActorRef<AccountStager.Command> stager;
-  private Optional<Long> lastAlphaHeight = Optional.empty();
-  private boolean closedElsewhere;
-  private boolean closed;
 
   public static Behavior<Command> create(
       GenesisPair pair, ChainEnvironment environment, PairLinks links) {
@@ -198,7 +193,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
     this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
-    links.serve(pair, chains.open(), closed);
+    links.serve(pair, chains.open(), departure.isClosed());
     timers.startTimerWithFixedDelay(new PollDue(), POLL_INTERVAL);
   }
 
@@ -216,11 +211,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     switch (command) {
       case StartDelta start -> chains.wantDelta();
       case AccountsReady ready -> chains.load();
-      case ClosedElsewhere proven -> closedElsewhere = true;
+      case ClosedElsewhere proven -> departure.closedElsewhere();
       case Loaded(ChainKind kind) -> loaded(kind);
       case Run(ChainKind kind) -> run(kind);
       case LeaveAlpha(long height) -> {
-        lastAlphaHeight = Optional.of(height);
+        departure.leaveAlpha(height);
         stopAlpha();
       }
       case Submit(ChainKind kind, Payload payload, Optional<ActorRef<CommandResult>> replyTo) ->
@@ -271,14 +266,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     if (kind == ChainKind.ALPHA) {
       stopAlpha();
     }
-    links.serve(pair, chains.open(), closed);
+    links.serve(pair, chains.open(), departure.isClosed());
   }
 
   private void stopAlpha() {
-    lastAlphaHeight.ifPresent(
-        last ->
-            to(ChainKind.ALPHA)
-                .ifPresent(alpha -> alpha.consensus().tell(new Consensus.StopAfter(last))));
+    to(ChainKind.ALPHA)
+        .ifPresent(alpha -> departure.alphaLimit().ifPresent(alpha.consensus()::tell));
   }
 
   private Optional<OpenChain> to(ChainKind kind) {
@@ -318,7 +311,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
               found.evidence(),
               environment.node().pins().retires(pair.id()));
       case Consensus.Marked mark -> {
-        marked.add(mark.kind());
+        departure.marked(mark.kind());
         if (mark.kind() == ChainKind.ALPHA) {
           links.node().tell(new AlphaMarked(pair.id()));
         }
@@ -363,38 +356,28 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         environment.self(),
         views.get(ChainKind.ALPHA).map(ChainLedger.View::head),
         views.get(ChainKind.DELTA).map(ChainLedger.View::head),
-        closed);
+        departure.isClosed());
   }
 
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
   private Committee awaited(ChainKind kind) {
     long height = views.get(ChainKind.ALPHA).map(ChainLedger.View::height).orElse(0L);
-    return lastAlphaHeight.filter(last -> last > height).isPresent()
-        ? Committee.EMPTY
-        : lifecycle().awaited(kind);
+    return departure.isBeyond(height) ? Committee.EMPTY : lifecycle().awaited(kind);
   }
 
   private void closeIfOver() {
-    boolean allMarked = marked.size() == ChainKind.values().length;
-    if (!closed && allMarked && (lifecycle().over() || closedElsewhere)) {
-      closed = true;
-      links.serve(pair, chains.open(), closed);
+    if (departure.closes(lifecycle().over())) {
+      links.serve(pair, chains.open(), departure.isClosed());
       links.node().tell(new Closed(pair.id()));
       progress(ChainKind.DELTA);
     }
   }
 
   private void poll() {
-    if (closedElsewhere && !closed && lastAlphaHeight.isPresent()) {
-      views
-          .get(ChainKind.DELTA)
-          .map(ChainLedger.View::head)
-          .ifPresent(
-              head ->
-                  chain(ChainKind.DELTA)
-                      .consensus()
-                      .tell(new Consensus.StopAfter(head.split().orElse(head.nextHeight()))));
-    }
+    views
+        .get(ChainKind.DELTA)
+        .flatMap(view -> departure.deltaLimit(view.head()))
+        .ifPresent(limit -> chain(ChainKind.DELTA).consensus().tell(limit));
     chains
         .open()
         .forEach(
@@ -426,7 +409,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                       monitor.freshness(view, awaited(kind)),
                       monitor.clockAheadMillis()),
                   environment.monotonic().millis());
-              reports.progress(kind, view, closed);
+              reports.progress(kind, view, departure.isClosed());
             });
   }
 }

@@ -4,19 +4,16 @@ import akka.Done;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
-import akka.actor.typed.Scheduler;
 import akka.actor.typed.Signal;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
-import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.Persistence;
 import akka.persistence.typed.internal.JournalFailureException;
 import com.typesafe.config.ConfigFactory;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.UpgradeProtocol;
@@ -39,7 +36,6 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.DiskFailure;
-import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * The root actor of a node. It starts all other actors, waits until they have replayed their
@@ -123,20 +119,6 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       return new Stop(ExitCode.FAILURE, who + " failed: " + failure);
     }
   }
-
-  /**
-   * How long the node keeps serving the old chains after an upgrade to mainnet, before it exits to
-   * let the mainnet build take over. If all validators exited at once, a validator that is slightly
-   * behind could not fetch the last blocks from anyone.
-   */
-  private static final Duration HANDOVER_DELAY = Duration.ofSeconds(5);
-
-  /**
-   * How long a node without connected or configured peers waits before it exits to let the mainnet
-   * build take over. It is shorter than {@link #HANDOVER_DELAY}, because no peer needs this node's
-   * last blocks.
-   */
-  private static final Duration HANDOVER_DELAY_WITHOUT_PEERS = Duration.ofSeconds(1);
 
   private static final String JOURNAL_STOPPED =
       "the journal cannot be opened, for the reason logged above; check that this user may write"
@@ -296,28 +278,13 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case UpgradeProtocol.Progress progress -> board.upgrade(progress);
       case UpgradeProtocol.Foreseen foreseen -> board.foreseen(foreseen);
       case UpgradeProtocol.NoUpgrade none -> board.noUpgrade();
-      case UpgradeProtocol.HandOver over -> handOver(over.proposal());
+      case UpgradeProtocol.HandOver over ->
+          HandoverExit.schedule(getContext(), setup, children.peers(), over.proposal());
     }
   }
 
   private void runDeferred() {
     deferred.take().forEach(this::onUpgrade);
-  }
-
-  private void handOver(Hash proposal) {
-    Stop why = new Stop(ExitCode.OTHER_BUILD, "handed over by proposal " + proposal);
-    boolean dials = !setup.peers().peers().isEmpty();
-    Scheduler scheduler = getContext().getSystem().scheduler();
-    ExecutionContextExecutor executor = getContext().getExecutionContext();
-    AskPattern.ask(children.peers(), Peers.Connected::new, HANDOVER_DELAY, scheduler)
-        .handle(
-            (Peers.Connections now, Throwable late) -> !dials && now != null && now.all().isEmpty())
-        .thenAccept(
-            alone ->
-                scheduler.scheduleOnce(
-                    alone ? HANDOVER_DELAY_WITHOUT_PEERS : HANDOVER_DELAY,
-                    () -> setup.stop().accept(why),
-                    executor));
   }
 
   private void leave(GenesisPairId source, long height) {

@@ -92,6 +92,13 @@ public record ProvenEntry(
             .filter(hex -> block.isPresent() && !hex.isMissingNode())
             .map(hex -> decoded(hex, SplitProof.CODEC, source));
     Optional<Header> header = block.map(one -> certified(one, trust, proof, split, source));
+    if (header.isEmpty() && genesis.inherits()) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          lenientFormat(
+              "%s: %s inherits its accounts, so nothing can be proven before its first block. Ask again later.",
+              source, trust.chain()));
+    }
     long height = header.map(Header::height).orElse(0L);
     Hash root = header.map(Header::stateRoot).orElse(genesis.stateRoot());
     if (!proof.verify(root)) {

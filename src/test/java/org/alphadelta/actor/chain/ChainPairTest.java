@@ -25,7 +25,9 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.ledger.InheritingChains;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,13 +50,17 @@ class ChainPairTest extends ActorSystemTest {
   @BeforeEach
   void open() {
     life = new ActorSystemRun(home);
-    node = life.probe();
     peers = life.probe();
     governance = life.probe();
+    spawn(PAIR);
+  }
+
+  private void spawn(GenesisPair genesis) {
+    node = life.probe();
     pair =
         life.kit.spawn(
             ChainPair.create(
-                PAIR,
+                genesis,
                 new ChainEnvironment(
                     new NodeEnvironment(
                         InterceptedDisk.of(new FileDisk(), (operation, path) -> useDisk()),
@@ -105,6 +111,27 @@ class ChainPairTest extends ActorSystemTest {
     assertThat(look(ChainKind.DELTA)).isEmpty();
     disk.release();
     await().atMost(ActorSystemRun.PATIENCE).until(() -> look(ChainKind.DELTA).isPresent());
+  }
+
+  @Test
+  void anInheritingChainOpensOnlyWithItsAccountsAndAfterTheJournal() {
+    spawn(InheritingChains.TARGET);
+    pair.tell(new ChainPair.StartDelta());
+    pair.tell(new ChainPair.AccountsReady());
+    assertThat(look(ChainKind.ALPHA)).isEmpty();
+
+    new InheritedStores(new FileDisk(), new HomeLayout(home))
+        .fromSource(
+            InheritingChains.TARGET, InheritingChains.ALPHA_PROOF, InheritingChains.ALPHA_ACCOUNTS);
+    pair.tell(new ChainPair.AccountsReady());
+    ChainPair.Inherited inherited = node.expectMessageClass(ChainPair.Inherited.class);
+    assertThat(inherited.proof()).isEqualTo(InheritingChains.ALPHA_PROOF);
+    node.expectNoMessage(ActorSystemRun.SILENCE);
+
+    inherited.journaled().run();
+    assertThat(node.expectMessageClass(ChainPair.Advanced.class).view().head().origin().inherited())
+        .contains(inherited.proof().root());
+    assertThat(look(ChainKind.DELTA)).isEmpty();
   }
 
   @Test

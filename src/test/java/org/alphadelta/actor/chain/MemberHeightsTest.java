@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.ledger.InheritingChains;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -179,6 +180,15 @@ class MemberHeightsTest {
     List.of(1, 2).forEach(member -> heights.heard(next, KEYS.get(member), 1));
     assertThat(isReadyWhenSignerAt(50)).isTrue();
     assertThat(heights.isLull(KEYS.getFirst())).isTrue();
+  }
+
+  @Test
+  void aMachineThatLacksTheAccountsOfTheSignersChainIsNotReady() {
+    heights.stored(CHAIN, Committee.EMPTY, 5);
+    ChainId heir = InheritingChains.TARGET.id().chain(ChainKind.ALPHA);
+    heights.awaits(heir);
+    assertThat(isReadyWhenSignerAt(5)).isTrue();
+    assertThat(heights.whyNotReady(KEYS.getFirst(), Map.of(heir.genesis(), 0L))).isPresent();
   }
 
   private boolean isReadyWhenSignerAt(long height) {

@@ -22,6 +22,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.BallotCount;
 import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.ledger.InheritingChains;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,27 @@ class CertificateAssemblerTest extends ActorSystemTest {
     held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
     upgrade.expectNoMessage(ActorSystemRun.SILENCE);
     store.expectNoMessage(ActorSystemRun.SILENCE);
+  }
+
+  @Test
+  void activatesFromTheCertificateAloneOnlyIfItInheritsAndAlphaIsStuck() {
+    held.tell(new GenesisStore.CertificatesHeld(List.of(CERTIFICATE)));
+    reaches(5, 2 * CertificateAssembler.STUCK_REPORTS);
+    UpgradeCertificate inheriting =
+        Pairs.certificate(SOURCE, InheritingChains.TARGET, 40, List.of(1, 2, 3));
+    held.tell(new GenesisStore.CertificatesHeld(List.of(inheriting)));
+    reaches(6, CertificateAssembler.STUCK_REPORTS / 2);
+    reaches(7, CertificateAssembler.STUCK_REPORTS / 2 + 1);
+    upgrade.expectNoMessage(ActorSystemRun.SILENCE);
+
+    reaches(7, CertificateAssembler.STUCK_REPORTS);
+    upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), inheriting));
+  }
+
+  private void reaches(long height, int reports) {
+    for (int i = 0; i < reports; i++) {
+      assembler.tell(new CertificateAssembler.Reached(SOURCE.id(), height));
+    }
   }
 
   @Test

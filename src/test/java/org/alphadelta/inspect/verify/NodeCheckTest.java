@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.Records;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.ledger.InheritingChains;
 import org.junit.jupiter.api.Test;
 
 class NodeCheckTest {
@@ -24,6 +26,16 @@ class NodeCheckTest {
     assertThat(findings(START, CHANGE, RUN, END, START)).isEmpty();
     assertThat(findings(START, START)).hasSize(1);
     assertThat(findings(START, END, CHANGE, END)).hasSize(2);
+  }
+
+  @Test
+  void aChainInheritsOneTree() {
+    NodeEvent.AccountsInherited first =
+        NodeEvent.AccountsInherited.of(InheritingChains.TARGET.id(), InheritingChains.ALPHA_PROOF);
+    NodeEvent delta =
+        NodeEvent.AccountsInherited.of(InheritingChains.TARGET.id(), InheritingChains.DELTA_PROOF);
+    assertThat(findings(first, delta, first)).isEmpty();
+    assertThat(findings(first, Records.with(first, "root", Histories.CHAIN))).hasSize(1);
   }
 
   private static List<String> findings(NodeEvent... more) {
