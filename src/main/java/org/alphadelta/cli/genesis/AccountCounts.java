@@ -2,8 +2,11 @@ package org.alphadelta.cli.genesis;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.SupplyJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.core.MonotonicClock;
@@ -51,20 +54,34 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
     return Optional.empty();
   }
 
-  /** Adds up the accounts that a genesis lists or stores. Inherited accounts are unknown. */
-  Optional<AccountTotals> of(GenesisParameters parameters) {
+  /**
+   * Adds up the accounts that each genesis lists or stores. Inherited accounts are unknown. A tree
+   * that Alpha and Delta share is read once.
+   */
+  List<Optional<AccountTotals>> of(List<GenesisParameters> chains) {
+    Map<AccountsRoot, Optional<AccountTotals>> trees = new HashMap<>();
+    return Json.list(
+        chains,
+        chain ->
+            chain.stored().isPresent()
+                ? trees.computeIfAbsent(chain.stored().get(), this::stored)
+                : listed(chain));
+  }
+
+  private static Optional<AccountTotals> listed(GenesisParameters parameters) {
     if (parameters.inherits()) {
       return Optional.empty();
     }
-    if (parameters.stored().isEmpty()) {
-      return Optional.of(
-          parameters.accounts().stream()
-              .map(account -> AccountTotals.of(account.balance()))
-              .reduce(AccountTotals.NONE, AccountTotals::plus));
-    }
+    return Optional.of(
+        parameters.accounts().stream()
+            .map(account -> AccountTotals.of(account.balance()))
+            .reduce(AccountTotals.NONE, AccountTotals::plus));
+  }
+
+  private Optional<AccountTotals> stored(AccountsRoot accounts) {
     return states.stream()
         .map(directory -> new StateFiles(new FileDisk(), directory))
-        .flatMap(files -> stored(files, parameters.stored().orElseThrow()).stream())
+        .flatMap(files -> stored(files, accounts).stream())
         .findFirst();
   }
 

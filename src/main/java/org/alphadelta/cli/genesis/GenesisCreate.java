@@ -213,7 +213,8 @@ final class GenesisCreate extends ContextCommand {
           lines.addAll(all.tableOfDifferences());
           lines.add(
               (alpha.inherits() ? "The accounts are inherited. " : "")
-                  + "All other members and parameters stay the same.");
+                  + (all.differences().isEmpty() ? "All" : "All other")
+                  + " members and parameters stay the same.");
         });
     print(
         lines,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.ledger.AccountTotals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -26,11 +28,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Show all fields of the Alpha and Delta genesis blocks or of parameter files, with the "
             + "number of accounts and the supply.",
-    footer = {
-      "  adn genesis show genesis0/genesis.pair -o json",
-      "  adn genesis show next",
-      "  adn genesis show next/alpha.params"
-    })
+    footer = "  adn genesis show genesis0/genesis.pair -o json")
 final class GenesisShow extends AdnCommand {
   @Parameters(
       paramLabel = "FILE|DIR",
@@ -67,11 +65,12 @@ final class GenesisShow extends AdnCommand {
             AccountCounts.THOROUGH);
     progress().busy("Counting accounts");
     pair.map(GenesisFields::of).ifPresent(fields::putAll);
+    Iterator<Optional<AccountTotals>> totals = counts.of(chains).iterator();
     for (GenesisParameters chain : chains) {
       if (pair.isEmpty()) {
         fields.putAll(GenesisFields.of(chain));
       }
-      fields.putAll(GenesisFields.totals(chain, counts.of(chain)));
+      fields.putAll(GenesisFields.totals(chain, totals.next()));
     }
     long interval = chains.getFirst().chain().blockIntervalMillis();
     print(fieldLines(GenesisFields.withUnits(fields, interval), "%-32s %s"), fields);

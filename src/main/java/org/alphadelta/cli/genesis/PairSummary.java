@@ -57,10 +57,8 @@ public record PairSummary(
   /** Describes the chains that these parameter files would start. */
   public static PairSummary proposed(
       GenesisParameters alpha, GenesisParameters delta, AccountCounts counts) {
-    Optional<AccountTotals> ofAlpha = counts.of(alpha);
-    boolean isShared = alpha.stored().isPresent() && alpha.stored().equals(delta.stored());
-    return of(
-        alpha, proposed(alpha, ofAlpha), proposed(delta, isShared ? ofAlpha : counts.of(delta)));
+    List<Optional<AccountTotals>> totals = counts.of(List.of(alpha, delta));
+    return of(alpha, proposed(alpha, totals.getFirst()), proposed(delta, totals.getLast()));
   }
 
   private static Chain proposed(GenesisParameters parameters, Optional<AccountTotals> totals) {

@@ -49,7 +49,7 @@ public record UpgradeChanges(
 
   /** Returns only the lines of the table that differ. */
   List<String> tableOfDifferences() {
-    return table(Row::differs);
+    return differences().isEmpty() ? List.of() : table(Row::differs);
   }
 
   private List<String> table(Predicate<Row> isShown) {

@@ -4,6 +4,7 @@ import static org.alphadelta.actor.genesis.Generations.ONE;
 import static org.alphadelta.actor.genesis.Generations.RIVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,6 +108,7 @@ class ProposalVerifyTest {
   }
 
   @Test
+  @Tag("slow")
   void showsOldAgainstNewAndBeginsWithTheLossOfBalances() throws IOException {
     Hash id = serveProposal(serve(propose(terms)));
     ChainIdJson alpha = ChainIdJson.of(SOURCE.id().chain(ChainKind.ALPHA));
