@@ -4,7 +4,6 @@ import static org.alphadelta.actor.genesis.Generations.ONE;
 import static org.alphadelta.actor.genesis.Generations.RIVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
