@@ -74,10 +74,11 @@ record BoundedHttp(Duration timeout, Optional<SSLContext> tls) {
                   head ->
                       BodySubscribers.fromSubscriber(
                           new Body(head, maxBytes, hasBody.test(head.statusCode()), outcome)))
-              .exceptionally(
-                  failure -> {
-                    outcome.complete(failed(failure));
-                    return null;
+              .whenComplete(
+                  (response, failure) -> {
+                    if (failure != null) {
+                      outcome.complete(failed(failure));
+                    }
                   });
       return outcome.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
