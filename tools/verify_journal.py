@@ -1116,6 +1116,7 @@ def check_activation(certificate: Value, chain: bytes) -> None:
     require(block["upgrade"] == certificate["proposal"], "the activation block names a different upgrade")
     require(block["committee"] == certificate["source"]["committee"], "the activation block's committee is wrong")
     require(block["next_committee"] == committee_hash(certificate["stayers"]), "the block's next committee is wrong")
+    require(block["inherited"] is None, "the activation block names inherited accounts, as only block 1 may")
     require(block["proposer"] in members, "the activation block's proposer is not a committee member")
     named = (commit["height"], commit["value"]) == (block["height"], tagged("adn/block-header", block.raw))
     require(named, "the commit certificate is for a different block")

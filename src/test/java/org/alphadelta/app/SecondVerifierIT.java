@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
@@ -23,6 +25,9 @@ import org.alphadelta.core.Vectors;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.KeyFault;
@@ -107,6 +112,37 @@ class SecondVerifierIT {
         }
       }
     }
+  }
+
+  @Test
+  void theSecondVerifierAcceptsAnUpgradeOnlyIfBothChainsInheritOrNeitherDoes() {
+    GenesisPair source = Pairs.testnet(4);
+    GenesisPair listed = Pairs.successor(source, 3, 1);
+    GenesisParameters alpha = listed.alpha().parameters();
+    GenesisParameters delta = listed.delta().parameters();
+    StringBuilder cases = new StringBuilder();
+    for (GenesisParameters first : List.of(alpha, alpha.inheriting())) {
+      for (GenesisParameters second : List.of(delta, delta.inheriting())) {
+        GenesisPair target =
+            GenesisGenerator.pair(first, second, Optional.of(source.alpha().hash()));
+        cases.append(Pairs.terms(source, target, 32).canonical().hex()).append(',');
+        cases.append(source.alpha().header().canonical().hex()).append('\n');
+      }
+    }
+    String program =
+        """
+        from verify_journal import Malformed, check_terms, decode, tagged
+        for line in sys.stdin:
+            terms, source = map(bytes.fromhex, line.split(","))
+            try:
+                genesis = tagged("adn/genesis-header", source)
+                check_terms(decode("ProposalTerms", terms), decode("GenesisHeader", source), genesis)
+                print("ok")
+            except Malformed:
+                print("refused")
+        """;
+    assertThat(SecondVerifier.lines(program, cases.toString()))
+        .containsExactly("ok", "refused", "refused", "ok");
   }
 
   /**
