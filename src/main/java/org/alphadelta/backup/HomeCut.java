@@ -15,6 +15,7 @@ import org.alphadelta.config.Home;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.read.StoppedJournal;
+import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -76,7 +77,7 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
     copyDatabase(StoppedJournal.directory(source), target.journal());
   }
 
-  private static void copyBlocks(HomeLayout source, HomeLayout target) throws IOException {
+  static void copyBlocks(HomeLayout source, HomeLayout target) throws IOException {
     for (String pair : target.pairNames(new FileDisk())) {
       if (!Files.exists(source.chains().resolve(pair))) {
         new FileTree(new FileDisk(), target.chains().resolve(pair)).delete(); // archived meanwhile
@@ -91,7 +92,11 @@ record HomeCut(HomeLayout from, HomeLayout to, BackupManifest.Origin origin) {
 
   /** A database that has lost its file {@code CURRENT} must not pass for one that never existed. */
   private static void copyDatabase(Path source, Path target) throws IOException {
-    if (LevelCopy.isDatabase(source)) {
+    boolean exists = LevelCopy.isDatabase(source);
+    if (InheritedStores.isUnfinished(new FileDisk(), source)) {
+      // Without its marker, the copy would pass for a complete store.
+      new FileTree(new FileDisk(), target).delete();
+    } else if (exists) {
       new LevelCopy(source, target).update();
     } else {
       LevelFiles.checkBeforeOpening(source).requireUndamaged();

@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -19,7 +21,9 @@ import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Volumes;
@@ -36,12 +40,24 @@ public final class InheritedStores {
   /** Marks a store that is being built in its final directory, because no rename can reach it. */
   private static final String UNFINISHED = "unfinished";
 
+  /** The {@link DiskFailure#operation} if a copy stops because the disk is nearly full. */
+  public static final String FINDING_ROOM = "find room in";
+
+  /** A copy must not use the space that the running chains need, or the node would stop. */
+  private static final int SPARE_MIB = (int) FreeSpaceCheck.FLOOR_MIB + 16;
+
+  private final int spareMib;
   private final Disk disk;
   private final HomeLayout home;
   private final StagingStore alpha;
   private final StagingStore delta;
 
   public InheritedStores(Disk disk, HomeLayout home) {
+    this(disk, home, SPARE_MIB);
+  }
+
+  InheritedStores(Disk disk, HomeLayout home, int spareMib) {
+    this.spareMib = spareMib;
     this.disk = disk;
     this.home = home;
     this.alpha = StagingStore.at(home.staging(ChainKind.ALPHA));
@@ -51,7 +67,26 @@ public final class InheritedStores {
   /** Returns whether the chain has a store for {@link ChainStart} to open. It may be open. */
   public boolean isReady(GenesisPairId pair, ChainKind kind) {
     Path blocks = home.blocks(pair, kind);
-    return !disk.list(blocks).isEmpty() && !disk.exists(blocks.resolve(UNFINISHED));
+    return !disk.list(blocks).isEmpty() && !isUnfinished(disk, blocks);
+  }
+
+  /** Returns whether a chain's store is still being built in this directory. */
+  public static boolean isUnfinished(Disk disk, Path blocks) {
+    return disk.exists(blocks.resolve(UNFINISHED));
+  }
+
+  /**
+   * Checks that a copy may continue on the volume of {@code folder}. LevelDB writes through mapped
+   * memory, so a full disk would kill the process.
+   *
+   * @throws DiskFailure with the operation {@link #FINDING_ROOM} otherwise
+   */
+  public void requireRoom(Path folder) {
+    Optional<String> full = new FreeSpaceCheck(folder, spareMib).warning();
+    if (full.isPresent()) {
+      // The home is named, because a failure in the copy's own directory would discard the copy.
+      throw new DiskFailure(FINDING_ROOM, home.home(), full.get());
+    }
   }
 
   /** Returns whether the chain is ready, or will begin from a downloaded snapshot. */
@@ -146,7 +181,7 @@ public final class InheritedStores {
           if (isReady(target.id(), proof.kind())) {
             return;
           }
-          Build build = new Build(genesis, proof, accounts.get());
+          Build build = new Build(genesis, proof, accounts.get(), this::requireRoom);
           if (canRename(staged.directory(), blocks)) {
             build.in(staged, () -> delete(staged));
             disk.mkdirs(home.chain(target.id(), proof.kind()));
@@ -179,7 +214,8 @@ public final class InheritedStores {
     new FileTree(disk, mark).delete();
   }
 
-  private record Build(Genesis genesis, Inheritance proof, StateTree accounts) {
+  private record Build(
+      Genesis genesis, Inheritance proof, StateTree accounts, Consumer<Path> room) {
     /** Completes and closes the store. {@code delete} empties it if it turns out to be damaged. */
     void in(StagingStore store, Runnable delete) {
       store.rebuildingIfDamaged(() -> complete(store), delete);
@@ -193,6 +229,7 @@ public final class InheritedStores {
       }
       boolean differs = true;
       while (differs) {
+        room.accept(store.directory());
         differs = store.approach(accounts, StagingStore.CHANGES_PER_BATCH);
       }
       store.seal(genesis, proof);

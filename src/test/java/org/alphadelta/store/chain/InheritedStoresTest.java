@@ -29,6 +29,7 @@ import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
@@ -212,6 +213,21 @@ class InheritedStoresTest {
 
     writeChunks(ACCOUNTS);
     stores().fromChunks(TARGET, PROOF);
+    assertReady();
+  }
+
+  @Test
+  void aCopyStopsBeforeTheDiskIsFullAndKeepsWhatItHas() {
+    stageAnEarlierState();
+    InheritedStores cramped = new InheritedStores(disk, home(), Integer.MAX_VALUE);
+    assertThatThrownBy(() -> cramped.fromSource(TARGET, PROOF, ACCOUNTS))
+        .isInstanceOfSatisfying(
+            DiskFailure.class,
+            full -> assertThat(full.operation()).isEqualTo(InheritedStores.FINDING_ROOM));
+    assertThat(blocks()).doesNotExist();
+    assertThat(cramped.isStaged(ALPHA)).isTrue();
+
+    stores().fromSource(TARGET, PROOF, ACCOUNTS);
     assertReady();
   }
 

@@ -1,0 +1,33 @@
+package org.alphadelta.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class HomeCutTest {
+  @TempDir private Path directory;
+
+  @Test
+  void leavesOutAStoreWhoseInheritedAccountsAreIncomplete() throws IOException {
+    HomeLayout home = new HomeLayout(directory.resolve("home"));
+    HomeLayout copy = new HomeLayout(directory.resolve("copy"));
+    for (ChainKind kind : ChainKind.values()) {
+      LevelBlockStore.open(home.blocks("pair", kind)).close();
+    }
+    Files.createFile(home.blocks("pair", ChainKind.DELTA).resolve("unfinished"));
+
+    HomeCut.copyBlocks(home, copy);
+
+    assertThat(copy.blocks("pair", ChainKind.ALPHA)).isNotEmptyDirectory();
+    assertThat(copy.blocks("pair", ChainKind.DELTA)).doesNotExist();
+  }
+}
