@@ -51,6 +51,7 @@ class WallClockTest {
               "org.alphadelta.store.chain.MempoolFile",
               "how long transactions waited while the node was down"),
           Map.entry("org.alphadelta.actor.node.Inheritor", "the age of the activation block"),
+          Map.entry("org.alphadelta.app.StartCommand", "the same in a handover"),
           Map.entry("org.alphadelta.actor.node.NodeFacts", "when a condition began, for people"),
           Map.entry("org.alphadelta.cli.node.StatusCommand", "the same for a stopped node"),
           Map.entry("org.alphadelta.log.LogAppender", "the time of a line that counts other lines"),

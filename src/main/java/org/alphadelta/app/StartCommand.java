@@ -35,6 +35,7 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
@@ -150,8 +151,13 @@ final class StartCommand extends AdnCommand {
           config.role() == NodeRole.VALIDATOR
               ? Optional.of(HomeFiles.validatorKey(config))
               : Optional.empty();
+      Retention retention =
+          Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights());
+      long now = wiring.clock().millis();
       Pins pins =
-          handedOver.map(pair -> takeover(layout).run(pinned, pair, validator)).orElse(pinned);
+          handedOver
+              .map(pair -> takeover(layout).run(pinned, pair, validator, retention, now))
+              .orElse(pinned);
       return new NodeProcess(
               new NodeProcess.Definition(context, config, pins),
               new NodeProcess.Keys(nodeKey, validator),

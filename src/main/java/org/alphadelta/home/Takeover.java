@@ -22,15 +22,13 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.chain.InheritedStores;
-import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
@@ -82,11 +80,17 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
    * mainnet chains {@code pair}. Then moves the data of earlier networks to the archive, unless
    * that is already done. Returns the mainnet governors.
    *
+   * @param nowMillis the time, in milliseconds since 1970; see {@link HandoverAccounts}
    * @throws StoreDamage if the home's certificates do not lead to {@code pair}, or if the validator
    *     has attested a different mainnet genesis
-   * @throws OperatorError if the archive's directory is in use or its volume has too little space
+   * @throws OperatorError if the archive's directory is in use or a volume has too little space
    */
-  public Pins run(Pins pinned, GenesisPairId pair, Optional<? extends Signer> validator) {
+  public Pins run(
+      Pins pinned,
+      GenesisPairId pair,
+      Optional<? extends Signer> validator,
+      Retention retention,
+      long nowMillis) {
     GenesisPair genesis = genesis(pair);
     Pins proven = pins(pinned, pair);
     Optional<Rejection> wrong = GenesisGenerator.check(genesis, proven);
@@ -97,7 +101,11 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     if (!earlier.isEmpty()) {
       requireRoom(earlier);
       validator.ifPresent(key -> attest(genesis, key));
-      inheritAccounts(genesis, earlier.getLast());
+      // The cache gets the mainnet genesis after this step, and before any source chain is moved.
+      if (genesis.alpha().header().inherits() && cached().filter(pair::equals).isEmpty()) {
+        new HandoverAccounts(disk, home, verifier)
+            .take(genesis, earlier.getLast(), retention, nowMillis);
+      }
       archiveEarlier(genesis, earlier);
     }
     if (isArchiving()) {
@@ -218,27 +226,6 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
           lenientFormat(
               "this governor has already attested %s and must not attest %s",
               refused.earlier().attestation().pair(), id));
-    }
-  }
-
-  /**
-   * Creates the mainnet stores with the accounts of the source chains, before those leave the home.
-   * If the source stores lack the accounts, the node later gets them from its peers.
-   */
-  private void inheritAccounts(GenesisPair target, GenesisPair source) {
-    InheritedStores stores = new InheritedStores(disk, home);
-    // The cache gets the mainnet genesis after this step, and before any source chain is moved.
-    if (!target.alpha().header().inherits() || cached().filter(target.id()::equals).isPresent()) {
-      return;
-    }
-    try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(source.id(), ChainKind.ALPHA));
-        LevelBlockStore delta = LevelBlockStore.open(home.blocks(source.id(), ChainKind.DELTA))) {
-      SourceAccounts.Stores own =
-          new SourceAccounts.Stores(source.alpha(), alpha, Optional.of(delta));
-      for (ChainKind kind : ChainKind.values()) {
-        SourceAccounts.find(target, kind, own, verifier)
-            .ifPresent(found -> stores.fromSource(target, found.proof(), found.tree()));
-      }
     }
   }
 

@@ -52,6 +52,7 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
@@ -399,7 +400,12 @@ class HandoverIT {
 
     assertThatThrownBy(
             () ->
-                takeover.run(new Pins(pins.network(), pins.generation(), others), pair, validator))
+                takeover.run(
+                    new Pins(pins.network(), pins.generation(), others),
+                    pair,
+                    validator,
+                    Retention.STANDARD,
+                    0))
         .isInstanceOf(StoreDamage.class)
         .hasMessageContaining("no chain of upgrade certificates");
     assertThat(HomeTree.of(home)).isEqualTo(before);
@@ -425,7 +431,8 @@ class HandoverIT {
     HomeLayout layout = new HomeLayout(home);
     GenesisPairId pair = Takeover.handedOver(disk, layout).orElseThrow();
     StartCheck.run(new FileDisk(), layout);
-    new Takeover(disk, layout, Ed25519.verifier()).run(pins(home), pair, key);
+    new Takeover(disk, layout, Ed25519.verifier())
+        .run(pins(home), pair, key, Retention.STANDARD, 0);
   }
 
   private static JournalAnchor anchor(Path home) {

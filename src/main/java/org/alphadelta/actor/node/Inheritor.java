@@ -6,7 +6,6 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import com.google.common.math.LongMath;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -76,9 +75,6 @@ final class Inheritor extends AbstractOnMessageBehavior<Inheritor.Command> {
 
   /** After a failed write, such as on a full disk, the next attempt waits this many ticks. */
   static final int RETRY_TICKS = 10;
-
-  /** A node that comes no later than this after the activation block is never late. */
-  private static final long ON_TIME_MILLIS = 3_000;
 
   private final GenesisPair pair;
   private final NodeEnvironment node;
@@ -175,15 +171,12 @@ final class Inheritor extends AbstractOnMessageBehavior<Inheritor.Command> {
     return false;
   }
 
-  /** Peers are assumed to keep at least half as many blocks as this node does. */
   private boolean needsSnapshot(boolean hasOwn) {
-    long kept = settings.retention().blocks();
-    long keptMillis =
-        LongMath.saturatedMultiply(
-            kept / 2, pair.alpha().parameters().chain().minBlockIntervalMillis());
-    long lateMillis = source.activatedMillis().map(at -> settings.clock().millis() - at).orElse(0L);
-    return kept > 0
-        && (hasOwn ? lateMillis > Math.max(ON_TIME_MILLIS, keptMillis) : source.isStuck());
+    long interval = pair.alpha().parameters().chain().minBlockIntervalMillis();
+    long ageMillis = source.activatedMillis().map(at -> settings.clock().millis() - at).orElse(0L);
+    return hasOwn
+        ? settings.retention().isLate(ageMillis, interval)
+        : settings.retention().blocks() > 0 && source.isStuck();
   }
 
   private void ask(

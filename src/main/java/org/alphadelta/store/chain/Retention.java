@@ -2,6 +2,8 @@ package org.alphadelta.store.chain;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.math.LongMath;
+
 /**
  * How much history a chain's store keeps.
  *
@@ -11,6 +13,9 @@ import static com.google.common.base.Preconditions.checkArgument;
  */
 public record Retention(long states, long blocks, long snapshots) {
   public static final Retention STANDARD = new Retention(1_000, 0, 0);
+
+  /** A node that comes no later than this after the start of a chain is never late. */
+  private static final long ON_TIME_MILLIS = 3_000;
 
   public Retention {
     checkArgument(
@@ -29,5 +34,14 @@ public record Retention(long states, long blocks, long snapshots) {
   public static Retention of(long states, long blocks, long snapshots) {
     long often = blocks == 0 ? snapshots : Math.min(snapshots, Math.max(1, blocks / 2));
     return new Retention(states, blocks, often);
+  }
+
+  /**
+   * Returns whether peers may have pruned the first blocks of a chain that began {@code ageMillis}
+   * ago. They are assumed to keep at least half as many blocks as this node does.
+   */
+  public boolean isLate(long ageMillis, long blockIntervalMillis) {
+    long keptMillis = LongMath.saturatedMultiply(blocks / 2, blockIntervalMillis);
+    return blocks > 0 && ageMillis > Math.max(ON_TIME_MILLIS, keptMillis);
   }
 }

@@ -1,0 +1,70 @@
+package org.alphadelta.home;
+
+import java.util.Optional;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.SourceAccounts;
+import org.alphadelta.store.chain.InheritanceFiles;
+import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Takes the accounts that mainnet inherits out of the source chains, before those leave the home.
+ * If the source stores lack the accounts, the node later gets them from its peers.
+ *
+ * <p>A node that comes late gets state files instead of block stores. Its peers may have pruned the
+ * first mainnet blocks, and only a chain without a store can begin from a snapshot.
+ */
+record HandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier verifier) {
+  /**
+   * Can be repeated after a crash.
+   *
+   * @param nowMillis the time, in milliseconds since 1970
+   * @throws OperatorError if the disk has too little space
+   */
+  void take(GenesisPair target, GenesisPair source, Retention retention, long nowMillis) {
+    InheritedStores stores = new InheritedStores(disk, home);
+    long interval = target.alpha().parameters().chain().minBlockIntervalMillis();
+    try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(source.id(), ChainKind.ALPHA));
+        LevelBlockStore delta = LevelBlockStore.open(home.blocks(source.id(), ChainKind.DELTA))) {
+      SourceAccounts.Stores own =
+          new SourceAccounts.Stores(source.alpha(), alpha, Optional.of(delta));
+      long ageMillis =
+          alpha.split().map(split -> nowMillis - split.header().timeMillis()).orElse(0L);
+      boolean late = retention.isLate(ageMillis, interval);
+      for (ChainKind kind : ChainKind.values()) {
+        Optional<SourceAccounts> found = SourceAccounts.find(target, kind, own, verifier);
+        if (late) {
+          found.ifPresent(accounts -> write(target, accounts, stores));
+        } else {
+          found.ifPresent(accounts -> stores.fromSource(target, accounts.proof(), accounts.tree()));
+        }
+      }
+    } catch (DiskFailure failure) {
+      if (failure.operation().equals(InheritedStores.FINDING_ROOM)) {
+        throw new OperatorError(
+            ExitCode.NO_ROOM,
+            "the inherited accounts do not fit, because "
+                + failure.reason()
+                + ". Free some space.");
+      }
+      throw failure;
+    }
+  }
+
+  private void write(GenesisPair target, SourceAccounts accounts, InheritedStores stores) {
+    InheritanceFiles files = new InheritanceFiles(disk, home);
+    files.trees().keepInherited(accounts.proof().root());
+    StateFiles.writing(
+        () -> files.trees().write(accounts.tree(), () -> stores.requireRoom(home.state())));
+    files.offer(target.id().chain(accounts.proof().kind()), accounts.proof());
+  }
+}

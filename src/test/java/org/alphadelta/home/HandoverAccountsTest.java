@@ -1,0 +1,82 @@
+package org.alphadelta.home;
+
+import static org.alphadelta.actor.InheritingUpgrade.REAL;
+import static org.alphadelta.actor.InheritingUpgrade.SOURCE;
+import static org.alphadelta.actor.InheritingUpgrade.TARGET;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.InheritanceFiles;
+import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class HandoverAccountsTest {
+  private static final Retention PRUNING = Retention.of(10, 10, 5);
+
+  private final FileDisk disk = new FileDisk();
+
+  @TempDir private Path directory;
+
+  private HomeLayout home() {
+    return new HomeLayout(directory);
+  }
+
+  @BeforeEach
+  void executeTheSourceChains() {
+    TestChains chains = REAL.source;
+    for (ChainKind kind : ChainKind.values()) {
+      try (LevelBlockStore store = LevelBlockStore.open(home().blocks(SOURCE.id(), kind))) {
+        ChainHead head =
+            ChainHead.genesis(store.initialize(GenesisGenerator.origin(SOURCE.of(kind))));
+        for (CertifiedBlock block :
+            kind == ChainKind.ALPHA ? chains.alphaBlocks : chains.deltaBlocks) {
+          LedgerStep step = Ledger.apply(head, block, chains.view, TestChains.VERIFIER);
+          head = ((LedgerStep.Applied) step).storeIn(store);
+        }
+      }
+    }
+  }
+
+  private void takeAfter(Duration sinceActivation) {
+    new HandoverAccounts(disk, home(), TestChains.VERIFIER)
+        .take(TARGET, SOURCE, PRUNING, REAL.source.alpha.timeMillis() + sinceActivation.toMillis());
+  }
+
+  @Test
+  void aNodeThatIsOnTimeGetsItsStores() {
+    takeAfter(Duration.ZERO);
+    InheritedStores stores = new InheritedStores(disk, home());
+    assertThat(ChainKind.values()).allMatch(kind -> stores.isReady(TARGET.id(), kind));
+  }
+
+  @Test
+  void aLateNodeThatPrunesKeepsTheAccountsButCanStillBeginFromASnapshot() {
+    takeAfter(Duration.ofDays(1));
+    InheritedStores stores = new InheritedStores(disk, home());
+    for (ChainKind kind : ChainKind.values()) {
+      assertThat(home().blocks(TARGET.id(), kind)).doesNotExist();
+      Inheritance proof =
+          new InheritanceFiles(disk, home()).proof(TARGET.id().chain(kind)).orElseThrow();
+      assertThat(proof).isEqualTo(REAL.fromSource(kind));
+      stores.fromChunks(TARGET, proof);
+      assertThat(stores.isReady(TARGET.id(), kind)).isTrue();
+    }
+  }
+}
