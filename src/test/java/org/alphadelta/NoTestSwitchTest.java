@@ -27,10 +27,15 @@ class NoTestSwitchTest {
   private static final Path PRODUCT = Path.of(property("adn.classes"));
   private static final JavaClasses CLASSES = new ClassFileImporter().importPath(PRODUCT);
 
-  /** Akka and Logback instantiate these classes from their configuration. */
+  /** Akka, Logback and picocli instantiate these classes by reflection. */
   private static final List<String> MADE_BY_REFLECTION =
       List.of(
-          "ClusterTls", "Configurator", "DatabaseLease", "GovernorSnapshotStore", "LogAppender");
+          "ClusterTls",
+          "Configurator",
+          "Credits",
+          "DatabaseLease",
+          "GovernorSnapshotStore",
+          "LogAppender");
 
   /** Abstract: what every command, and every journaled actor, shares. Those of a tool do, too. */
   private static final List<String> MADE_TO_BE_EXTENDED =
