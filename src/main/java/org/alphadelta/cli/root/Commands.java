@@ -207,7 +207,8 @@ public final class Commands {
       root.registerConverter(type, text -> read(text, Digits::toInt, "a whole number"));
     }
     for (Class<Long> type : List.of(Long.class, long.class)) {
-      root.registerConverter(type, text -> read(text, Digits::toLong, "a whole number"));
+      root.registerConverter(
+          type, text -> read(text, Digits::toLong, "a whole number up to " + Long.MAX_VALUE));
     }
     root.registerConverter(URI.class, Commands::url);
     root.registerConverter(Path.class, Commands::path);

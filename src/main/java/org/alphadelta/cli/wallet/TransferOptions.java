@@ -4,15 +4,12 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Digits;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.ledger.Payload;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** A picocli mixin for what a transfer pays, to whom, and on which chain. */
 final class TransferOptions {
@@ -34,7 +31,6 @@ final class TransferOptions {
       names = "--amount",
       required = true,
       paramLabel = "CREDITS",
-      converter = Credits.class,
       description = "Number of credits to transfer, at least 1. The fee comes on top.")
   private long amount;
 
@@ -43,19 +39,6 @@ final class TransferOptions {
       paramLabel = "TEXT",
       description = "Public text that is stored with the transfer. It may raise the fee.")
   private String memo = "";
-
-  /** Parses an amount, with an error that names its limits. */
-  static final class Credits implements ITypeConverter<Long> {
-    @Override
-    public Long convert(String text) {
-      try {
-        return Digits.toLong(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(
-            "'" + text + "' is not a whole number of credits from 1 to " + Long.MAX_VALUE);
-      }
-    }
-  }
 
   ChainKind chain() {
     return chain;
