@@ -38,7 +38,7 @@ record Delivery(RemoteChain chain, Shell shell) {
     AccountJson sender = chain.available(transaction.sender());
     Optional<TransactionStatusJson> known = live(signed);
     Optional<Long> height = known.flatMap(TransactionStatusJson::height);
-    Optional<Fee> fee = chain.fee(transaction, height);
+    Optional<Fee> fee = chain.fee(signed, height);
     if (known.isPresent()) {
       shell.say("note: this transaction was sent before. It is paid only once.");
       return TransactionReport.of(signed, known, fee);
@@ -61,7 +61,8 @@ record Delivery(RemoteChain chain, Shell shell) {
         lenientFormat(
             "sent transaction %s with sequence %s; waiting for its block",
             sent.id(), sent.content().orElseThrow().transaction().sequence()));
-    return sent.with(inclusion.await(sent.id(), () -> lookup().on(chain.id(), sent.id())));
+    return sent.with(inclusion.await(sent.id(), () -> lookup().on(chain.id(), sent.id())))
+        .withPaidFee(chain);
   }
 
   private TransactionLookup lookup() {

@@ -1,6 +1,9 @@
 package org.alphadelta.cli.wallet;
 
+import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.ChainApi.TransferJson;
 import org.alphadelta.api.json.GenesisApi.GenesisJson;
 import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.cli.Shell;
@@ -16,7 +19,7 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * The Alpha or Delta chain that a node runs now, as a wallet needs it. Requests name the chain's
@@ -58,26 +61,60 @@ record RemoteChain(NodeHttpClient node, ChainId id, ChainParameters prices, Hash
         path(id, "/" + id.kind() + "/mempool/account/" + address(owner)), AccountJson.class);
   }
 
+  /** Returns the fee of a transfer that is not in a block yet. */
+  Fee fee(Payload.TransferPublic transfer) {
+    return Fee.of(
+        prices, transfer, prices.newAccountFee() > 0 && node.find(recipient(transfer)).isEmpty());
+  }
+
   /**
-   * Returns the fee of a transfer.
+   * Returns the fee of a transaction, if it is a transfer on this chain.
    *
    * @param height its block, or empty if it has none yet
    */
-  Fee fee(Payload.TransferPublic transfer, Optional<Long> height) {
-    String account = path(id, Balance.path(id.kind(), address(transfer.recipient())));
-    String before = height.map(at -> "&height=" + (at - 1)).orElse("");
-    boolean mayCreate =
-        prices.newAccountFee() > 0
-            && (height.orElse(2L) < 2 || node.find(account + before).isEmpty());
-    return Fee.of(prices, transfer, mayCreate);
+  Optional<Fee> fee(SignedTransaction signed, Optional<Long> height) {
+    return signed.transaction().chain().equals(id)
+            && signed.transaction().payload() instanceof Payload.TransferPublic transfer
+        ? Optional.of(
+            height.map(at -> paid(signed.id(), transfer, at)).orElseGet(() -> fee(transfer)))
+        : Optional.empty();
   }
 
-  /** Returns the fee of a transaction, if it is a transfer on this chain. */
-  Optional<Fee> fee(Transaction transaction, Optional<Long> height) {
-    return transaction.chain().equals(id)
-            && transaction.payload() instanceof Payload.TransferPublic transfer
-        ? Optional.of(fee(transfer, height))
-        : Optional.empty();
+  /** Returns the exact fee, or both possible fees if the node no longer has the earlier state. */
+  private Fee paid(Hash transaction, Payload.TransferPublic transfer, long height) {
+    Fee most = Fee.of(prices, transfer, true);
+    if (most.forNewAccount() == 0) {
+      return most;
+    }
+    // Without a proof, an absent account and a pruned state would both be status 404.
+    record Entry(Optional<AccountJson> value) {}
+    String before = recipient(transfer) + "&proof=true&height=" + (height - 1);
+    try {
+      return most.paid(
+          node.get(before, Entry.class).value().isEmpty()
+              && isFirstToName(address(transfer.recipient()), transaction, height));
+    } catch (OperatorError unavailable) {
+      return most;
+    }
+  }
+
+  /** Returns whether no earlier transaction of the same block has created this account. */
+  private boolean isFirstToName(Address account, Hash transaction, long height) {
+    record Block(List<TransactionJson> transactions) {}
+    return node
+        .get(path(id, "/" + id.kind() + "/block/" + height), Block.class)
+        .transactions()
+        .stream()
+        .takeWhile(earlier -> !earlier.id().equals(transaction))
+        .noneMatch(
+            earlier ->
+                earlier.sender().equals(account)
+                    || (earlier.payload() instanceof TransferJson paid
+                        && paid.recipient().equals(account)));
+  }
+
+  private String recipient(Payload.TransferPublic transfer) {
+    return path(id, Balance.path(id.kind(), address(transfer.recipient())));
   }
 
   /** Fails with exit code 3 if the chain has ended. Warns if it has been upgraded, but goes on. */

@@ -53,6 +53,15 @@ record TransactionReport(
     return new TransactionReport(id, content, Optional.of(newer), fee);
   }
 
+  /** Replaces an estimated fee by the paid one, if the transfer is in a block. */
+  TransactionReport withPaidFee(RemoteChain chain) {
+    Optional<Long> height = status.flatMap(TransactionStatusJson::height);
+    return height.isEmpty() || content.isEmpty() || fee.filter(Fee::isExact).isPresent()
+        ? this
+        : new TransactionReport(
+            id, content, status, chain.fee(content.get(), height).or(() -> fee));
+  }
+
   Record json() {
     Optional<TransactionJson> json = content.map(TransactionJson::of);
     return new ReportJson(

@@ -128,6 +128,6 @@ final class TxShow extends ContextCommand {
         .whyNotHere(transaction, height)
         .ifPresent(why -> shell().say("warning: " + why));
     return new TransactionReport(
-        id, report.content(), report.status(), present.fee(transaction, height));
+        id, report.content(), report.status(), present.fee(report.content().get(), height));
   }
 }

@@ -107,8 +107,7 @@ final class TxTransfer extends ContextCommand {
     progress().busy("Waiting for the node");
     Optional<RemoteChain> chain = publicChain();
     chain.ifPresent(known -> transfer.requireNetwork(known.id(), "the node"));
-    Optional<Fee> fee =
-        chain.flatMap(known -> ifAvailable(() -> known.fee(payload, Optional.empty())));
+    Optional<Fee> fee = chain.flatMap(known -> ifAvailable(() -> known.fee(payload)));
     Hash id =
         admin.submit(
             "/v1/admin/transfers",
@@ -128,7 +127,8 @@ final class TxTransfer extends ContextCommand {
         status
             .flatMap(TransactionStatusJson::transaction)
             .map(json -> RemoteGenesis.decoded(json.canonical(), SignedTransaction.CODEC));
-    return new TransactionReport(id, content, status, fee);
+    TransactionReport report = new TransactionReport(id, content, status, fee);
+    return chain.map(report::withPaidFee).orElse(report);
   }
 
   /** A validator can sign while its public port is off or busy. The fee is then not shown. */

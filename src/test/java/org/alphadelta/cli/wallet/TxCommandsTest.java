@@ -175,6 +175,24 @@ class TxCommandsTest {
   }
 
   @Test
+  void anIncludedTransferShowsTheFeeThatItPaid() throws IOException {
+    record Block(List<TransactionJson> transactions) {}
+    node.on(
+        "GET /testnet/alpha/block/5?generation=0",
+        new Block(List.of(TransactionJson.of(signed(1)), TransactionJson.of(signed(2)))));
+    include(signed(1), 5);
+    include(signed(2), 5);
+    // While the state before the block is missing, the most that it can have cost is shown.
+    assertThat(send(signed(2)).json().path("fee").asLong()).isEqualTo(110);
+
+    String account = "GET /testnet" + Balance.path(ChainKind.ALPHA, TO);
+    node.on(account + "?generation=0&proof=true&height=4", 200, "{}");
+
+    assertThat(send(signed(1)).json().path("fee").asLong()).isEqualTo(110);
+    assertThat(send(signed(2)).json().path("fee").asLong()).isEqualTo(10);
+  }
+
+  @Test
   void afterAnUpgradeOnlyABlockUpToTheSplitCounts() throws IOException {
     GenesisPair next = Pairs.successor(PAIR, 3, 1000);
     TestChains chains = Pairs.chains(PAIR);
