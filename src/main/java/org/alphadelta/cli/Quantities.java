@@ -31,11 +31,14 @@ public final class Quantities {
     return counted(count, "block") + ", about " + time(count / 1000.0 * intervalMillis);
   }
 
-  /** Like {@link #blocks}, but always with hours: {@code 3,000 blocks, about 100 min (1.67 h)}. */
+  /**
+   * Like {@link #blocks}, but also in hours: {@code 3,000 blocks, about 100 min (1.67 h)}. Hours
+   * that would round to zero are left out.
+   */
   public static String period(long count, long intervalMillis) {
     double hours = count / 1000.0 * intervalMillis / HOUR;
     String text = blocks(count, intervalMillis);
-    return text.endsWith(" h")
+    return text.endsWith(" h") || hours < 0.005
         ? text
         : text + String.format(Locale.ROOT, hours < 2 ? " (%.2f h)" : " (%,.0f h)", hours);
   }

@@ -231,8 +231,9 @@ public final class NodeHttpClient {
     throw switch (status) {
       case 401, 403 ->
           unreachable(
-              "the server rejected the admin token. Check that no other process uses this "
-                  + "port.");
+              token.isPresent()
+                  ? "the server rejected the admin token. Check that no other process uses this port."
+                  : "the server wants a token. Give the node's public port (adn.rest.port), not its admin port.");
       case 502, 503, 504 -> new OperatorError(ExitCode.UNREACHABLE, NOT_READY + detail);
       case 500 ->
           detail.startsWith(JournalDamage.CODE + ":")

@@ -51,6 +51,9 @@ final class GenesisFields {
           if (CREDITS.matcher(name).matches() && value.matches("[0-9]+")) {
             return Quantities.credits(Digits.toLong(value));
           }
+          if (name.endsWith("_millis")) {
+            return Quantities.number(Digits.toLong(value)) + " ms";
+          }
           return PERIOD.matcher(name).matches()
               ? Quantities.period(Digits.toLong(value), interval)
               : value;

@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -95,6 +96,9 @@ final class LineageOptions {
       return after(RemoteGenesis.pair(node, pins, context.shell()), Optional.of(node));
     }
     Path home = path(from.get());
+    if (from.get().matches("[^/]+:[0-9]+/?") && !Files.exists(home)) {
+      throw OperatorError.usage("--from: a URL must begin with http:// or https://.");
+    }
     return after(GenesisViews.held(HomeFiles.existing(home), context), running(home, context));
   }
 

@@ -244,7 +244,7 @@ public final class Commands {
                         + text
                         + "' is not a valid address on any network ("
                         + NetworkId.labels()
-                        + ")"));
+                        + "). Check it for a mistyped or missing character"));
   }
 
   private static <T> T known(String text, Function<String, Optional<T>> reader, String expected) {
