@@ -116,6 +116,12 @@ class SeededBugsTest {
     assertThat(BugHunt.SIMULATE.in(bug.product(), 1, FEW_HEIGHTS, Duration.ZERO)).isPresent();
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"NO_POLKA_SHOWN", "NO_REPLAY"})
+  void exploringNotices(SeededBugs bug) {
+    assertThat(BugHunt.EXPLORE.in(bug.product(), 1, FEW_HEIGHTS, Duration.ZERO)).isPresent();
+  }
+
   /**
    * Random storms of 40 heights once needed 597 and 422 seeds for these bugs. Most searches must
    * find them in a fifth of those heights.
