@@ -16,6 +16,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -301,11 +302,18 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     cache(home).write(new CachedGenesis(now, List.of()));
     new ChainPointer(disk, home).pointAt(now.id());
     for (GenesisPair pair : earlier) {
-      // An ended chain includes no more transactions, so its mempool is not worth archiving.
       for (ChainKind kind : ChainKind.values()) {
-        new FileTree(disk, home.mempool(pair.id().chain(kind))).delete();
+        archiveMempool(pair.id().chain(kind));
       }
       new FileTree(disk, home.pair(pair.id())).moveTo(archive.pair(pair.id()));
+    }
+  }
+
+  /** Lets the archive node tell clients which of their transactions the upgrade has dropped. */
+  private void archiveMempool(ChainId chain) {
+    if (disk.exists(home.mempool(chain))) {
+      disk.mkdirs(home.archive().mempools());
+      new FileTree(disk, home.mempool(chain)).moveTo(home.archive().mempool(chain));
     }
   }
 

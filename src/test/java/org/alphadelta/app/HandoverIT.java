@@ -212,6 +212,7 @@ class HandoverIT {
     Map<String, Hash> expected = content(whole);
     assertThat(counted.changes()).isGreaterThan(20);
     assertThat(whole.resolve("mempool")).as("transactions of the ended chains").isEmptyDirectory();
+    assertThat(new HomeLayout(whole).archive().mempools()).isNotEmptyDirectory();
 
     for (int last = 0; last < counted.changes(); last++) {
       Path home = copy("ends-" + last);
