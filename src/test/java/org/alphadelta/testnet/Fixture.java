@@ -19,7 +19,7 @@ import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.harness.Generation;
 
 /** Builds node responses that have only the components that a test needs. */
-final class Fixture {
+public final class Fixture {
   /** The genesis pair that the test proposal asks for. */
   static final CreatedGenesis PAIR =
       new CreatedGenesis(
@@ -31,16 +31,16 @@ final class Fixture {
     return Json.parse("{\"value\":" + singleQuoted.replace('\'', '"') + "}").path("value");
   }
 
-  static Hash hash(String name) {
+  public static Hash hash(String name) {
     return Sha256.plain(Bytes.utf8(name));
   }
 
-  static Address address(String name) {
+  public static Address address(String name) {
     return new Address(NetworkId.TESTNET, KeyPair.ofSeed(hash(name).bytes()).publicKey());
   }
 
   /** Creates a record from pairs of component name and value. Other components are 0 or null. */
-  static <T extends Record> T of(Class<T> type, Object... pairs) {
+  public static <T extends Record> T of(Class<T> type, Object... pairs) {
     RecordComponent[] parts = type.getRecordComponents();
     Class<?>[] types = Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new);
     Object[] values = Stream.of(types).map(t -> Array.get(Array.newInstance(t, 1), 0)).toArray();

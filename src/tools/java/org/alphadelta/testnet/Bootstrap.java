@@ -20,6 +20,7 @@ import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.OtherBuilds;
 import org.alphadelta.harness.Pacemaker;
 import org.alphadelta.harness.Participant;
+import org.alphadelta.harness.Payer;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
 
@@ -153,11 +154,10 @@ final class Bootstrap {
             validator
                 .role(pair)
                 .ifPresent(
-                    role -> {
-                      String address = participant.address(network);
-                      arguments.addAll(List.of(option(role), address));
-                      arguments.addAll(List.of("--account", address + "=" + CREDITS));
-                    }));
+                    role -> arguments.addAll(List.of(option(role), participant.address(network)))));
+    boolean inherits = pair == 1 && run.plan().scenario().inherits();
+    arguments.addAll(
+        inherits ? List.of("--inherit-accounts") : accounts(pair, network, participants));
     boolean paced = pair == 0 && run.plan().isPaced();
     arguments.addAll(run.plan().numbers().arguments(run.plan().scenario().size(), paced));
     if (paced) {
@@ -168,7 +168,20 @@ final class Bootstrap {
         .genesis(run.directory().genesis(pair), generation, predecessor, arguments);
   }
 
-  private static String option(Role role) {
+  /** Returns the options that fund the members of a committee, and the {@link Payments}. */
+  static List<String> accounts(
+      int pair, NetworkId network, Map<Validator, Participant> participants) {
+    List<String> options = new ArrayList<>(List.of("--account", Payer.account(network)));
+    participants.forEach(
+        (validator, participant) -> {
+          if (validator.role(pair).isPresent()) {
+            options.addAll(List.of("--account", participant.address(network) + "=" + CREDITS));
+          }
+        });
+    return options;
+  }
+
+  static String option(Role role) {
     return switch (role) {
       case GOVERNOR -> "--governor";
       case PUBLIC -> "--public";

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.harness.CreatedGenesis;
 import org.alphadelta.harness.Participant;
 
@@ -48,6 +49,17 @@ record BootstrappedNetwork(
   /** Returns the validators that remain on the old chains after the upgrade, possibly none. */
   List<Participant> stayers() {
     return of(validators.stayers());
+  }
+
+  /** Returns a Yes voter that no scenario stops or spreads over several machines. */
+  Participant witness() {
+    return of(validators.voting(Ballot.YES).getLast());
+  }
+
+  /** Returns whether a node ends up on the target chains of an approved upgrade. */
+  boolean moves(Participant node) {
+    return of(validators.all().stream().filter(v -> v.second().isPresent()).toList())
+        .contains(node);
   }
 
   Participant joiner() {

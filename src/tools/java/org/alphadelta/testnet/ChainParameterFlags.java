@@ -3,6 +3,7 @@ package org.alphadelta.testnet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainParameters;
 import picocli.CommandLine.Option;
 
@@ -131,18 +132,25 @@ final class ChainParameterFlags {
    * the time between those transfers, which does not slow the test.
    */
   List<String> arguments(int validators, boolean paced) {
+    List<String> periods =
+        List.of(
+            "--voting-period", String.valueOf(votingPeriod(validators)),
+            "--notice", String.valueOf(notice(validators)),
+            "--freeze", String.valueOf(freeze),
+            "--horizon", String.valueOf(horizon),
+            "--delta-min-alpha-blocks", String.valueOf(deltaMinAlphaBlocks));
+    return Stream.concat(intervals(validators, paced).stream(), periods.stream()).toList();
+  }
+
+  /** Returns those of the {@link #arguments} that depend on {@code paced}. */
+  List<String> intervals(int validators, boolean paced) {
     long minimum =
         paced
             ? blockInterval(validators) / 4
             : ChainParameters.defaultMinBlockIntervalMillis(blockInterval(validators));
     return List.of(
         "--block-interval-ms", String.valueOf(paced ? MOST_INTERVAL_MS : blockInterval(validators)),
-        "--min-block-interval-ms", String.valueOf(minBlockInterval.orElse(minimum)),
-        "--voting-period", String.valueOf(votingPeriod(validators)),
-        "--notice", String.valueOf(notice(validators)),
-        "--freeze", String.valueOf(freeze),
-        "--horizon", String.valueOf(horizon),
-        "--delta-min-alpha-blocks", String.valueOf(deltaMinAlphaBlocks));
+        "--min-block-interval-ms", String.valueOf(minBlockInterval.orElse(minimum)));
   }
 
   /** Returns one error line for each option that is out of range. */

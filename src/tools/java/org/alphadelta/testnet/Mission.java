@@ -16,7 +16,8 @@ import org.alphadelta.harness.Postgres;
 /**
  * Runs the steps of {@code adn testnet run} in order. The steps create a network, check consensus
  * and a transfer, and vote on an upgrade. They then check the old and the new chains, add a joining
- * validator, and run the final checks. Each step is a class that observes the nodes from outside.
+ * validator, audit the balances, and run the final checks. Each step is a class that observes the
+ * nodes from outside.
  */
 final class Mission {
   /**
@@ -102,18 +103,43 @@ final class Mission {
     if (!run.plan().includes(ScenarioStep.VOTES)) {
       return;
     }
+    try (Payments payments = new Payments(made)) {
+      upgrade(made, signing, payments);
+    }
+  }
+
+  /** Runs the vote and all later steps, while transfers are being sent. */
+  private void upgrade(BootstrappedNetwork made, Optional<Participant> signing, Payments payments)
+      throws IOException {
+    BalancesStep balances = new BalancesStep(run, made, payments);
+    payments.start();
     pace.hold();
     VoteStep.Voted voted = new VoteStep(run, made).run(signing);
     cluster.ifPresent(step -> step.preflight(voted));
-    if (run.plan().includes(ScenarioStep.SPLIT)) {
-      if (run.plan().scenario().late()) {
-        pace.holdAt(voted.activation() - LATE_BLOCKS);
-      } else {
-        pace.resume();
-      }
-      cluster.ifPresent(step -> step.upgrade(voted));
+    if (!run.plan().includes(ScenarioStep.SPLIT)) {
+      return;
+    }
+    if (!made.validators().approved()) {
+      pace.resume();
+      new UnchangedStep(run, made, voted).run();
+      decided = homes(made.founders(), Participant::home);
+      balances.unchanged();
+      return;
+    }
+    Runnable proceed =
+        () -> {
+          payments.surgeBefore(voted.activation());
+          pace.resume();
+        };
+    if (run.plan().scenario().late()) {
+      pace.holdAt(voted.activation() - LATE_BLOCKS);
+      late(made, voted, proceed);
+    } else {
+      proceed.run();
       activation(made, voted);
-      cluster.ifPresent(ClusterStep::noEvidence);
+    }
+    if (run.plan().scenario().inherits() && run.plan().includes(ScenarioStep.SWAP)) {
+      balances.upgraded(voted, started);
     }
   }
 
@@ -137,15 +163,7 @@ final class Mission {
    * Runs the steps of the scenario that take place at and after the upgrade's activation height.
    */
   private void activation(BootstrappedNetwork made, VoteStep.Voted voted) throws IOException {
-    if (!made.validators().approved()) {
-      new UnchangedStep(run, made, voted).run();
-      decided = homes(made.founders(), Participant::home);
-      return;
-    }
-    if (run.plan().scenario().late()) {
-      late(made, voted);
-      return;
-    }
+    cluster.ifPresent(step -> step.upgrade(voted));
     if (!made.stayers().isEmpty()) {
       new SplitStep(run, made, voted).run();
     }
@@ -156,13 +174,16 @@ final class Mission {
       started = new ArrayList<>(made.participants().values());
       new JoinStep(run, made).run();
     }
+    cluster.ifPresent(ClusterStep::noEvidence);
   }
 
-  private void late(BootstrappedNetwork made, VoteStep.Voted voted) throws IOException {
+  /** Runs the scenario with late nodes. {@code proceed} lets the chain reach the activation. */
+  private void late(BootstrappedNetwork made, VoteStep.Voted voted, Runnable proceed)
+      throws IOException {
     if (run.plan().scenario().endsInMainnet()) {
       LateHandoverStep handover = new LateHandoverStep(run, made, voted);
       handover.leave();
-      pace.resume();
+      proceed.run();
       handover.run();
       started = List.copyOf(made.participants().values());
       decided = homes(made.leavers(), Archives::home);
@@ -170,7 +191,7 @@ final class Mission {
     }
     LateStep late = new LateStep(run, made, voted);
     late.leave();
-    pace.resume();
+    proceed.run();
     new SwapStep(run, made, voted, late.absent()).run();
     started = List.copyOf(made.participants().values());
     late.comeBack();

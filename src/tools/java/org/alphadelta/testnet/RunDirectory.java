@@ -91,6 +91,11 @@ record RunDirectory(Path root) {
     return root.resolve("genesis" + pair);
   }
 
+  /** Returns the directory of the target genesis that is derived from the running network. */
+  Path proposed() {
+    return root.resolve("proposed");
+  }
+
   Path pins(int pair) {
     return genesis(pair).resolve("pins.json");
   }

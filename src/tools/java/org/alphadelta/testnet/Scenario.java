@@ -74,6 +74,13 @@ final class Scenario {
   private boolean cluster;
 
   @Option(
+      names = "--listed-accounts",
+      description =
+          "Let the new genesis list its own accounts, so that the old balances are lost "
+              + "(default: the new chains inherit all accounts).")
+  private boolean listedAccounts;
+
+  @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
       description = "Configuration setting for every node, as in 'adn init'. May be repeated.")
@@ -95,6 +102,11 @@ final class Scenario {
   /** Returns whether some nodes miss the upgrade and catch up later. */
   boolean late() {
     return late;
+  }
+
+  /** Returns whether the target chains inherit the accounts of the source chains. */
+  boolean inherits() {
+    return !listedAccounts;
   }
 
   Generation source() {

@@ -58,6 +58,7 @@ final class VoteStep {
   }
 
   private Voted propose() {
+    String params = new TargetGenesis(run, network).create(STEP).toString();
     Participant proposer = network.of(network.validators().proposer());
     StatusPoll seen = watch.now();
     long now =
@@ -77,7 +78,6 @@ final class VoteStep {
             + " at Alpha height "
             + activation);
     String terms = run.directory().terms().toString();
-    String params = run.directory().genesis(1).toString();
     String home = proposer.home().toString();
     run.runner()
         .demand(
