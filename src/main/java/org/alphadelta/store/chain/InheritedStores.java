@@ -128,10 +128,12 @@ public final class InheritedStores {
   public boolean stage(ChainKind kind, StateTree accounts) {
     StagingStore store = staging(kind);
     return store.unlessBusy(
-        () ->
-            store.rebuildingIfDamaged(
-                () -> store.approach(accounts, StagingStore.CHANGES_PER_BATCH),
-                () -> delete(store)));
+        () -> {
+          // LevelDB would create the directory too, but would not sync its parent.
+          disk.mkdirs(store.directory());
+          return store.rebuildingIfDamaged(
+              () -> store.approach(accounts, StagingStore.CHANGES_PER_BATCH), () -> delete(store));
+        });
   }
 
   /** Closes the staged copy and keeps its files, unless another thread is using it. */

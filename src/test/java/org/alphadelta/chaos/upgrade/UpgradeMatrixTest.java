@@ -73,6 +73,22 @@ class UpgradeMatrixTest {
   }
 
   @Test
+  void reportsACopyOfTheAccountsThatNoRunPasses() {
+    List<FaultPoint> passed =
+        Stream.of(
+                "AccountStager mkdirs chains/alpha.staging 1",
+                "AccountStager mkdirs chains/delta.staging 1",
+                "Inheritor rename chains/alpha.staging 1",
+                "Inheritor rename chains/delta.staging 1")
+            .map(FaultPoint::parse)
+            .toList();
+
+    UpgradeMatrix.requireEveryCopy(passed);
+    assertThatThrownBy(() -> UpgradeMatrix.requireEveryCopy(passed.subList(0, 3)))
+        .hasMessageContaining(passed.getLast().toString());
+  }
+
+  @Test
   void doesNotRemoveAFileThatNoPeerHas() {
     FaultPoint event = new FaultPoint("Governor", FaultPoint.PERSIST, "governor.vote-cast.1", 1);
 

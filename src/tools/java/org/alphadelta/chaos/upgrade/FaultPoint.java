@@ -21,6 +21,12 @@ public record FaultPoint(String actor, String operation, String place, int occur
    */
   static final String PERSIST = "persist";
 
+  /** The actor that copies inherited accounts before the activation height. */
+  static final String EARLY_COPY = "AccountStager";
+
+  /** The actor that completes a copy and renames it to the new chain's block store. */
+  static final String FINAL_COPY = "Inheritor";
+
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{8,}|[a-z0-9]{40,}");
 
   /** Returns the path relative to the home, with hashes and keys replaced by {@code *}. */
@@ -41,6 +47,11 @@ public record FaultPoint(String actor, String operation, String place, int occur
   boolean endsStep() {
     return isEvent()
         || (actor.equals(GenesisStore.class.getSimpleName()) && operation.equals("syncDirectory"));
+  }
+
+  /** Returns whether the actor copies the accounts that the new chains inherit. */
+  boolean copiesAccounts() {
+    return actor.equals(EARLY_COPY) || actor.equals(FINAL_COPY);
   }
 
   FaultPoint at(int other) {

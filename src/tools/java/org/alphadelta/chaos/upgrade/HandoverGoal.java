@@ -3,28 +3,33 @@ package org.alphadelta.chaos.upgrade;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.home.Takeover;
+import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
 /**
  * The expected outcome of a fault test in which a one-validator testnet upgrades to mainnet. The
- * node must exit with code 20 and leave a home directory that the mainnet build can take over.
+ * node must exit with code 20 and leave a home directory that the mainnet build can take over, with
+ * the right accounts to inherit.
  */
 final class HandoverGoal extends TrialGoal {
   private final LiveNetwork network;
   private final LiveMember member;
   private final ProposedUpgrade upgrade;
+  private final InheritedBalances balances;
 
-  HandoverGoal(LiveNetwork network, ProposedUpgrade upgrade, Path scratch) {
+  HandoverGoal(LiveNetwork network, InheritedBalances balances, Path scratch) {
     super(network.members().getFirst(), network.pair(), scratch);
     this.network = network;
     this.member = network.members().getFirst();
-    this.upgrade = upgrade;
+    this.upgrade = balances.upgrade();
+    this.balances = balances;
   }
 
   @Override
@@ -49,7 +54,17 @@ final class HandoverGoal extends TrialGoal {
     Optional<GenesisPairId> found =
         Takeover.handedOver(new FileDisk(), new HomeLayout(member.home()));
     return found.equals(Optional.of(target))
-        ? Optional.empty()
+        ? wrongBalances()
         : Optional.of("found a handover to " + found + ", expected " + target);
+  }
+
+  private Optional<String> wrongBalances() {
+    Optional<String> wrong = Optional.empty();
+    for (ChainKind kind : ChainKind.values()) {
+      try (LevelBlockStore store = openCopy(kind)) {
+        wrong = wrong.or(() -> balances.wrongIn(store, kind));
+      }
+    }
+    return wrong;
   }
 }

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.alphadelta.app.Main;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -34,7 +35,7 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
     return killedAfter(
         network,
         voter -> {
-          ProposedUpgrade upgrade = ProposedUpgrade.submit(network, timing);
+          ProposedUpgrade upgrade = ProposedUpgrade.submitInheriting(network, timing);
           upgrade.awaitRebuild(voter);
           return () ->
               new VoteGoal(voter, network.pair(), upgrade.id(), directory.resolve("scratch"));
@@ -53,14 +54,18 @@ record SingleValidatorUpgrade(LiveNetwork network, TrialGoal goal) implements Au
             1,
             List.of(),
             ChainTiming.ON_DEMAND.options(NetworkId.TESTNET));
+    GenesisPair source = network.genesis();
     return killedAfter(
         network,
         voter -> {
-          ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
+          ProposedUpgrade upgrade =
+              ProposedUpgrade.submitInheriting(network, ChainTiming.ON_DEMAND);
           upgrade.approve(List.of(voter));
           ProposedUpgrade.await("preflight", () -> voter.upgradeStep().equals("preflighted"));
           upgrade.holdBeforeActivation(voter);
-          return () -> new HandoverGoal(network, upgrade, directory.resolve("scratch"));
+          return () ->
+              new HandoverGoal(
+                  network, new InheritedBalances(source, upgrade), directory.resolve("scratch"));
         });
   }
 

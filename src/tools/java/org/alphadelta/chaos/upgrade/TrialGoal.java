@@ -87,6 +87,13 @@ public abstract class TrialGoal {
         .map(old -> "stored blocks of the source chain " + old.getKey() + " have changed");
   }
 
+  /** Opens a copy of the store of a pre-upgrade chain. Only one copy can be open at a time. */
+  LevelBlockStore openCopy(ChainKind kind) {
+    Directories.delete(scratch);
+    Directories.copy(new HomeLayout(member.home()).blocks(source, kind), scratch);
+    return LevelBlockStore.open(scratch);
+  }
+
   private Map<ChainKind, List<Bytes>> oldBlocks() {
     Map<ChainKind, List<Bytes>> chains = new EnumMap<>(ChainKind.class);
     for (ChainKind kind : ChainKind.values()) {
@@ -94,9 +101,7 @@ public abstract class TrialGoal {
       List<Bytes> blocks = new ArrayList<>();
       // A store exists once LevelDB has written CURRENT.
       if (Files.exists(files.resolve("CURRENT"))) {
-        Directories.delete(scratch);
-        Directories.copy(files, scratch);
-        try (LevelBlockStore store = LevelBlockStore.open(scratch)) {
+        try (LevelBlockStore store = openCopy(kind)) {
           for (long height = 1; height <= store.height(); height++) {
             blocks.add(store.encoded(height).orElseThrow());
           }

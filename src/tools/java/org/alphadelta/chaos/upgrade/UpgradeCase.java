@@ -39,14 +39,15 @@ record UpgradeCase(Start start, InjectedFault fault, FaultPoint point) {
 
   /**
    * Returns whether this fault makes the node exit. The node survives a full disk or a denied
-   * permission in two places: {@code ChainSwap} pauses the upgrade, and {@code GenesisStore}
-   * retries the write.
+   * permission in three places: {@code ChainSwap} pauses the upgrade, and {@code GenesisStore} and
+   * the copy of inherited accounts retry the write.
    */
   boolean endsTheNode() {
     return switch (fault) {
       case KILLED_BEFORE, KILLED_AFTER, SYNC_FAILED -> true;
       case DISK_FULL, PERMISSION_DENIED ->
           !point.actor().equals("ChainSwap")
+              && !point.copiesAccounts()
               && !(point.actor().equals("GenesisStore") && !point.place().startsWith("chains"));
       case PARAMETERS_GONE, PARAMETERS_DAMAGED -> false;
     };

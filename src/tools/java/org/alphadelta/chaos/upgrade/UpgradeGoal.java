@@ -9,7 +9,8 @@ import org.alphadelta.harness.LiveMember;
 
 /**
  * The expected outcome of a fault test during an upgrade. The node must run the expected chains,
- * and its journal must hold exactly one decision for each upgrade proposal.
+ * and its journal must hold exactly one decision for each upgrade proposal. New chains that inherit
+ * their accounts must have the right balances.
  */
 public final class UpgradeGoal extends TrialGoal {
   private final LiveMember member;
@@ -18,8 +19,21 @@ public final class UpgradeGoal extends TrialGoal {
   /** The Alpha and Delta chains that the node must run in the end. */
   private final GenesisPairId last;
 
+  private final Optional<InheritedBalances> balances;
+
+  /** Creates a goal that does not check any balance. */
   public UpgradeGoal(LiveMember member, GenesisPairId source, GenesisPairId last, Path scratch) {
+    this(member, source, last, scratch, Optional.empty());
+  }
+
+  UpgradeGoal(
+      LiveMember member,
+      GenesisPairId source,
+      GenesisPairId last,
+      Path scratch,
+      Optional<InheritedBalances> balances) {
     super(member, source, scratch);
+    this.balances = balances;
     this.member = member;
     this.source = source;
     this.last = last;
@@ -35,7 +49,8 @@ public final class UpgradeGoal extends TrialGoal {
     // After a restart, the journal routes respond before the chain routes do.
     return journaled
         && proposals().isPresent()
-        && member.ask("/network/alpha/height/latest").isPresent();
+        && member.ask("/network/alpha/height/latest").isPresent()
+        && balances.stream().allMatch(inherited -> inherited.areServedBy(member));
   }
 
   private Optional<ProposalsJson> proposals() {
@@ -56,7 +71,7 @@ public final class UpgradeGoal extends TrialGoal {
     int decisions = decisions();
     int proposals = proposals().orElseThrow().proposals().size();
     return decisions == proposals
-        ? Optional.empty()
+        ? balances.flatMap(inherited -> inherited.wrongAt(member))
         : Optional.of(
             "found "
                 + decisions

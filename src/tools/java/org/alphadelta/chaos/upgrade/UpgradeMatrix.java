@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
+import org.alphadelta.core.chain.ChainKind;
 
 /**
  * Tests that a node survives faults during an upgrade. A first run without faults records every
@@ -178,6 +179,7 @@ final class UpgradeMatrix {
       }
     }
     requireEveryStep(known);
+    requireEveryCopy(known);
     cases.removeIf(one -> !one.isPossible() || !one.toString().contains(matching));
     return cases;
   }
@@ -202,6 +204,23 @@ final class UpgradeMatrix {
             .toList();
     if (!missing.isEmpty()) {
       throw new IllegalStateException("no run passes the upgrade steps " + missing);
+    }
+  }
+
+  /**
+   * Checks that the runs without faults have passed, for both chains, a batch of the early copy of
+   * the accounts, and the rename that comes between the complete copy and the opening of the chain.
+   */
+  static void requireEveryCopy(List<FaultPoint> passed) {
+    List<FaultPoint> missing = new ArrayList<>();
+    for (ChainKind kind : ChainKind.values()) {
+      String copy = "chains/" + kind.label() + ".staging";
+      missing.add(new FaultPoint(FaultPoint.EARLY_COPY, "mkdirs", copy, 1));
+      missing.add(new FaultPoint(FaultPoint.FINAL_COPY, "rename", copy, 1));
+    }
+    missing.removeAll(passed);
+    if (!missing.isEmpty()) {
+      throw new IllegalStateException("no run passes the points " + missing);
     }
   }
 

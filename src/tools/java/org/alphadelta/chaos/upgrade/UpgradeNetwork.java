@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -57,7 +57,9 @@ final class UpgradeNetwork implements AutoCloseable {
               network.pair(),
               ChainTiming.ON_DEMAND,
               network.members(),
-              ChainTiming.ON_DEMAND.options(NetworkId.DEVNET));
+              ChainTiming.ON_DEMAND.inheriting());
+      // A transfer on Delta makes the accounts that it passes on differ from those of its genesis.
+      network.pacemaker(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
       log.accept("approving " + upgrade.id() + " at Alpha height " + upgrade.activation());
       upgrade.approve(network.members());
       UpgradeNetwork approved = new UpgradeNetwork(network, upgrade);
@@ -109,7 +111,12 @@ final class UpgradeNetwork implements AutoCloseable {
           case BEFORE_GENESIS, BEFORE_VOTE, BEFORE_HANDOVER -> network.pair();
         };
     Path scratch = network.directory().resolve(node.name() + ".scratch");
-    return new UpgradeTrial(network, node, new UpgradeGoal(node, network.pair(), last, scratch));
+    Optional<InheritedBalances> balances =
+        last.equals(upgrade.target())
+            ? Optional.of(new InheritedBalances(network.genesis(), upgrade))
+            : Optional.empty();
+    return new UpgradeTrial(
+        network, node, new UpgradeGoal(node, network.pair(), last, scratch, balances));
   }
 
   /**
