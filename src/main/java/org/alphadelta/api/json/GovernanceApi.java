@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.GenesisApi.GenesisHeaderJson;
+import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.api.json.StateApi.StateValueJson;
 import org.alphadelta.core.Hash;
@@ -110,6 +111,43 @@ public interface GovernanceApi {
           CommitteeJson.of(t.targetNetwork(), t.successor()));
     }
   }
+
+  /**
+   * The source chains of a proposal against its target chains. The proposal itself has the target
+   * committee.
+   *
+   * @param inheritsAccounts false if the upgrade drops all balances
+   * @param oldCommittee the validators that may vote
+   */
+  record ChangesJson(
+      Hash proposalId,
+      boolean inheritsAccounts,
+      CommitteeJson oldCommittee,
+      long oldDeltaMinAlphaBlocks,
+      ChainChangesJson alpha,
+      ChainChangesJson delta) {}
+
+  /**
+   * The parameters of one chain before and after an upgrade.
+   *
+   * @param source empty while the node has not opened the source chain
+   * @param file "stored", "missing", or "unusable" if the parameter file is malformed or
+   *     contradicts the proposal
+   * @param target empty unless the file is "stored"
+   */
+  record ChainChangesJson(
+      @JsonProperty("old") Optional<ParametersJson> source,
+      String file,
+      @JsonProperty("new") Optional<TargetChainJson> target) {}
+
+  /**
+   * The content of a proposal's parameter file, without the list of accounts.
+   *
+   * @param accounts the number of genesis accounts; empty if they are inherited
+   * @param supply the sum of their balances in credits; empty unless the file lists them
+   */
+  record TargetChainJson(
+      ParametersJson parameters, @Numeric Optional<Long> accounts, Optional<Long> supply) {}
 
   /** All votes on a proposal at {@code height}. */
   record VotesJson(Hash proposalId, long height, List<VoteJson> votes) {}

@@ -22,6 +22,7 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GenesisApi.ParameterFileJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.api.json.GovernanceApi.ChainValidatorsJson;
+import org.alphadelta.api.json.GovernanceApi.ChangesJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.GovernanceApi.ReadinessJson;
@@ -38,6 +39,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.Genesis;
 import org.alphadelta.governance.Closing;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
@@ -48,9 +50,11 @@ import org.alphadelta.governance.Tally;
 public final class GovernanceRoutes {
   private final NodeClient client;
   private final RecentSigners signers = new RecentSigners();
+  private final ProposalChanges changes;
 
   public GovernanceRoutes(NodeClient client) {
     this.client = client;
+    this.changes = new ProposalChanges(client.node()::parameterFile);
   }
 
   /** The most closed proposals in one response, besides the approved one. */
@@ -68,6 +72,12 @@ public final class GovernanceRoutes {
             .named("listVotes", VotesJson.class),
         ofProposal("/tally", "Get a proposal's tally and approval rules", this::tally)
             .named("getTally", TallyJson.class),
+        Operation.get(
+                "/v1/proposals/{proposal}/changes",
+                "Compare a proposal's target chains with its source chains",
+                this::changes)
+            .named("getProposalChanges", ChangesJson.class)
+            .ofPair(),
         Operation.get(
                 "/v1/proposals/{proposal}/parameters/{chain}",
                 "Get one of a proposal's two parameter files",
@@ -127,6 +137,19 @@ public final class GovernanceRoutes {
                 .withDetail("This chain has no proposal " + id + ".")
                 .withHint("GET /v1/proposals lists the proposals.")
                 .exception());
+  }
+
+  /** Reads the files on the request's thread, so that no thread of the actors is held up. */
+  private CompletionStage<Answer> changes(Call call) {
+    Hash id = call.hash("proposal");
+    LedgerView alpha = client.chain(call, ChainKind.ALPHA, v -> v).toCompletableFuture().join();
+    Proposal proposal = proposal(alpha, id);
+    PairName pair =
+        new PairName(Optional.of(alpha.chain().network()), Optional.of(alpha.chain().generation()));
+    Optional<Genesis> delta =
+        client.node().read(pair, ChainKind.DELTA, LedgerView::genesis).toCompletableFuture().join();
+    return CompletableFuture.completedFuture(
+        Answer.ok(changes.of(proposal, alpha.genesis(), delta)));
   }
 
   /** Reads the file on the request's thread, so that no thread of the actors is held up. */

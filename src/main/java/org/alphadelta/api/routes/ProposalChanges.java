@@ -1,0 +1,100 @@
+package org.alphadelta.api.routes;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.api.json.GenesisApi.ParametersJson;
+import org.alphadelta.api.json.GovernanceApi.ChainChangesJson;
+import org.alphadelta.api.json.GovernanceApi.ChangesJson;
+import org.alphadelta.api.json.GovernanceApi.TargetChainJson;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Proposal;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.AccountTotals;
+
+/**
+ * Compares a proposal's parameter files with its source chains. A file can have 2 MiB, so each is
+ * decoded once, and only its summary is kept. Thread-safe.
+ */
+final class ProposalChanges {
+  /** More than two files for each member of a large committee. A summary has about 200 bytes. */
+  private static final int CACHED_FILES = 4_096;
+
+  private final Function<Cid, Optional<Bytes>> files;
+
+  /** The summary for each proposed header, which is empty if the header's file is unusable. */
+  private final Cache<GenesisHeader, Optional<TargetChainJson>> summaries =
+      CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(CACHED_FILES).build();
+
+  /** Takes the function that reads a stored parameter file. */
+  ProposalChanges(Function<Cid, Optional<Bytes>> files) {
+    this.files = files;
+  }
+
+  /** Compares a proposal with the genesis blocks of its source chains. May wait for the disk. */
+  ChangesJson of(Proposal proposal, Genesis alpha, Optional<Genesis> delta) {
+    ProposalTerms terms = proposal.terms();
+    return new ChangesJson(
+        proposal.id(),
+        inherits(terms.alphaHeader()),
+        CommitteeJson.of(terms.sourceNetwork(), alpha.parameters().committee()),
+        alpha.header().deltaMinAlphaBlocks(),
+        chain(Optional.of(alpha), terms.alphaHeader(), terms.alphaParams()),
+        chain(delta, terms.deltaHeader(), terms.deltaParams()));
+  }
+
+  /** Compares one chain. {@code file} is the parameter file that {@code target} names. */
+  ChainChangesJson chain(Optional<Genesis> source, GenesisHeader target, Cid file) {
+    Optional<ParametersJson> old = source.map(one -> ParametersJson.of(one.parameters().chain()));
+    return Optional.ofNullable(summaries.getIfPresent(target))
+        .or(() -> files.apply(file).map(content -> remember(target, content)))
+        .map(found -> new ChainChangesJson(old, found.isPresent() ? "stored" : "unusable", found))
+        .orElseGet(() -> new ChainChangesJson(old, "missing", Optional.empty()));
+  }
+
+  private Optional<TargetChainJson> remember(GenesisHeader target, Bytes content) {
+    Optional<TargetChainJson> summary =
+        GenesisParameters.CODEC
+            .decode(content)
+            .toOptional()
+            .filter(parameters -> fits(parameters, target))
+            .map(ProposalChanges::summary);
+    summaries.put(target, summary);
+    return summary;
+  }
+
+  /** The chain checks only the header, so a proposer can name a file that says something else. */
+  private static boolean fits(GenesisParameters file, GenesisHeader header) {
+    return file.network() == header.network()
+        && file.generation() == header.generation()
+        && file.kind() == header.kind()
+        && file.deltaMinAlphaBlocks() == header.deltaMinAlphaBlocks()
+        && file.committee().hash().equals(header.committee())
+        && file.inherits() == inherits(header);
+  }
+
+  private static boolean inherits(GenesisHeader header) {
+    return header.stateRoot().equals(GenesisHeader.INHERITED);
+  }
+
+  private static TargetChainJson summary(GenesisParameters file) {
+    ParametersJson parameters = ParametersJson.of(file.chain());
+    if (file.inherits() || file.stored().isPresent()) {
+      return new TargetChainJson(
+          parameters, file.stored().map(AccountsRoot::count), Optional.empty());
+    }
+    AccountTotals totals =
+        file.accounts().stream()
+            .map(account -> AccountTotals.of(account.balance()))
+            .reduce(AccountTotals.NONE, AccountTotals::plus);
+    return new TargetChainJson(
+        parameters, Optional.of(totals.accounts()), Optional.of(totals.supply()));
+  }
+}

@@ -1,0 +1,65 @@
+package org.alphadelta.api.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.GovernanceApi.ChainChangesJson;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Cid;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisAccount;
+import org.alphadelta.genesis.GenesisPair;
+import org.junit.jupiter.api.Test;
+
+class ProposalChangesTest {
+  private static final GenesisPair SOURCE = Pairs.testnet(4);
+  private static final Genesis TARGET = Pairs.successor(SOURCE, 4, 700).alpha();
+
+  private final List<Cid> reads = new ArrayList<>();
+  private Optional<Bytes> file = Optional.empty();
+  private final ProposalChanges changes =
+      new ProposalChanges(
+          cid -> {
+            reads.add(cid);
+            return file;
+          });
+
+  @Test
+  void summarizesAFileThatArrivesLateAndReadsItOnce() {
+    assertThat(compare().file()).isEqualTo("missing");
+
+    file = Optional.of(TARGET.parameters().canonical());
+    ChainChangesJson stored = compare();
+
+    List<GenesisAccount> accounts = TARGET.parameters().accounts();
+    assertThat(stored.file()).isEqualTo("stored");
+    assertThat(stored.target().orElseThrow().accounts()).hasValue((long) accounts.size());
+    assertThat(stored.target().orElseThrow().supply())
+        .hasValue(accounts.stream().mapToLong(GenesisAccount::balance).sum());
+    assertThat(compare()).isEqualTo(stored);
+    assertThat(reads).hasSize(2);
+  }
+
+  @Test
+  void showsNothingOfAFileThatContradictsTheProposal() {
+    file = Optional.of(TARGET.parameters().inheriting().canonical());
+
+    assertThat(compare().file()).isEqualTo("unusable");
+    assertThat(compare().target()).isEmpty();
+    assertThat(reads).hasSize(1);
+  }
+
+  @Test
+  void showsNothingOfAMalformedFile() {
+    file = Optional.of(TARGET.header().canonical());
+
+    assertThat(compare().file()).isEqualTo("unusable");
+  }
+
+  private ChainChangesJson compare() {
+    return changes.chain(Optional.of(SOURCE.alpha()), TARGET.header(), TARGET.parameters().cid());
+  }
+}
