@@ -89,12 +89,15 @@
     <jspecify.version>1.0.0</jspecify.version>
     <guava.version>33.4.8-jre</guava.version>
     <pcollections.version>5.0.0</pcollections.version>
+    <lit-html.version>3.3.2</lit-html.version>
 
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
+    <playwright.version>1.58.0</playwright.version>
+    <axe.version>4.10.1</axe.version>
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.15</nullaway.version>
@@ -453,6 +456,19 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
+    <!-- Renders the web console in the browser. The console's lit.js names this version too. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>lit-html</artifactId>
+      <version>${lit-html.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
 
     <!-- For `adn bench micro` alone: GPL with the Classpath Exception, and on no node's class path. -->
     <dependency>
@@ -504,6 +520,18 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <version>${awaitility.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${playwright.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>playwright</artifactId>
+      <version>${axe.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -1056,6 +1084,8 @@
                 <dependency>com.lightbend.akka:akka-persistence-jdbc_${scala.binary}</dependency>
                 <!-- Named in the settings of Cluster Bootstrap. -->
                 <dependency>com.lightbend.akka.discovery:akka-discovery-kubernetes-api_${scala.binary}</dependency>
+                <!-- Served to browsers by the web console. -->
+                <dependency>org.webjars.npm:*</dependency>
                 <!-- Found by Flyway. -->
                 <dependency>org.flywaydb:flyway-database-postgresql</dependency>
                 <!-- Found by the JUnit platform: they run the tests. -->

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.api.console.ConsoleFiles;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Operation;
@@ -34,9 +35,13 @@ public final class RestServer {
   }
 
   private RestServer(List<Operation> routes, Optional<HttpMetrics> metrics, RestSettings settings) {
+    List<Operation> all = new ArrayList<>(routes);
+    if (settings.hasConsole()) {
+      all.addAll(new ConsoleFiles(ConsoleFiles.Mode.NODE).endpoints());
+    }
     this.gateway =
         new HttpGateway(
-            new RouteTable(routes), authorization -> Optional.empty(), settings.clients(), metrics);
+            new RouteTable(all), authorization -> Optional.empty(), settings.clients(), metrics);
     this.settings = settings;
   }
 

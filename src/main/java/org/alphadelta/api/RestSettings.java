@@ -11,11 +11,14 @@ import org.alphadelta.config.Settings;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.PemTls;
 
-/** The limits, proxies, origins and certificate of the public HTTP port. */
-public record RestSettings(ClientPolicy clients, Optional<PemTls> tls) {
+/**
+ * The limits, proxies, origins and certificate of the public HTTP port, and whether it serves the
+ * web console.
+ */
+public record RestSettings(ClientPolicy clients, Optional<PemTls> tls, boolean hasConsole) {
   /** The settings of a configuration that sets none of {@link RestKeys}. */
   public static final RestSettings STANDARD =
-      new RestSettings(ClientPolicy.STANDARD, Optional.empty());
+      new RestSettings(ClientPolicy.STANDARD, Optional.empty(), true);
 
   /**
    * Reads the settings and the TLS files that they name.
@@ -32,13 +35,14 @@ public record RestSettings(ClientPolicy clients, Optional<PemTls> tls) {
             settings.get(RestKeys.MAX_REQUESTS_PER_CLIENT),
             settings.get(RestKeys.TIME_PERCENT),
             settings.get(RestKeys.CORS_ORIGINS));
+    boolean hasConsole = settings.get(RestKeys.CONSOLE);
     if (!config.rest().hasTls()) {
-      return new RestSettings(clients, Optional.empty());
+      return new RestSettings(clients, Optional.empty(), hasConsole);
     }
     PemTls tls =
         PemTls.server(
             source(config, RestKeys.TLS_CERTIFICATE_FILE), source(config, RestKeys.TLS_KEY_FILE));
-    return new RestSettings(clients, Optional.of(tls));
+    return new RestSettings(clients, Optional.of(tls), hasConsole);
   }
 
   private static PemTls.Source source(NodeConfig config, Setting<String> setting) {

@@ -256,6 +256,7 @@ public final class ConfigKeys {
           RestKeys.MAX_REQUESTS_PER_CLIENT,
           RestKeys.TIME_PERCENT,
           RestKeys.CORS_ORIGINS,
+          RestKeys.CONSOLE,
           RestKeys.TLS_CERTIFICATE_FILE,
           RestKeys.TLS_KEY_FILE,
           ADMIN_PORT,

@@ -71,6 +71,12 @@ public final class RestKeys {
               "origins without a path, such as \"https://wallet.example\", or \"*\"",
               RestKeys::origin),
           "Origins whose web pages may call the public REST API. \"*\" allows all.");
+  public static final Setting<Boolean> CONSOLE =
+      Setting.of(
+          "adn.rest.console",
+          "true",
+          ValueFormat.bool(),
+          "Whether the public port serves the read-only web console at /.");
   public static final Setting<String> TLS_CERTIFICATE_FILE =
       Setting.of(
           "adn.rest.tls.certificate-file",

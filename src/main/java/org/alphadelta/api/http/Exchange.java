@@ -274,8 +274,8 @@ final class Exchange {
     if (hasBody && !isStream) {
       headers.put(HttpHeader.CONTENT_LENGTH, answer.body().length());
     }
-    answer.allHeaders().forEach(headers::put);
     HttpGateway.SECURITY_HEADERS.forEach(headers::put);
+    answer.allHeaders().forEach(headers::put);
     // Without the last flag, Jetty adds no Content-Length of its own to a stream or a 304.
     write(answer.body(), hasBody && !isStream);
   }

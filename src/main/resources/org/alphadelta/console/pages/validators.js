@@ -1,0 +1,7 @@
+import { html } from '../lit.js';
+import { empty, heading } from '../ui.js';
+
+/** Opens the page. */
+export default function open(view) {
+  view.show(html`${heading('Validators')} ${empty('There is nothing here yet.')}`);
+}
