@@ -183,6 +183,10 @@ final class ProposalDefences {
               "metrics.SignatureTallyTest#remembersALimitedNumberOfHeights",
               edit("metrics.SignatureTally", "at - height < MAX_HEIGHTS", "true")),
           row(
+              "BLOCK_LISTS_END_EARLY",
+              "api.HistoryRoutesTest#aSearchThroughLargeBlocksEndsEarly",
+              edit("api.routes.BlockSummaries", "work >= WORK_PER_REQUEST", "false")),
+          row(
               "LAG_IS_THE_MEDIAN",
               "ledger.sync.BlockSyncTest#neitherStrangersNorAMinorityCanFakeALag",
               edit("ledger.sync.BlockSync", "(claims.length - 1) / 2", "claims.length - 1")),

@@ -14,6 +14,7 @@ import org.alphadelta.api.routes.ChainRoutes;
 import org.alphadelta.api.routes.EventRoutes;
 import org.alphadelta.api.routes.FullDiskRoutes;
 import org.alphadelta.api.routes.GovernanceRoutes;
+import org.alphadelta.api.routes.HistoryRoutes;
 import org.alphadelta.api.routes.JournalRoutes;
 import org.alphadelta.api.routes.MappingRoutes;
 import org.alphadelta.api.routes.NetworkRoutes;
@@ -71,6 +72,7 @@ public final class RestServer {
     all.addAll(new NetworkRoutes(client).endpoints());
     all.addAll(new MappingRoutes(client).endpoints());
     all.addAll(new ChainRoutes(client).endpoints());
+    all.addAll(new HistoryRoutes(client).endpoints());
     all.addAll(new SupplyRoutes(client).endpoints());
     all.addAll(new GovernanceRoutes(client).endpoints());
     all.addAll(new NodeRoutes(client).endpoints());

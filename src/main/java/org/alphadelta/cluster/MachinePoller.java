@@ -97,6 +97,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private volatile Optional<Loss> loss = Optional.empty();
   private long named;
   private long heldEpoch;
+  private SeatStatus.Roster roster = SeatStatus.Roster.UNKNOWN;
   private volatile SeatStatus status;
   private volatile Optional<String> server = Optional.empty();
   private volatile MemberHeights heights = new MemberHeights(clock);
@@ -137,7 +138,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             0,
             0,
             0,
-            Optional.of("waiting for the first response from the database"));
+            Optional.of("waiting for the first response from the database"),
+            SeatStatus.Roster.UNKNOWN);
     this.thread = Thread.ofPlatform().daemon().name("machines").start(this::run);
   }
 
@@ -324,6 +326,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   private void unusable(String reason) {
     SeatStatus last = status;
+    roster = SeatStatus.Roster.UNKNOWN;
     server = Optional.empty();
     named = clock.millis();
     show(
@@ -334,7 +337,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             last.takeovers(),
             last.machines(),
             last.answerMillis(),
-            Optional.of(reason)));
+            Optional.of(reason),
+            roster));
   }
 
   private void show(SeatPoll look, long answerMillis, Optional<String> second) {
@@ -352,7 +356,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             status.takeovers() + (taken ? 1 : 0),
             look.running(),
             answerMillis,
-            second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty()))));
+            second.or(() -> Optional.of(seat.doubt().reason()).filter(why -> !why.isEmpty())),
+            roster));
   }
 
   /** Publishes the status, and logs each reason once until the database has settled again. */
@@ -392,6 +397,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private void doHousekeeping(MachineSession session) throws SQLException {
     session.requireUniqueNodeKey(home, identity.node());
     listed = session.listed();
+    roster = session.roster();
     olderHolderHeights = holderHeights;
     holderHeights = session.holderHeights();
     if (status.held()) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.actor.machine.MachinePort;
+import org.alphadelta.actor.node.SeatStatus;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -43,6 +44,15 @@ public record MachineSession(Connection open, String name, String process) imple
           THEN machine.began_at ELSE excluded.began_at END
       WHERE machine.process IN (excluded.process, '')
         OR machine.seen_at < clock_timestamp() - interval '3 s'
+      """;
+
+  private static final String ROSTER =
+      """
+      SELECT name, process <> '' AND seen_at > clock_timestamp() - interval '3 s', trouble = '',
+        (SELECT greatest(0, max(value::bigint - (own.heights ->> key)::bigint))
+          FROM seat JOIN machine signing ON signing.name = holder, jsonb_each_text(signing.heights)),
+        (SELECT (1000 * extract(epoch FROM clock_timestamp() - max(signed_at)))::bigint FROM file)
+      FROM machine own ORDER BY name
       """;
 
   /** The query for another running machine that has the same node key and started earlier. */
@@ -167,6 +177,23 @@ public record MachineSession(Connection open, String name, String process) imple
                 new ListenAddress(row.getString(1), row.getInt(2)), row.getBoolean(3)));
       }
       return listed;
+    }
+  }
+
+  /** Returns all machines, and the age of the validator's last signature. */
+  SeatStatus.Roster roster() throws SQLException {
+    try (Statement query = open.createStatement();
+        ResultSet row = query.executeQuery(ROSTER)) {
+      List<SeatStatus.Member> members = new ArrayList<>();
+      Optional<Long> signed = Optional.empty();
+      while (row.next()) {
+        boolean runs = row.getBoolean(2);
+        members.add(
+            new SeatStatus.Member(
+                row.getString(1), runs, runs && row.getBoolean(3), row.getLong(4)));
+        signed = Optional.ofNullable(row.getObject(5, Long.class));
+      }
+      return new SeatStatus.Roster(List.copyOf(members), signed);
     }
   }
 

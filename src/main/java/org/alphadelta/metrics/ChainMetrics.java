@@ -29,6 +29,7 @@ public final class ChainMetrics {
   private final Counter made;
   private final Counter missed;
   private final Gauge lag;
+  private final RecentVotes recentVotes = new RecentVotes();
 
   ChainMetrics(Instruments create) {
     interval =
@@ -102,6 +103,10 @@ public final class ChainMetrics {
   Signatures signatures(ChainId chain, PublicKey validator) {
     String[] labels = {chain.kind().label(), new Address(chain.network(), validator).toString()};
     return new Signatures(made.labelValues(labels), missed.labelValues(labels));
+  }
+
+  public RecentVotes recentVotes() {
+    return recentVotes;
   }
 
   /** Returns the gauge for the number of blocks that one chain lacks. */

@@ -112,7 +112,7 @@ public final class SignatureTally {
   private void voted(PublicKey validator, long at) {
     Awaited late = awaited.get(at);
     if (late != null && late.members().remove(validator)) {
-      of(validator).made().inc();
+      count(validator, at, true);
     } else if (at > finished && at >= height && at - height < MAX_HEIGHTS) {
       voters.computeIfAbsent(at, unknown -> new HashSet<>()).add(validator);
     }
@@ -138,7 +138,7 @@ public final class SignatureTally {
     Set<PublicKey> silent = new HashSet<>();
     for (PublicKey member : judged) {
       if (voted.contains(member)) {
-        of(member).made().inc();
+        count(member, number, true);
       } else {
         silent.add(member);
       }
@@ -165,12 +165,14 @@ public final class SignatureTally {
   }
 
   private void giveUpOldest() {
-    Awaited oldest = Objects.requireNonNull(awaited.pollFirstEntry()).getValue();
-    Sets.difference(oldest.members(), oldest.excused())
-        .forEach(member -> of(member).missed().inc());
+    Map.Entry<Long, Awaited> oldest = Objects.requireNonNull(awaited.pollFirstEntry());
+    Sets.difference(oldest.getValue().members(), oldest.getValue().excused())
+        .forEach(member -> count(member, oldest.getKey(), false));
   }
 
-  private ChainMetrics.Signatures of(PublicKey member) {
-    return Objects.requireNonNull(counters.get(member));
+  private void count(PublicKey member, long at, boolean voted) {
+    ChainMetrics.Signatures counts = Objects.requireNonNull(counters.get(member));
+    (voted ? counts.made() : counts.missed()).inc();
+    metrics.recentVotes().record(chain, at, member, voted);
   }
 }

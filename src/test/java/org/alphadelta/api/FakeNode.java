@@ -90,6 +90,9 @@ public final class FakeNode implements NodePort {
   /** Whether the node has pruned all its blocks. */
   volatile boolean pruned;
 
+  /** The ledger that replaces the fixed chains. */
+  volatile Optional<LedgerView> ledger = Optional.empty();
+
   /** Clears the recorded commands and restores the state of a running node. */
   void forget() {
     commands.clear();
@@ -132,7 +135,9 @@ public final class FakeNode implements NodePort {
         pair.network().filter(named -> named != network()).isEmpty()
             && pair.generation().filter(number -> number != 0).isEmpty();
     return CompletableFuture.completedFuture(
-            genesisAccepted && here ? Optional.of(view(kind)) : Optional.<LedgerView>empty())
+            genesisAccepted && here
+                ? ledger.or(() -> Optional.of(view(kind)))
+                : Optional.<LedgerView>empty())
         .thenApply(view -> view.map(question));
   }
 

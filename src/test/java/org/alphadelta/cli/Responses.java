@@ -73,7 +73,8 @@ public final class Responses {
         List.of(address(2)),
         List.of(
             new ConditionJson(text, text, "warning", text, text, text, text, List.of(), List.of())),
-        Optional.of(new SeatJson(text, Optional.of(text), true, 1, 2, text)));
+        Optional.of(
+            new SeatJson(text, Optional.of(text), true, 1, 2, text, List.of(), Optional.empty())));
   }
 
   /** Returns a tally that lacks one Yes, whose only rule has the given name. */

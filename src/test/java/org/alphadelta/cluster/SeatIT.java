@@ -409,6 +409,9 @@ class SeatIT extends OnPostgres {
         .extracting(Overview.Machine::lag)
         .containsExactly(0L, 2L);
     try (Connection open = one.watch()) {
+      assertThat(new MachineSession(open, "m1", "m1").roster().members())
+          .extracting(member -> member.name() + " " + member.blocksBehind())
+          .containsExactly("m1 0", "m2 2");
       stores(open, "m2", Map.of(Machine.CHAIN, 5L));
       stores(open, "m3", Map.of());
     }

@@ -49,6 +49,22 @@ class SignatureTallyTest {
   }
 
   @Test
+  void keepsTheVerdictsOfTheNewestHeights() {
+    RecentVotes recent = metrics.chains().recentVotes();
+    connected();
+    decide(1);
+    decide(2);
+    tally.sent(v(4), vote(4, 1));
+    assertThat(recent.at(CHAIN, 1)).containsEntry(v(4), true);
+    assertThat(recent.at(CHAIN, 2)).containsOnlyKeys(v(1), v(2), v(3));
+
+    ticks(SignatureTally.GRACE_TICKS + 1);
+    recent.record(CHAIN, 1 + RecentVotes.HEIGHTS, v(1), true);
+    assertThat(recent.at(CHAIN, 2)).containsEntry(v(4), false);
+    assertThat(recent.at(CHAIN, 1)).isEmpty();
+  }
+
+  @Test
   void remembersTheNewestOwnVote() {
     connected();
     tally.broadcast(vote(1, 7));

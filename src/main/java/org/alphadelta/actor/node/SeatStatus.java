@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param machines the number of running machines
  * @param answerMillis the latency of the last database response
  * @param trouble why the database is not responding, or why no machine may sign
+ * @param roster the machines and the last signature, at most about a second old
  */
 public record SeatStatus(
     String machine,
@@ -20,7 +22,27 @@ public record SeatStatus(
     long takeovers,
     int machines,
     long answerMillis,
-    Optional<String> trouble) {
+    Optional<String> trouble,
+    Roster roster) {
+  /**
+   * All machines that the database knows, by name.
+   *
+   * @param signedMillisAgo the age of the validator's last signature on any chain, by the
+   *     database's clock; empty if there was none
+   */
+  public record Roster(List<Member> members, Optional<Long> signedMillisAgo) {
+    /** The roster while the database does not respond. */
+    public static final Roster UNKNOWN = new Roster(List.of(), Optional.empty());
+  }
+
+  /**
+   * One machine of the validator.
+   *
+   * @param ready whether it runs and reports nothing that keeps it from signing
+   * @param blocksBehind how far it is behind the signing machine, on the chains that both have
+   */
+  public record Member(String name, boolean running, boolean ready, long blocksBehind) {}
+
   /** Returns whether this machine holds the seat (the right to sign) and can sign. */
   public boolean held() {
     return trouble.isEmpty() && holder.filter(machine::equals).isPresent();

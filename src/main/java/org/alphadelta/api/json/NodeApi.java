@@ -133,6 +133,10 @@ public interface NodeApi {
    * Says which machine signs for a validator that runs on several machines. Only one machine at a
    * time has the right to sign, which is called the seat. {@code holder} names the machine that has
    * it.
+   *
+   * @param machines the number of running machines
+   * @param members all known machines; empty while the database does not respond
+   * @param signedMillisAgo the age of the validator's last signature, read once a second
    */
   record SeatJson(
       String machine,
@@ -140,7 +144,17 @@ public interface NodeApi {
       boolean held,
       long epoch,
       int machines,
-      String sentence) {}
+      String sentence,
+      List<MachineJson> members,
+      @Numeric Optional<Long> signedMillisAgo) {}
+
+  /**
+   * One machine of a clustered validator.
+   *
+   * @param ready whether it runs and reports nothing that keeps it from signing
+   * @param blocksBehind how far it is behind the signing machine
+   */
+  record MachineJson(String name, boolean running, boolean ready, long blocksBehind) {}
 
   record PeersJson(List<PeerJson> peers) {}
 

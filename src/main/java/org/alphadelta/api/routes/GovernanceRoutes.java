@@ -49,7 +49,6 @@ import org.alphadelta.governance.Tally;
 /** Routes for the proposals, votes and tallies in Alpha's state, and for the validators. */
 public final class GovernanceRoutes {
   private final NodeClient client;
-  private final RecentSigners signers = new RecentSigners();
   private final ProposalChanges changes;
 
   public GovernanceRoutes(NodeClient client) {
@@ -192,7 +191,7 @@ public final class GovernanceRoutes {
   }
 
   private TallyJson tally(LedgerView view, Proposal proposal) {
-    Map<PublicKey, Long> seen = signers.lastSeen(view);
+    Map<PublicKey, Long> seen = client.summaries().lastSeen(view);
     ChainParameters parameters = view.genesis().parameters().chain();
     Tally tally =
         Tally.of(
@@ -217,7 +216,7 @@ public final class GovernanceRoutes {
         ChainIdJson.of(view.chain()),
         view.height() + 1,
         ChainApi.tolerance(committee.tolerates()),
-        ValidatorJson.all(view.chain().network(), committee, signers.lastSeen(view)));
+        ValidatorJson.all(view.chain().network(), committee, client.summaries().lastSeen(view)));
   }
 
   /**

@@ -31,6 +31,7 @@ public final class NodeClient {
   private static final String GENERATION = "generation";
 
   private final NodePort node;
+  private final BlockSummaries summaries = new BlockSummaries();
 
   public NodeClient(NodePort node) {
     this.node = node;
@@ -38,6 +39,10 @@ public final class NodeClient {
 
   NodePort node() {
     return node;
+  }
+
+  BlockSummaries summaries() {
+    return summaries;
   }
 
   /** Returns a 404 problem with the code {@code unknown-KIND} for a name that does not exist. */

@@ -21,6 +21,7 @@ import org.alphadelta.api.json.NodeApi.EvidenceJson;
 import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.api.json.NodeApi.IdentityJson;
 import org.alphadelta.api.json.NodeApi.LivenessJson;
+import org.alphadelta.api.json.NodeApi.MachineJson;
 import org.alphadelta.api.json.NodeApi.MissingJson;
 import org.alphadelta.api.json.NodeApi.OffenceJson;
 import org.alphadelta.api.json.NodeApi.PeerJson;
@@ -99,7 +100,17 @@ final class NodeResponses {
   }
 
   private static SeatJson seat(SeatStatus s) {
-    return new SeatJson(s.machine(), s.holder(), s.held(), s.epoch(), s.machines(), s.sentence());
+    return new SeatJson(
+        s.machine(),
+        s.holder(),
+        s.held(),
+        s.epoch(),
+        s.machines(),
+        s.sentence(),
+        Json.list(
+            s.roster().members(),
+            m -> new MachineJson(m.name(), m.running(), m.ready(), m.blocksBehind())),
+        s.roster().signedMillisAgo());
   }
 
   private static ChainStatusJson chain(NodeStatus.ChainProgress c) {

@@ -12,7 +12,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 
-class RecentSignersTest {
+class BlockSummariesTest {
   private final TestChains chains = new TestChains(Actors.committee(4, 0), 0);
   private final List<Long> read = new ArrayList<>();
 
@@ -37,7 +37,7 @@ class RecentSignersTest {
 
   @Test
   void readsEachBlockOnceHoweverOftenClientsAsk() {
-    RecentSigners signers = new RecentSigners();
+    BlockSummaries signers = new BlockSummaries();
     for (long height = 1; height <= 2; height++) {
       chains.alphaBlock();
       for (int request = 0; request < 3; request++) {

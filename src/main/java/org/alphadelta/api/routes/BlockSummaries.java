@@ -1,0 +1,139 @@
+package org.alphadelta.api.routes;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.SignedTransaction;
+
+/**
+ * Caches what lists show of a block, because otherwise every request would decode many blocks with
+ * all their transactions. Thread-safe.
+ */
+final class BlockSummaries {
+  /** The number of recent blocks that are searched for a validator's last signature. */
+  static final int BLOCKS = 20;
+
+  /** The most transactions that a summary keeps. */
+  static final int KEPT_TRANSACTIONS = 20;
+
+  /**
+   * The work after which a request reads no further block. Each transaction and each signature in a
+   * block counts as 1, and the block itself as {@link #BLOCK_WORK}.
+   */
+  static final int WORK_PER_REQUEST = 4_000;
+
+  private static final int BLOCK_WORK = 10;
+  private static final int CACHE_BYTES = 8 << 20;
+
+  /**
+   * A block without most of its transactions.
+   *
+   * @param signers the validators in this node's commit certificate
+   * @param newest the block's last transactions, in the order of the block
+   */
+  record Summary(
+      Hash hash,
+      Header header,
+      int round,
+      List<PublicKey> signers,
+      int transactions,
+      List<SignedTransaction> newest) {
+    private static Summary of(CertifiedBlock certified) {
+      List<SignedTransaction> all = certified.block().transactions();
+      return new Summary(
+          certified.block().hash(),
+          certified.block().header(),
+          certified.certificate().round(),
+          Json.list(certified.certificate().signatures(), VoteSignature::validator),
+          all.size(),
+          List.copyOf(all.subList(Math.max(0, all.size() - KEPT_TRANSACTIONS), all.size())));
+    }
+
+    /** Estimates the memory that this summary takes. */
+    private int bytes() {
+      int encoded = newest.stream().mapToInt(one -> one.canonical().length()).sum();
+      return 1024 + 100 * signers.size() + 3 * encoded;
+    }
+  }
+
+  private record At(ChainId chain, long height) {}
+
+  private final Cache<At, Summary> cache =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumWeight(CACHE_BYTES)
+          .weigher((At at, Summary summary) -> summary.bytes())
+          .build();
+
+  /** Returns a reader for one request. */
+  Reader reader(LedgerView view) {
+    return new Reader(view);
+  }
+
+  /**
+   * Returns, for each validator, the newest height at which it appears in a recent commit
+   * certificate. This is only a hint, because another node's certificate for the same block may
+   * list different signers.
+   */
+  Map<PublicKey, Long> lastSeen(LedgerView view) {
+    Reader reader = reader(view);
+    Map<PublicKey, Long> seen = new TreeMap<>();
+    for (long height = view.height(); height > Math.max(0, view.height() - BLOCKS); height--) {
+      for (PublicKey signer : reader.summary(height).map(Summary::signers).orElse(List.of())) {
+        seen.putIfAbsent(signer, height);
+      }
+    }
+    return seen;
+  }
+
+  /** Reads the blocks of one chain, and counts the work of decoding them. Not thread-safe. */
+  final class Reader {
+    private final LedgerView view;
+    private int work;
+
+    private Reader(LedgerView view) {
+      this.view = view;
+    }
+
+    /** Returns whether the request has done its share of work. */
+    boolean exhausted() {
+      return work >= WORK_PER_REQUEST;
+    }
+
+    /** Returns the summary of a block, or empty if the node does not store the block. */
+    Optional<Summary> summary(long height) {
+      At at = new At(view.chain(), height);
+      return Optional.ofNullable(
+          cache.asMap().computeIfAbsent(at, key -> read(height).map(Summary::of).orElse(null)));
+    }
+
+    /** Returns all transactions of a block, or empty if it has been pruned in the meantime. */
+    Optional<List<SignedTransaction>> transactions(Summary summary) {
+      return summary.newest().size() == summary.transactions()
+          ? Optional.of(summary.newest())
+          : read(summary.header().height()).map(found -> found.block().transactions());
+    }
+
+    private Optional<CertifiedBlock> read(long height) {
+      Optional<CertifiedBlock> found = view.block(height);
+      found.ifPresent(
+          one ->
+              work +=
+                  BLOCK_WORK
+                      + one.block().transactions().size()
+                      + one.certificate().signatures().size());
+      return found;
+    }
+  }
+}

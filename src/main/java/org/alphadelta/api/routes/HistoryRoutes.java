@@ -1,0 +1,204 @@
+package org.alphadelta.api.routes;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
+import org.alphadelta.api.json.HistoryApi.BlockSummaryJson;
+import org.alphadelta.api.json.HistoryApi.BlocksJson;
+import org.alphadelta.api.json.HistoryApi.IncludedJson;
+import org.alphadelta.api.json.HistoryApi.SignaturesJson;
+import org.alphadelta.api.json.HistoryApi.SignerJson;
+import org.alphadelta.api.json.HistoryApi.TransactionsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.routes.BlockSummaries.Reader;
+import org.alphadelta.api.routes.BlockSummaries.Summary;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.metrics.RecentVotes;
+
+/**
+ * Routes that list a chain's blocks, their signers and their transactions, the newest first. A page
+ * ends early when the request has done {@link BlockSummaries#WORK_PER_REQUEST}.
+ */
+public record HistoryRoutes(NodeClient client) {
+  private static final int DEFAULT_BLOCKS = 20;
+  private static final int MAX_BLOCKS = 100;
+
+  /** The most blocks that one request searches for transactions. */
+  private static final int MAX_SEARCHED = 500;
+
+  private static final String BEFORE = "Only blocks below this height. Default: all.";
+
+  /** Where a walk towards block 1 has ended. Both fields are explained at {@link BlocksJson}. */
+  private record End(Optional<Long> next, boolean pruned) {}
+
+  public List<Operation> endpoints() {
+    return List.of(
+        get("blocks", "List blocks, the newest first", this::blocks)
+            .named("listBlocks", BlocksJson.class)
+            .with("before", BEFORE)
+            .with("limit", "The most blocks, from 1 to 100. Default: 20."),
+        get("signatures", "Show who has signed each recent block", this::signatures)
+            .named("listSignatures", SignaturesJson.class)
+            .with("limit", "The most blocks, from 1 to 100. Default: 20."),
+        get("transactions", "List the transactions in blocks, the newest first", this::transactions)
+            .named("listTransactions", TransactionsJson.class)
+            .with("before", BEFORE)
+            .with("address", "Only transactions that this account has sent or received."));
+  }
+
+  /** The page is made on the request's thread, so that no thread of the actors is held up. */
+  private Operation get(String name, String summary, BiFunction<Call, LedgerView, Record> page) {
+    return Operation.get("/{network}/{chain}/" + name, summary, call -> answer(call, page))
+        .ofGeneration();
+  }
+
+  private CompletionStage<Answer> answer(Call call, BiFunction<Call, LedgerView, Record> page) {
+    LedgerView view = client.chainOf(call, open -> open).toCompletableFuture().join();
+    return CompletableFuture.completedFuture(Answer.ok(page.apply(call, view)));
+  }
+
+  private BlocksJson blocks(Call call, LedgerView view) {
+    List<Summary> found = new ArrayList<>();
+    End end = walk(client.summaries().reader(view), top(call, view), limit(call), found::add);
+    return new BlocksJson(
+        ChainIdJson.of(view.chain()),
+        view.height(),
+        Json.list(found, HistoryRoutes::block),
+        end.next(),
+        end.pruned());
+  }
+
+  private static BlockSummaryJson block(Summary summary) {
+    Header header = summary.header();
+    return new BlockSummaryJson(
+        header.height(),
+        summary.hash(),
+        header.timeMillis(),
+        new Address(header.chain().network(), header.proposer()),
+        summary.round(),
+        summary.signers().size(),
+        summary.transactions(),
+        header.upgrade());
+  }
+
+  private SignaturesJson signatures(Call call, LedgerView view) {
+    List<Summary> found = new ArrayList<>();
+    walk(client.summaries().reader(view), view.height(), limit(call), found::add);
+    Map<Hash, Set<PublicKey>> committees = new LinkedHashMap<>();
+    Map<PublicKey, Role> roles = new LinkedHashMap<>();
+    view.nextCommittee().members().forEach(member -> roles.put(member.key(), member.role()));
+    for (Hash hash : found.stream().map(one -> one.header().committee()).distinct().toList()) {
+      Committee committee = view.committee(hash).orElse(Committee.EMPTY);
+      committees.put(hash, Set.copyOf(committee.keys()));
+      committee.members().forEach(member -> roles.putIfAbsent(member.key(), member.role()));
+    }
+    List<Column> columns = Json.list(found, summary -> column(summary, committees));
+    Set<PublicKey> current = Set.copyOf(view.nextCommittee().keys());
+    List<SignerJson> rows = new ArrayList<>();
+    roles.forEach(
+        (key, role) -> {
+          String marks = String.join("", Json.list(columns, column -> column.mark(key)));
+          Address address = new Address(view.chain().network(), key);
+          rows.add(new SignerJson(address, role, current.contains(key), marks));
+        });
+    return new SignaturesJson(
+        ChainIdJson.of(view.chain()), Json.list(found, HistoryRoutes::block), rows);
+  }
+
+  private Column column(Summary summary, Map<Hash, Set<PublicKey>> committees) {
+    Header header = summary.header();
+    RecentVotes votes = client.node().metrics().chains().recentVotes();
+    return new Column(
+        committees.getOrDefault(header.committee(), Set.of()),
+        new HashSet<>(summary.signers()),
+        votes.at(header.chain(), header.height()));
+  }
+
+  /** What this node knows about the votes for one block. See {@link SignerJson} for the marks. */
+  private record Column(
+      Set<PublicKey> members, Set<PublicKey> signers, Map<PublicKey, Boolean> voted) {
+    String mark(PublicKey validator) {
+      if (signers.contains(validator)) {
+        return "s";
+      } else if (!members.contains(validator)) {
+        return "-";
+      }
+      return Optional.ofNullable(voted.get(validator)).map(yes -> yes ? "v" : "m").orElse("?");
+    }
+  }
+
+  private TransactionsJson transactions(Call call, LedgerView view) {
+    Optional<PublicKey> account =
+        call.text("address").map(text -> Call.key("address", view.chain().network(), text));
+    Reader reader = client.summaries().reader(view);
+    List<IncludedJson> found = new ArrayList<>();
+    End end =
+        walk(
+            reader,
+            top(call, view),
+            MAX_SEARCHED,
+            summary -> {
+              List<SignedTransaction> searched =
+                  account.flatMap(any -> reader.transactions(summary)).orElse(summary.newest());
+              searched.reversed().stream()
+                  .filter(one -> account.map(key -> involves(one, key)).orElse(true))
+                  .limit(BlockSummaries.KEPT_TRANSACTIONS)
+                  .forEach(one -> found.add(included(summary.header(), one)));
+              return found.size() < BlockSummaries.KEPT_TRANSACTIONS;
+            });
+    return new TransactionsJson(
+        ChainIdJson.of(view.chain()), view.height(), found, end.next(), end.pruned());
+  }
+
+  private static boolean involves(SignedTransaction signed, PublicKey account) {
+    return signed.transaction().sender().equals(account)
+        || (signed.transaction().payload() instanceof Payload.TransferPublic transfer
+            && transfer.recipient().equals(account));
+  }
+
+  private static IncludedJson included(Header header, SignedTransaction transaction) {
+    return new IncludedJson(header.height(), header.timeMillis(), TransactionJson.of(transaction));
+  }
+
+  /** Visits at most {@code limit} blocks from {@code top} down, until the visitor returns false. */
+  private static End walk(Reader reader, long top, long limit, Predicate<Summary> visitor) {
+    long height = top;
+    for (boolean more = true; more && height > 0; height--) {
+      Optional<Summary> summary = reader.summary(height);
+      if (summary.isEmpty()) {
+        return new End(Optional.empty(), true);
+      }
+      more = visitor.test(summary.get()) && top - height + 1 < limit && !reader.exhausted();
+    }
+    return new End(height > 0 ? Optional.of(height + 1) : Optional.empty(), false);
+  }
+
+  private static long top(Call call, LedgerView view) {
+    return Math.min(view.height(), call.number("before", Long.MAX_VALUE, 1, Long.MAX_VALUE) - 1);
+  }
+
+  private static long limit(Call call) {
+    return call.number("limit", DEFAULT_BLOCKS, 1, MAX_BLOCKS);
+  }
+}

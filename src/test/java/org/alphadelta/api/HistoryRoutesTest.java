@@ -1,0 +1,94 @@
+package org.alphadelta.api;
+
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.metrics.RecentVotes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class HistoryRoutesTest {
+  @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
+  private static final SmallWorld world = servers.node.world;
+
+  private final AtomicInteger reads = new AtomicInteger();
+
+  @Test
+  void pagesThroughTheBlocksFromTheNewest() {
+    JsonNode first = servers.getJson("/network/alpha/blocks?limit=2");
+    assertThat(first.path("blocks").findValuesAsText("height")).containsExactly("3", "2");
+
+    JsonNode last = servers.getJson("/network/alpha/blocks?before=" + first.path("next").asText());
+    assertThat(last.path("blocks").findValuesAsText("height")).containsExactly("1");
+    assertThat(last.path("next").isNull()).isTrue();
+    assertThat(last.path("pruned").asBoolean()).isFalse();
+    LoopbackServers.problem(servers.get("/network/alpha/blocks?limit=101"), 400, "malformed-limit");
+  }
+
+  @Test
+  void aValidatorOutsideTheCertificateHasMissedOnlyIfItsVoteNeverCame() {
+    RecentVotes votes = servers.node.metrics().chains().recentVotes();
+    votes.record(world.chain(ChainKind.ALPHA), 3, v(4), false);
+    votes.record(world.chain(ChainKind.ALPHA), 2, v(4), true);
+
+    assertThat(marks(4)).isEqualTo("mvs");
+    assertThat(marks(5)).isEqualTo("ss?");
+  }
+
+  @Test
+  void listsWhatAnAccountHasSentOrReceived() {
+    assertThat(transactions("").findValuesAsText("id")).hasSize(4);
+    assertThat(transactions("?address=" + address(6)).findValuesAsText("id"))
+        .containsExactly(world.transfer.id().hex());
+    assertThat(transactions("?address=" + address(4)).findValuesAsText("id"))
+        .containsExactly(world.vote.id().hex());
+  }
+
+  @Test
+  void aSearchThroughLargeBlocksEndsEarly() {
+    try (LoopbackServers large = chainOf(1, 6, 2000)) {
+      JsonNode page = large.getJson("/network/alpha/transactions?address=" + address(4));
+
+      assertThat(page.path("transactions")).isEmpty();
+      assertThat(page.path("next").asText()).isEqualTo("6");
+      assertThat(reads).hasValueLessThanOrEqualTo(2);
+    }
+  }
+
+  @Test
+  void saysWherePruningBegins() {
+    try (LoopbackServers pruned = chainOf(5, 6, 0)) {
+      JsonNode page = pruned.getJson("/network/alpha/blocks");
+
+      assertThat(page.path("blocks").findValuesAsText("height")).containsExactly("6", "5");
+      assertThat(page.path("pruned").asBoolean()).isTrue();
+    }
+  }
+
+  private LoopbackServers chainOf(long oldest, long height, int transfers) {
+    LoopbackServers other = new LoopbackServers();
+    other.node.ledger =
+        Optional.of(new GrowingChain(world, world.pair.alpha(), oldest, height, transfers, reads));
+    return other;
+  }
+
+  private static JsonNode transactions(String query) {
+    return servers.getJson("/network/alpha/transactions" + query).path("transactions");
+  }
+
+  private static String marks(int validator) {
+    JsonNode rows = servers.getJson("/network/alpha/signatures").path("validators");
+    return rows.get(rows.findValuesAsText("address").indexOf(address(validator)))
+        .path("marks")
+        .asText();
+  }
+
+  private static String address(int validator) {
+    return new Address(SmallWorld.NETWORK, v(validator)).toString();
+  }
+}
