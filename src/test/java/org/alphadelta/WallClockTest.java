@@ -56,6 +56,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.cli.node.StatusCommand", "the same for a stopped node"),
           Map.entry("org.alphadelta.log.LogAppender", "the time of a line that counts other lines"),
           Map.entry("org.alphadelta.actor.peer.PeerRoster", "when a peer came or left, for people"),
+          Map.entry("org.alphadelta.api.journal.Analyses", "when a check ended, for people"),
           Map.entry("org.alphadelta.api.http.Answer", "the Date field of an answer"),
           Map.entry("org.alphadelta.chaos.real.node.InjectedFaults", "makes a node's clock jump"),
           Map.entry("org.alphadelta.app.NodeWiring", "hands the machine's clock to those above"),

@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.console.ConsoleFiles;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.RouteTable;
+import org.alphadelta.api.journal.BrowsingRoutes;
+import org.alphadelta.api.journal.LiveJournal;
 import org.alphadelta.api.routes.ChainRoutes;
 import org.alphadelta.api.routes.EventRoutes;
 import org.alphadelta.api.routes.FullDiskRoutes;
@@ -22,7 +25,10 @@ import org.alphadelta.api.routes.NodeClient;
 import org.alphadelta.api.routes.NodeRoutes;
 import org.alphadelta.api.routes.OpenApi;
 import org.alphadelta.api.routes.SupplyRoutes;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.PemTls;
+import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.metrics.HttpMetrics;
 
@@ -31,8 +37,13 @@ public final class RestServer {
   private final HttpGateway gateway;
   private final RestSettings settings;
 
-  public RestServer(NodePort node, EventCodecs codecs, RestSettings settings) {
-    this(endpoints(node, codecs), Optional.of(node.metrics().http()), settings);
+  /** Creates the port. {@code checks} are the journal checks that only this build has. */
+  public RestServer(
+      NodePort node,
+      EventCodecs codecs,
+      List<Supplier<SemanticCheck>> checks,
+      RestSettings settings) {
+    this(endpoints(node, codecs, checks), Optional.of(node.metrics().http()), settings);
   }
 
   private RestServer(List<Operation> routes, Optional<HttpMetrics> metrics, RestSettings settings) {
@@ -66,7 +77,8 @@ public final class RestServer {
         host, port, gateway, settings.connections(), settings.tls().map(PemTls::context));
   }
 
-  public static List<Operation> endpoints(NodePort node, EventCodecs codecs) {
+  public static List<Operation> endpoints(
+      NodePort node, EventCodecs codecs, List<Supplier<SemanticCheck>> checks) {
     NodeClient client = new NodeClient(node);
     List<Operation> all = new ArrayList<>();
     all.addAll(new NetworkRoutes(client).endpoints());
@@ -77,6 +89,8 @@ public final class RestServer {
     all.addAll(new GovernanceRoutes(client).endpoints());
     all.addAll(new NodeRoutes(client).endpoints());
     all.addAll(new JournalRoutes(node, codecs).endpoints());
+    var verifier = new JournalVerifier(codecs, Ed25519.verifier(), checks);
+    all.addAll(new BrowsingRoutes(new LiveJournal(node, codecs, verifier)).endpoints());
     all.addAll(new EventRoutes(node, codecs).endpoints());
     all.add(OpenApi.endpoint(List.copyOf(all)));
     return all;

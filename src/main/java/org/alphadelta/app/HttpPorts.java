@@ -34,7 +34,7 @@ record HttpPorts(CliContext context, NodeConfig config, HomeLayout home, NodeShu
       RestSettings settings)
       throws IOException {
     HttpServer rest =
-        new RestServer(node, context.codecs(), settings)
+        new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(config.rest().host(), config.rest().port());
     shutdown.closeFirst(system, rest);
     String token = token();

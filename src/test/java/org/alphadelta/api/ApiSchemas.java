@@ -21,7 +21,8 @@ import org.alphadelta.journal.NodeEvents;
 /** Validates responses against the OpenAPI document of one port. Unknown keys are errors too. */
 final class ApiSchemas {
   private static final FakeNode NODE = new FakeNode();
-  static final ApiSchemas PUBLIC = new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs()));
+  static final ApiSchemas PUBLIC =
+      new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs(), List.of()));
   static final ApiSchemas ADMIN = new ApiSchemas(new AdminRoutes(NODE, NODE).endpoints());
 
   final List<Operation> operations;

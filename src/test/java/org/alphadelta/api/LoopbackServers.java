@@ -12,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.journal.NodeEvents;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -37,7 +38,8 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
 
   LoopbackServers() {
     openServer =
-        new RestServer(node, NodeEvents.codecs(), RestSettings.STANDARD).bind("127.0.0.1", 0);
+        new RestServer(node, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
+            .bind("127.0.0.1", 0);
     adminServer = new AdminServer(node, node, TOKEN).bind(0);
     open = URI.create("http://" + openServer);
     admin = URI.create("http://" + adminServer);

@@ -443,14 +443,15 @@ class RestServerTest {
   @Test
   void closesAPortThatNeverServed() {
     HttpServer waiting =
-        new RestServer(servers.node, NodeEvents.codecs(), RestSettings.STANDARD)
+        new RestServer(servers.node, NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
             .listen("127.0.0.1", 0);
     assertThatCode(waiting::close).doesNotThrowAnyException();
   }
 
   @Test
   void namesAPortThatIsInUse() {
-    RestServer second = new RestServer(servers.node, NodeEvents.codecs(), RestSettings.STANDARD);
+    RestServer second =
+        new RestServer(servers.node, NodeEvents.codecs(), List.of(), RestSettings.STANDARD);
     int taken = servers.open.getPort();
     assertThatThrownBy(() -> second.bind("127.0.0.1", taken))
         .isInstanceOf(BindFailure.class)

@@ -62,7 +62,8 @@ class MonitoringIT {
   void alertsFireAndEveryPanelHasData() throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory.resolve("network"), 4, 200);
         HttpServer clustered =
-            new RestServer(SampleMetrics.node(), NodeEvents.codecs(), RestSettings.STANDARD)
+            new RestServer(
+                    SampleMetrics.node(), NodeEvents.codecs(), List.of(), RestSettings.STANDARD)
                 .bind("127.0.0.1", 0);
         Prometheus prometheus = scraping(network, clustered)) {
       List<LiveMember> all = network.members();

@@ -70,13 +70,15 @@ public final class HttpGateway {
   private final ClientTimeShare vital;
   private final ClientTimeShare working;
 
-  /**
-   * Checks a request's Authorization header. Returns the error response, or empty to admit the
-   * request.
-   */
+  /** Checks one header of a request. Returns the error response, or empty to admit the request. */
   @FunctionalInterface
   public interface Gate {
-    Optional<Answer> refuse(Optional<String> authorization);
+    Optional<Answer> refuse(Optional<String> value);
+
+    /** Returns the name of the header. */
+    default String header() {
+      return "Authorization";
+    }
   }
 
   /** Creates a gateway with the standard policy and without metrics. */
@@ -178,7 +180,7 @@ public final class HttpGateway {
   }
 
   private Answer answer(Exchange exchange, Optional<String> lastEventId) throws IOException {
-    Optional<Answer> refused = gate.refuse(exchange.header("Authorization"));
+    Optional<Answer> refused = gate.refuse(exchange.header(gate.header()));
     if (refused.isPresent()) {
       return refused.get();
     }

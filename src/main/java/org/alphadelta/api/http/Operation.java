@@ -32,7 +32,9 @@ public record Operation(
     POST
   }
 
-  public record Query(String name, String meaning) {}
+  public record Query(String name, String meaning) {
+    static final String ANY = "*";
+  }
 
   /**
    * The media types and maximum size of a request body. A size of 0 means that the route takes no
@@ -125,6 +127,11 @@ public record Operation(
   public Operation ofPair() {
     return ofGeneration()
         .with("network", "A network that this node ran earlier. Default: the current network.");
+  }
+
+  /** Lets a route accept every query parameter. */
+  public Operation withAnyQuery() {
+    return with(Query.ANY, "Ignored.");
   }
 
   /** Marks this route as a health check, which bypasses the request queue. */

@@ -93,7 +93,7 @@ public final class RouteTable {
   private static void checkQueries(Operation operation, Call call) {
     List<String> known = operation.queries().stream().map(Operation.Query::name).toList();
     for (String name : new TreeSet<>(call.query().keySet())) {
-      if (!known.contains(name)) {
+      if (!known.contains(name) && !known.contains(Operation.Query.ANY)) {
         String expected = known.isEmpty() ? "no query parameters" : String.join(", ", known);
         throw Problem.of(Status.BAD_REQUEST, "unknown-query", Call.brief(name), expected)
             .exception();

@@ -14,6 +14,7 @@ public enum Status {
   CONFLICT(409, "Conflict"),
   TOO_LARGE(413, "Content Too Large"),
   UNSUPPORTED_MEDIA_TYPE(415, "Unsupported Media Type"),
+  MISDIRECTED(421, "Misdirected Request"),
   UNPROCESSABLE(422, "Unprocessable Content"),
   TOO_MANY_REQUESTS(429, "Too Many Requests"),
   UNEXPECTED(500, "Internal Server Error"),

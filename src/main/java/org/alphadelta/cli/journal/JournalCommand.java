@@ -27,6 +27,7 @@ public final class JournalCommand extends CommandGroup {
         .addSubcommand(new JournalEventCommands.Tail(context))
         .addSubcommand(new JournalEvent(context))
         .addSubcommand(new JournalExplain(context))
+        .addSubcommand(new JournalServe(context))
         .addSubcommand(new JournalDiff(context))
         .addSubcommand(new JournalReplay(context))
         .addSubcommand(new JournalExport(context))

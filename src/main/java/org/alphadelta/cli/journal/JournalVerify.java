@@ -124,15 +124,27 @@ final class JournalVerify extends ContextCommand {
   }
 
   private VerificationReport verify(Journal journal) throws IOException {
-    var verifier = new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks());
-    List<Finding> known = new ArrayList<>(journal.findings());
+    List<Finding> known = new ArrayList<>();
     if (checkpoint.isPresent()) {
       known.addAll(
           CheckpointFile.compare(
               checkpoint.get(), CheckpointFile.key(nodeKey, reader.home()), journal));
     }
+    return verify(journal, known, reader.home(), context);
+  }
+
+  /**
+   * Verifies a journal and its home, and also reports {@code more}.
+   *
+   * @param named the home that the operator has named, even if its journal is in a database
+   */
+  static VerificationReport verify(
+      Journal journal, List<Finding> more, Optional<Home> named, CliContext context) {
+    var verifier = new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks());
+    List<Finding> known = new ArrayList<>(journal.findings());
+    known.addAll(more);
     if (journal.home().isEmpty()) {
-      reader.home().ifPresent(machine -> known.addAll(ofMachine(machine)));
+      named.ifPresent(machine -> known.addAll(ofMachine(machine)));
       return verifier.verify(journal.source(), known);
     }
     Home home = journal.home().get();

@@ -31,7 +31,7 @@ class EventStreamTest {
               "127.0.0.1",
               0,
               new HttpGateway(
-                  new RouteTable(RestServer.endpoints(node, NodeEvents.codecs())),
+                  new RouteTable(RestServer.endpoints(node, NodeEvents.codecs(), List.of())),
                   authorization -> Optional.empty()),
               new ConnectionEviction(SLOTS, SLOTS))
           .serve();

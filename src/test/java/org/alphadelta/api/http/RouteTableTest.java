@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Isolated("reads the log of the process")
 class RouteTableTest {
   private final List<Operation> operations =
-      RestServer.endpoints(new FakeNode(), NodeEvents.codecs());
+      RestServer.endpoints(new FakeNode(), NodeEvents.codecs(), List.of());
   private final RouteTable routes = new RouteTable(operations);
 
   @ParameterizedTest(name = "{0}")

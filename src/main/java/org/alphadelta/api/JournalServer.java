@@ -1,0 +1,92 @@
+package org.alphadelta.api;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.alphadelta.api.console.ConsoleFiles;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.ConnectionEviction;
+import org.alphadelta.api.http.EventStream;
+import org.alphadelta.api.http.HttpGateway;
+import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.RouteTable;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.journal.BrowsingRoutes;
+import org.alphadelta.api.journal.ServedJournal;
+import org.alphadelta.core.Bytes;
+
+/** The port of {@code adn journal serve}: the console and one journal, on loopback only. */
+public final class JournalServer {
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final ConnectionEviction SLOTS = new ConnectionEviction(64, 64);
+
+  /** No route of a node has a path with more segments. */
+  private static final int MOST_SEGMENTS = 8;
+
+  private JournalServer() {}
+
+  /**
+   * Starts serving on 127.0.0.1. Port 0 picks any free port.
+   *
+   * @throws org.alphadelta.api.http.BindFailure if the port is in use
+   */
+  public static HttpServer bind(ServedJournal journal, int port) {
+    List<Operation> routes = new ArrayList<>(new BrowsingRoutes(journal).endpoints());
+    routes.add(
+        Operation.get("/v1/events", "A stream without events", call -> completedFuture(silence()))
+            .with("topics", "Ignored."));
+    routes.addAll(new ConsoleFiles(ConsoleFiles.Mode.JOURNAL).endpoints());
+    for (int segments = 1; segments <= MOST_SEGMENTS; segments++) {
+      routes.add(
+          Operation.get("/{any}".repeat(segments), "Any other", call -> completedFuture(noNode()))
+              .withAnyQuery());
+    }
+    HttpGateway gateway = new HttpGateway(new RouteTable(routes), new LocalHostOnly());
+    return HttpServer.listen(LOOPBACK, port, gateway, SLOTS).serve();
+  }
+
+  /** The console keeps this stream open, and so notices when the command ends. */
+  private static Answer silence() {
+    Bytes position = Bytes.utf8("event: position\nid: 0\ndata: {}\n\nretry: 1000\n\n");
+    return Answer.of(Status.OK, EventStream.MEDIA_TYPE, position)
+        .followedBy(new EventStream.Sequel("0", () -> false));
+  }
+
+  private static Answer noNode() {
+    return Problem.of(
+            Status.NOT_FOUND, "journal-only", "Only a journal is served here, without a node.", "")
+        .withHint("Open the console of a running node to see its chains.")
+        .answer();
+  }
+
+  /**
+   * Refuses other host names. A web site can point its own name at 127.0.0.1 (DNS rebinding), and
+   * the browser would then let that site read the responses. Any port is allowed, for SSH tunnels.
+   */
+  private static final class LocalHostOnly implements HttpGateway.Gate {
+    private static final Pattern LOCAL =
+        Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost|\\[::1])(:[0-9]+)?");
+
+    @Override
+    public String header() {
+      return "Host";
+    }
+
+    @Override
+    public Optional<Answer> refuse(Optional<String> host) {
+      String found = host.orElse("no host");
+      return LOCAL.matcher(found).matches()
+          ? Optional.empty()
+          : Optional.of(
+              Problem.of(
+                      Status.MISDIRECTED, "wrong-host", Call.brief(found), "127.0.0.1 or localhost")
+                  .answer());
+    }
+  }
+}

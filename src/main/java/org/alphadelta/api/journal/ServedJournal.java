@@ -1,0 +1,44 @@
+package org.alphadelta.api.journal;
+
+import java.util.List;
+import java.util.SortedMap;
+import org.alphadelta.inspect.explain.BlockTimes;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.journal.EventCodecs;
+
+/** A journal that is served over HTTP. Its methods may block, and must be thread-safe. */
+public interface ServedJournal {
+  /** Returns whether this process is the node that writes the journal. */
+  boolean isLive();
+
+  /** Returns the last sequence number of each stream, without reading any record. */
+  SortedMap<String, Long> ends();
+
+  /** Returns up to {@code limit} entries of a stream, from sequence number {@code from} on. */
+  List<StoredEntry> read(String stream, long from, int limit);
+
+  /** Returns a source for reading the whole journal as it is now. */
+  RecordSource whole();
+
+  /** Returns codecs that name validators by their addresses. */
+  EventCodecs codecs();
+
+  /** Verifies {@code records}, which is a view of {@link #whole}. */
+  VerificationReport verify(RecordSource records);
+
+  /** Returns whether {@link #verify} also checks the other files of the home. */
+  default boolean verifiesHome() {
+    return false;
+  }
+
+  /** Returns one sentence for each problem that was found when the journal was opened. */
+  default List<String> problems() {
+    return List.of();
+  }
+
+  default BlockTimes blockTimes() {
+    return BlockTimes.UNKNOWN;
+  }
+}

@@ -1,0 +1,176 @@
+package org.alphadelta.api.journal;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.inspect.read.RecordSource;
+
+/**
+ * Runs the tasks that read a whole journal, one at a time on a background thread. On a node, that
+ * thread pauses for three times as long as it has worked. Clients therefore cannot occupy more than
+ * a quarter of a core, however many tasks they request.
+ */
+final class WholeReads {
+  static final int MAX_QUEUED = 8;
+  private static final int PAUSE_FACTOR = 3;
+  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** How long the request that starts a task waits for it. A small journal needs less. */
+  private static final long WAIT_MILLIS = 100;
+
+  private final ServedJournal journal;
+  private final MonotonicClock clock;
+
+  /** Its thread ends when it is idle, so it needs no shutdown. */
+  private final Executor worker =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(MAX_QUEUED),
+          Thread.ofPlatform().name("journal-reader").daemon().factory());
+
+  WholeReads(ServedJournal journal, MonotonicClock clock) {
+    this.journal = journal;
+    this.clock = clock;
+  }
+
+  /** The value of one run, which has read each stream at least up to {@code ends}. */
+  record Result<T>(T value, Map<String, Long> ends, long endedNanos) {}
+
+  /**
+   * The state of a task.
+   *
+   * @param result the newest result, which is outdated unless {@code isDone}
+   * @param read the number of events that the newest run has read
+   */
+  record Progress<T>(boolean isDone, Optional<Result<T>> result, long read) {
+    String state() {
+      return isDone ? "done" : "running";
+    }
+  }
+
+  /** A computation that is repeated only if a client finds its result outdated. */
+  final class Task<T> {
+    private final Function<RecordSource, T> work;
+    private final AtomicLong read = new AtomicLong();
+    private Optional<CompletableFuture<Result<T>>> run = Optional.empty();
+    private Optional<Result<T>> result = Optional.empty();
+
+    Task(Function<RecordSource, T> work) {
+      this.work = work;
+    }
+
+    /**
+     * Returns the state, and starts a run if there is no current result.
+     *
+     * @throws java.util.concurrent.CompletionException once for each run that has failed
+     */
+    Progress<T> poll(Predicate<Result<T>> isCurrent) {
+      start(isCurrent)
+          .ifPresent(
+              started ->
+                  started
+                      .handle((value, failure) -> true)
+                      .completeOnTimeout(false, WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                      .join());
+      synchronized (this) {
+        boolean isDone = collect() || result.filter(isCurrent).isPresent();
+        return new Progress<>(isDone, result, read.get());
+      }
+    }
+
+    private synchronized Optional<CompletableFuture<Result<T>>> start(
+        Predicate<Result<T>> isCurrent) {
+      collect();
+      if (run.isPresent() || result.filter(isCurrent).isPresent()) {
+        return Optional.empty();
+      }
+      try {
+        read.set(0);
+        run = Optional.of(CompletableFuture.supplyAsync(this::compute, worker));
+      } catch (RejectedExecutionException full) {
+        // The client is told to ask again.
+      }
+      return run;
+    }
+
+    /** Takes the result of a run that has ended. Returns whether there was one. */
+    private boolean collect() {
+      Optional<CompletableFuture<Result<T>>> ended = run.filter(CompletableFuture::isDone);
+      if (ended.isPresent()) {
+        run = Optional.empty();
+        result = Optional.of(ended.get().join());
+      }
+      return ended.isPresent();
+    }
+
+    private Result<T> compute() {
+      Map<String, Long> ends = journal.ends();
+      Paced records = new Paced(journal.whole(), read);
+      try {
+        return new Result<>(work.apply(records), ends, clock.nanos());
+      } finally {
+        records.pause();
+      }
+    }
+  }
+
+  /** Counts the events that a task reads, and makes the task pause. */
+  private final class Paced implements RecordSource {
+    private final RecordSource source;
+    private final AtomicLong read;
+    private long workingSinceNanos = clock.nanos();
+
+    private Paced(RecordSource source, AtomicLong read) {
+      this.source = source;
+      this.read = read;
+    }
+
+    @Override
+    public List<String> streams() {
+      return source.streams();
+    }
+
+    @Override
+    public OptionalLong highest(String stream) {
+      return source.highest(stream);
+    }
+
+    @Override
+    public void read(String stream, long from, Visitor visitor) {
+      source.read(
+          stream,
+          from,
+          entry -> {
+            read.incrementAndGet();
+            if (clock.nanos() - workingSinceNanos > SLICE_NANOS) {
+              pause();
+            }
+            return visitor.take(entry);
+          });
+    }
+
+    private void pause() {
+      long now = clock.nanos();
+      long until = now + (journal.isLive() ? PAUSE_FACTOR * (now - workingSinceNanos) : 0);
+      for (; until - now > 0; now = clock.nanos()) {
+        LockSupport.parkNanos(until - now);
+      }
+      workingSinceNanos = now;
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package org.alphadelta.cli.journal;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.alphadelta.api.journal.ServedJournal;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.config.Home;
+import org.alphadelta.inspect.explain.BlockTimes;
+import org.alphadelta.inspect.explain.Story;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.VerificationReport;
+import org.alphadelta.journal.EventCodecs;
+
+/** The journal of {@code adn journal serve}, as it was when the command opened it. */
+final class OpenedJournal implements ServedJournal {
+  private final Journal journal;
+  private final Optional<Home> home;
+  private final CliContext context;
+  private final EventCodecs codecs;
+  private final SortedMap<String, Long> ends = new TreeMap<>();
+
+  OpenedJournal(Journal journal, Optional<Home> home, CliContext context) {
+    this.journal = journal;
+    this.home = home;
+    this.context = context;
+    RecordSource source = journal.source();
+    this.codecs = Story.named(context.codecs(), source);
+    for (String stream : source.streams()) {
+      long nearEnd = source.nearEnd(stream);
+      if (nearEnd > 0) {
+        ends.put(stream, nearEnd);
+      }
+      source.read(
+          stream,
+          Math.max(1, nearEnd),
+          entry -> {
+            ends.merge(stream, entry.sequence(), Math::max);
+            return true;
+          });
+    }
+  }
+
+  @Override
+  public boolean isLive() {
+    return false;
+  }
+
+  @Override
+  public SortedMap<String, Long> ends() {
+    return Collections.unmodifiableSortedMap(ends);
+  }
+
+  @Override
+  public List<StoredEntry> read(String stream, long from, int limit) {
+    List<StoredEntry> entries = new ArrayList<>();
+    journal.source().read(stream, from, entry -> entries.add(entry) && entries.size() < limit);
+    return entries;
+  }
+
+  @Override
+  public RecordSource whole() {
+    return journal.source();
+  }
+
+  @Override
+  public EventCodecs codecs() {
+    return codecs;
+  }
+
+  @Override
+  public VerificationReport verify(RecordSource records) {
+    return JournalVerify.verify(journal.through(records), List.of(), home, context);
+  }
+
+  @Override
+  public boolean verifiesHome() {
+    return home.isPresent();
+  }
+
+  @Override
+  public List<String> problems() {
+    return Json.list(journal.findings(), Finding::sentence);
+  }
+
+  @Override
+  public BlockTimes blockTimes() {
+    return home.map(HomeFiles::layout).map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
+  }
+}
