@@ -24,6 +24,7 @@ import org.alphadelta.api.routes.NetworkRoutes;
 import org.alphadelta.api.routes.NodeClient;
 import org.alphadelta.api.routes.NodeRoutes;
 import org.alphadelta.api.routes.OpenApi;
+import org.alphadelta.api.routes.SearchRoutes;
 import org.alphadelta.api.routes.SupplyRoutes;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.PemTls;
@@ -85,6 +86,7 @@ public final class RestServer {
     all.addAll(new MappingRoutes(client).endpoints());
     all.addAll(new ChainRoutes(client).endpoints());
     all.addAll(new HistoryRoutes(client).endpoints());
+    all.addAll(new SearchRoutes(node).endpoints());
     all.addAll(new SupplyRoutes(client).endpoints());
     all.addAll(new GovernanceRoutes(client).endpoints());
     all.addAll(new NodeRoutes(client).endpoints());

@@ -4,6 +4,7 @@ import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.core.chain.Address;
@@ -68,6 +69,23 @@ class HistoryRoutesTest {
       assertThat(page.path("blocks").findValuesAsText("height")).containsExactly("6", "5");
       assertThat(page.path("pruned").asBoolean()).isTrue();
     }
+  }
+
+  @Test
+  void oneSearchFindsEveryKindOfName() {
+    assertThat(search("1")).containsExactly("block", "block");
+    assertThat(search(world.alpha.getLast().block().hash().hex())).containsExactly("block");
+    assertThat(search(world.transfer.id().hex())).containsExactly("transaction");
+    assertThat(search(world.proposal.id().hex())).containsExactly("proposal");
+    assertThat(search(address(6))).containsExactly("account", "account");
+    assertThat(search(v(6).hex())).containsExactly("account", "account");
+    for (String nothing : List.of("", "0", "4", "9".repeat(30), "ab".repeat(32), "%3Cb%3E")) {
+      assertThat(search(nothing)).as(nothing).isEmpty();
+    }
+  }
+
+  private static List<String> search(String text) {
+    return servers.getJson("/v1/search?q=" + text).findValuesAsText("kind");
   }
 
   private LoopbackServers chainOf(long oldest, long height, int transfers) {

@@ -65,4 +65,15 @@ public interface HistoryApi {
 
   /** A transaction with the height and the time of its block. */
   record IncludedJson(long height, @Numeric long timeMillis, TransactionJson transaction) {}
+
+  /** What a search has found. */
+  record MatchesJson(List<MatchJson> matches) {}
+
+  /**
+   * One result of a search.
+   *
+   * @param kind "block", "transaction", "proposal" or "account"
+   * @param id the block's height, the id of the transaction or proposal, or the account's address
+   */
+  record MatchJson(String kind, ChainIdJson chain, String id) {}
 }

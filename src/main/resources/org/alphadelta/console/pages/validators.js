@@ -1,7 +1,141 @@
-import { html } from '../lit.js';
-import { empty, heading } from '../ui.js';
+// #/validators?chain=CHAIN shows who signs, the cluster, the evidence and this node's peers.
+import { html, nothing } from '../lit.js';
+import { get, node, on } from '../api.js';
+import * as format from '../format.js';
+import {
+  account, badge, card, empty, facts, foreign, heading, href, id, notice, table,
+} from '../ui.js';
+import {
+  KINDS, ask, choices, generations, ifOpen, rememberLast, selectPair,
+} from './chain/chains.js';
+import { COLUMNS, signingGrid, tally } from './chain/signing-grid.js';
+
+const MAX_OFFENCES = 50;
+const PEERS_REFRESH_MILLIS = 10_000;
 
 /** Opens the page. */
 export default function open(view) {
-  view.show(html`${heading('Validators')} ${empty('There is nothing here yet.')}`);
+  const kind = view.query.chain ?? 'alpha';
+  const [lastEvidence, lastPeers] = [rememberLast(), rememberLast()];
+  let peerEvents = 0;
+  on(['peer', 'position'], () => peerEvents++, view.signal);
+  view.live(['status'], async () => {
+    const pair = selectPair(view.query);
+    const peersKey = `${peerEvents} ${Math.floor(Date.now() / PEERS_REFRESH_MILLIS)}`;
+    const [signing, { evidence }, { peers }] = await Promise.all([
+      ifOpen(pair, KINDS.includes(kind) ? kind : 'alpha', signatures),
+      lastEvidence(node.status.evidence, () => get('/v1/evidence')),
+      lastPeers(peersKey, () => get('/v1/node/peers')),
+    ]);
+    return html`${heading('Validators', 'Who signs the blocks, as this node sees it.')}
+      ${generations(pair, ['validators'], { chain: view.query.chain })}
+      ${card('Signatures', signing, chainChoices(view.query, kind))}
+      ${node.status.seat ? cluster(node.status.seat) : nothing}
+      ${card('Evidence', offences(evidence))}
+      ${card(`Peers (${peers.length})`, peerTable(peers))}`;
+  });
+}
+
+function chainChoices(query, selected) {
+  return choices('Chain', KINDS.map((chain) => ({
+    text: format.label(chain),
+    address: href(['validators'], { ...query, chain }),
+    isSelected: chain === selected,
+  })));
+}
+
+async function signatures(chain) {
+  const found = await ask(chain, 'signatures', { limit: COLUMNS });
+  return html`<p>${committee(chain)} ${misses(found)}</p>
+    ${chain.liveness.stalled ? stall(chain.liveness) : nothing}
+    ${found.blocks.length ? signingGrid(found) : empty('There are no blocks yet.')}`;
+}
+
+function committee({ activity, concluded, committee_size: size, tolerates }) {
+  if (concluded) return 'This chain has ended.';
+  if (activity === 'archived') return 'This node has left the chain and no longer follows it.';
+  const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
+  return `The committee has ${format.count(size, 'validator')} and tolerates ${faults}.`;
+}
+
+function misses({ blocks, validators }) {
+  if (!blocks.length) return '';
+  const span = `the last ${format.count(blocks.length, 'block')}`;
+  const missing = validators.filter((validator) => tally(validator, 'm')).length;
+  if (missing) return `${format.count(missing, 'validator')} missed some of ${span}.`;
+  const unseen = validators.filter((validator) => !tally(validator, 'sv')).length;
+  if (unseen) return `No vote was seen from ${format.count(unseen, 'validator')} in ${span}.`;
+  return `This node has seen no miss in ${span}.`;
+}
+
+function stall({ idle_seconds: idleSeconds, missing }) {
+  const silent = html`This node hears nothing from
+    ${missing.map(({ validator }, index) => html`${index ? ', ' : ''}${account(validator)}`)}.`;
+  return notice('bad', html`No block has come for ${format.duration(1000 * idleSeconds)}.
+    ${missing.length ? silent : nothing}`);
+}
+
+function cluster(seat) {
+  const isInOrder = seat.holder && seat.members.length > 0;
+  const signed = seat.signed_millis_ago;
+  const unknown = seat.members.length ? 'None yet' : 'Unknown without the database';
+  const state = ({ name, running, ready }) => {
+    if (!running) return badge('Not running', 'bad');
+    if (name === seat.holder) return badge('Holds the seat', ready ? 'good' : 'warning');
+    return ready ? badge('Ready to take over', 'info') : badge('Not ready', 'warning');
+  };
+  const name = (machine) => html`${foreign(machine.name)}
+    ${machine.name === seat.machine ? badge('This machine') : nothing}`;
+  const machines = table('Machines', [
+    { title: 'Machine', cell: name },
+    { title: 'State', cell: state },
+    { title: 'Behind', cell: (one) => format.count(one.blocks_behind, 'block'), class: 'numeric' },
+  ], seat.members, (machine) => machine.name);
+  return card('Cluster', html`<div class="columns">
+    ${facts([
+      ['Seat', foreign(seat.sentence)],
+      ['Last signature', signed === null ? unknown : format.ago(node.statusMillis - signed)],
+      ['Running', format.count(seat.machines, 'machine')],
+    ])}
+    ${seat.members.length ? machines : nothing}
+  </div>`, isInOrder ? nothing : badge('Not signing', 'bad'));
+}
+
+function offences(evidence) {
+  if (!evidence.length) return empty('This node has no evidence that a validator has misbehaved.');
+  const shown = evidence.slice(-MAX_OFFENCES).reverse();
+  return html`${table('Evidence', [
+      { title: 'Validator', cell: ({ offender }) => account(offender.address) },
+      { title: 'Offence', cell: offence },
+    ], shown)}
+    <p class="muted small">
+      Showing ${shown.length} of ${format.count(evidence.length, 'offence')}. This node has verified
+      the signatures, and <a href="v1/evidence">the proofs</a> can be checked by anybody.
+    </p>`;
+}
+
+function offence({ kind, type, chain, height, round, first, second, last_height: lastHeight }) {
+  if (kind === 'double-attestation') return 'Attested two different genesis pairs.';
+  const place = `${format.label(chain)} height ${format.number(height)}, round ${round}`;
+  const value = (message) => (message.value ? id(message.value) : 'nil');
+  return second
+    ? html`Signed two ${type}s at ${place}: for ${value(first)} and for ${value(second)}.`
+    : `Signed a ${type} at ${place}, although it left after height ${format.number(lastHeight)}.`;
+}
+
+function peerTable(peers) {
+  if (!peers.length) return empty('No peer is connected to this node.');
+  const who = (peer) => html`${peer.validator ? account(peer.validator) : 'Not a validator'}
+    ${peer.stale ? badge('Unaware of the upgrade', 'warning') : nothing}`;
+  // 'devnet g1 alpha 3a2133c9 delta 509ddd9f' becomes 'devnet g1'.
+  const chains = (peer) => foreign(peer.pairs.map((pair) => pair.split(' alpha ')[0]).join(', '));
+  const direction = (peer) => (peer.inbound ? 'Inbound' : 'Outbound');
+  const since = (peer) => format.duration(Date.now() - peer.since_millis);
+  return table('Peers', [
+    { title: 'Node key', cell: (peer) => id(peer.node_key) },
+    { title: 'Validator', cell: who },
+    { title: 'Chains', cell: chains, class: 'wide-only' },
+    { title: 'Direction', cell: direction, class: 'wide-only' },
+    { title: 'Connected for', cell: since, class: 'numeric wide-only' },
+  ], peers, (peer) => peer.node_key);
 }

@@ -1,0 +1,97 @@
+package org.alphadelta.api.routes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.NodeStatus;
+import org.alphadelta.actor.node.PairName;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.HistoryApi.MatchJson;
+import org.alphadelta.api.json.HistoryApi.MatchesJson;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.Account;
+
+/** The route that finds what a height, a hash or an address names, by a few lookups per chain. */
+public record SearchRoutes(NodePort node) {
+  public List<Operation> endpoints() {
+    return List.of(
+        Operation.get("/v1/search", "Find a block, transaction, proposal or account", this::search)
+            .named("search", MatchesJson.class)
+            .with("q", "A height, a hash, an id, an address or a public key."));
+  }
+
+  /** Reads on the request's thread, so that no thread of the actors is held up. */
+  private CompletionStage<Answer> search(Call call) {
+    String text = Call.brief(call.text("q").orElse(""));
+    NodeStatus status = node.status().toCompletableFuture().join();
+    List<MatchJson> matches = new ArrayList<>();
+    for (NodeStatus.ChainProgress chain : status.chains()) {
+      PairName pair =
+          new PairName(Optional.of(chain.pair().network()), Optional.of(chain.pair().generation()));
+      Optional<LedgerView> view =
+          node.read(pair, chain.kind(), open -> open).toCompletableFuture().join();
+      view.ifPresent(open -> matches.addAll(inChain(open, text)));
+      if (matches.isEmpty() && status.pair().equals(Optional.of(chain.pair()))) {
+        view.flatMap(open -> inMempool(open, text)).ifPresent(matches::add);
+      }
+    }
+    return CompletableFuture.completedFuture(Answer.ok(new MatchesJson(matches)));
+  }
+
+  private static List<MatchJson> inChain(LedgerView view, String text) {
+    List<MatchJson> found = new ArrayList<>();
+    Optional<Hash> hash = parsed(() -> Hash.ofHex(text));
+    parsed(() -> Digits.toLong(text))
+        .filter(height -> height >= 1 && height <= view.height())
+        .or(() -> hash.flatMap(view::block).map(one -> one.block().height()))
+        .ifPresent(height -> found.add(match("block", view, height)));
+    hash.filter(id -> view.heightOf(id).isPresent())
+        .ifPresent(id -> found.add(match("transaction", view, id.hex())));
+    hash.filter(id -> view.chain().kind() == ChainKind.ALPHA)
+        .filter(id -> view.state().governance().proposal(id).isPresent())
+        .ifPresent(id -> found.add(match("proposal", view, id.hex())));
+    parsed(() -> Address.parse(view.chain().network(), text).key())
+        .or(() -> parsed(() -> PublicKey.ofHex(text)).filter(key -> isKnown(view, key)))
+        .map(key -> new Address(view.chain().network(), key))
+        .ifPresent(address -> found.add(match("account", view, address)));
+    return found;
+  }
+
+  /** Every hash looks like a key, so a key matches only if the chain knows it. */
+  private static boolean isKnown(LedgerView view, PublicKey key) {
+    Account account = view.state().account(key);
+    return account.balance() > 0
+        || account.nextSequence() > 0
+        || view.nextCommittee().keys().contains(key);
+  }
+
+  private Optional<MatchJson> inMempool(LedgerView view, String text) {
+    return parsed(() -> Hash.ofHex(text))
+        .flatMap(id -> node.fate(view.chain().kind(), id).toCompletableFuture().join())
+        .map(fate -> match("transaction", view, fate.id().hex()));
+  }
+
+  private static MatchJson match(String kind, LedgerView view, Object id) {
+    return new MatchJson(kind, ChainIdJson.of(view.chain()), id.toString());
+  }
+
+  private static <T> Optional<T> parsed(Supplier<T> parser) {
+    try {
+      return Optional.of(parser.get());
+    } catch (IllegalArgumentException otherForm) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,75 @@
+// Transactions in words and in tables.
+import { html, nothing } from '../../lit.js';
+import * as format from '../../format.js';
+import { age, empty, foreign, id, table } from '../../ui.js';
+import { accountLink, blockLink, proposalLink, within } from './chains.js';
+
+const MEMO_PREVIEW_CHARACTERS = 60;
+
+/** Says what a transaction does, without its sender. */
+export function action({ chain, payload }) {
+  const proposal = () => proposalLink(chain, payload.proposal);
+  switch (payload.type) {
+    case 'transfer_public':
+      return html`Sends ${format.count(payload.amount, 'credit')} to
+        ${accountLink(chain, payload.recipient)}`;
+    case 'submit_proposal':
+      return html`Proposes an upgrade to ${payload.terms.target_network}, generation
+        ${payload.terms.target_generation}, at height
+        ${format.number(payload.terms.activation_height)}`;
+    case 'withdraw_proposal':
+      return html`Withdraws proposal ${proposal()}`;
+    case 'cast_vote':
+      return html`Votes ${format.label(payload.ballot)} on proposal ${proposal()}`;
+    case 'attest_readiness':
+      return html`Reports readiness for proposal ${proposal()}`;
+    default:
+      return foreign(payload.type);
+  }
+}
+
+/** Returns the text of a memo in hexadecimal, or null if it is not UTF-8. */
+export function memoText(hex) {
+  const bytes = Uint8Array.from(hex.match(/../g), (pair) => parseInt(pair, 16));
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+  } catch {
+    return null;
+  }
+}
+
+function memoPreview({ memo }) {
+  if (!memo) return nothing;
+  const characters = [...(memoText(memo) ?? `${format.count(memo.length / 2, 'byte')} of data`)];
+  const rest = characters.length > MEMO_PREVIEW_CHARACTERS ? '…' : '';
+  const text = characters.slice(0, MEMO_PREVIEW_CHARACTERS).join('') + rest;
+  return html`<div class="muted small">Memo: ${foreign(text)}</div>`;
+}
+
+/** A table of {transaction, height, time_millis}. Rows without a height get no such columns. */
+export function transactionTable(name, rows) {
+  const link = ({ transaction: { id: hash, chain } }) =>
+    id(hash, within(chain, ['transactions', chain.chain, hash]));
+  const sender = ({ transaction }) => accountLink(transaction.chain, transaction.sender);
+  const effect = (row) => html`<span class="narrow-only">${sender(row)}</span>
+    ${action(row.transaction)} ${memoPreview(row.transaction.payload)}`;
+  const block = (row) => blockLink(row.transaction.chain, row.height);
+  const place = [
+    { title: 'Block', cell: block, class: 'numeric wide-only' },
+    { title: 'Age', cell: (row) => age(row.time_millis), class: 'numeric wide-only' },
+  ];
+  return table(name, [
+    { title: 'Id', cell: link },
+    { title: 'Sender', cell: sender, class: 'wide-only' },
+    { title: 'Action', cell: effect },
+    ...(rows[0].height ? place : []),
+  ], rows, (row) => row.transaction.id);
+}
+
+/** Shows a page of the route 'transactions', or says which blocks were searched in vain. */
+export function transactionPage(name, page, before) {
+  if (page.transactions.length) return transactionTable(name, page.transactions);
+  if (!page.next) return empty(`No transactions in the ${before ? 'older' : 'stored'} blocks.`);
+  const top = before ? BigInt(before) - 1n : page.height;
+  return empty(`No transactions in blocks ${format.number(page.next)} to ${format.number(top)}.`);
+}
