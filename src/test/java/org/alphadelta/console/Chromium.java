@@ -1,0 +1,71 @@
+package org.alphadelta.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.ReducedMotion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The system's Chromium, without a window. It collects the problems of all its tabs. */
+final class Chromium implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("adn.patience", 90));
+
+  private final Playwright playwright;
+  private final BrowserContext context;
+  private final List<String> problems = new ArrayList<>();
+  private final Tab sharedTab;
+
+  /** Skips the test if there is no Chromium, unless {@code TEST_CHROMIUM} names one. */
+  Chromium() {
+    String named = System.getenv("TEST_CHROMIUM");
+    Path program = Path.of(named == null ? "/usr/bin/chromium" : named);
+    assumeTrue(named != null || Files.isExecutable(program), "Chromium is not installed");
+    playwright =
+        Playwright.create(
+            new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+    context =
+        playwright
+            .chromium()
+            .launch(new BrowserType.LaunchOptions().setExecutablePath(program))
+            .newContext(
+                new Browser.NewContextOptions()
+                    .setLocale("en-US")
+                    .setTimezoneId("UTC")
+                    .setReducedMotion(ReducedMotion.REDUCE));
+    context.setDefaultTimeout((double) PATIENCE.toMillis());
+    PlaywrightAssertions.setDefaultAssertionTimeout((double) PATIENCE.toMillis());
+    sharedTab = newTab();
+  }
+
+  Tab sharedTab() {
+    return sharedTab;
+  }
+
+  Tab newTab() {
+    return new Tab(context.newPage(), problems);
+  }
+
+  /** Fails if a tab has had a problem since the last call. */
+  void assertNoProblems() {
+    // Playwright delivers events only during a call.
+    context.pages().forEach(page -> page.evaluate("0"));
+    List<String> found = List.copyOf(problems);
+    problems.clear();
+    assertThat(found).as("problems in the browser").isEmpty();
+  }
+
+  @Override
+  public void close() {
+    playwright.close();
+  }
+}
