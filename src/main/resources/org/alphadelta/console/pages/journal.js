@@ -1,7 +1,20 @@
-import { html } from '../lit.js';
-import { empty, heading } from '../ui.js';
+// The journal's views:
+//   #/journal?stream=&type=&subject=&text=&since=&until=   the events, newest first
+//   #/journal/STREAM/SEQUENCE                              one event
+//   #/journal/explain/TOPIC?id=                            `adn journal explain`
+//   #/journal/verify                                       `adn journal verify`
+import { stylesheet } from '../ui.js';
+import { openEvent } from './journal/event.js';
+import { openList } from './journal/list.js';
+import { openExplanation, openVerification } from './journal/reports.js';
+
+await stylesheet(new URL('journal/journal.css', import.meta.url));
 
 /** Opens the page. */
 export default function open(view) {
-  view.show(html`${heading('Journal')} ${empty('There is nothing here yet.')}`);
+  const [first, second] = view.params;
+  if (first === 'explain') openExplanation(view, second ?? 'upgrade');
+  else if (first === 'verify') openVerification(view);
+  else if (second) openEvent(view, first, second);
+  else openList(view, first ? { stream: first, ...view.query } : view.query);
 }

@@ -1,0 +1,72 @@
+// What the journal's views have in common. An entry is an event as /v1/journal/events lists it.
+import { html, nothing, repeat } from '../../lit.js';
+import { node } from '../../api.js';
+import * as format from '../../format.js';
+import { badge, foreign, heading, href } from '../../ui.js';
+
+const SECTIONS = { Events: [], Explain: ['explain'], Integrity: ['verify'] };
+const STREAM_TONES = new Map([
+  ['governor', 'governance'], ['ratifier', 'governance'], ['succession', 'info'],
+  ['genesis', 'good'], ['evidence-alpha', 'bad'], ['evidence-delta', 'bad'],
+]);
+
+/** The heading and the links to the sections, with `content` below. */
+export function frame(section, content, title = 'Journal') {
+  const link = ([name, path]) => html`<a href=${href(['journal', ...path])}
+    aria-current=${name === section ? 'true' : nothing}>${name}</a>`;
+  const lead = node.mode === 'node'
+    ? 'The permanent record of what this node did, and why.'
+    : 'The permanent record of what a node did, read from its home directory.';
+  return html`<div class="journal-head">
+      ${heading(title, lead)}
+      <nav class="journal-tabs" aria-label="Journal">${Object.entries(SECTIONS).map(link)}</nav>
+    </div>
+    ${content}`;
+}
+
+/** Returns the address of the event with an id such as 'governor 7'. */
+export function eventAddress(id) {
+  return href(['journal', ...id.split(' ')]);
+}
+
+/** An event's id as a link, in the colour of its stream. */
+export function eventLink(id) {
+  const tone = STREAM_TONES.get(id.split(' ')[0]) ?? 'neutral';
+  return html`<a class="badge journal-id ${tone}" href=${eventAddress(id)}>${foreign(id)}</a>`;
+}
+
+/** A sentence from the journal, with its addresses shortened. */
+export function sentence(text) {
+  return foreign(text.replace(/\b[a-z]{2,12}1[02-9ac-hj-np-z]{58}\b/g, format.short));
+}
+
+/** A warning label for an entry that could not be decoded. */
+export function readingBadge({ reading }) {
+  if (reading === 'known') return nothing;
+  return reading === 'unknown' ? badge('Unknown type', 'warning') : badge('Damaged', 'bad');
+}
+
+/** Entries in the given order. The one whose id is `currentId` is highlighted. */
+export function entryList(entries, currentId) {
+  const row = (entry) => html`<li aria-current=${entry.id === currentId ? 'true' : nothing}>
+    <span class="muted small">${entry.time_millis ? format.time(entry.time_millis) : ''}</span>
+    <span>${eventLink(entry.id)}</span>
+    <span class="journal-sentence">${readingBadge(entry)} ${sentence(entry.sentence)}</span>
+  </li>`;
+  return html`<ol class="journal-entries">${repeat(entries, (entry) => entry.id, row)}</ol>`;
+}
+
+/** Returns a submit listener that opens the view `segments` with the form's fields as its query. */
+export function submitTo(segments) {
+  return (event) => {
+    event.preventDefault();
+    const fields = [...new FormData(event.currentTarget)];
+    const trimmed = fields.map(([name, value]) => [name, value.trim()]);
+    location.hash = href(segments, Object.fromEntries(trimmed));
+  };
+}
+
+/** Replaces what was typed in an earlier visit by the values of the current address. */
+export function resetForm() {
+  document.querySelector('.journal-form')?.reset();
+}

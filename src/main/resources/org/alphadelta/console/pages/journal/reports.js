@@ -1,0 +1,133 @@
+// The results of `adn journal explain` and `adn journal verify`. The node works them out in the
+// background, so these views ask again while it answers 'running'.
+import { html, nothing } from '../../lit.js';
+import { get, route } from '../../api.js';
+import * as format from '../../format.js';
+import { badge, card, empty, failure, foreign, href, loading, notice } from '../../ui.js';
+import { eventLink, frame, resetForm, sentence, submitTo } from './parts.js';
+
+/** For each topic: its question, what its id means, and what to say if there are no sentences. */
+const TOPICS = new Map(Object.entries({
+  upgrade: ['How did the upgrade go?', 'Proposal id', 'The journal records no such upgrade.'],
+  proposal: ['How was a proposal decided?', 'Proposal id', 'The journal records no such proposal.'],
+  join: ['Why is the genesis trusted?', 'Alpha genesis hash', 'The node accepted no such genesis.'],
+  height: ['What happened at a height?', 'Alpha height', 'No event concerns this height.'],
+  stop: ['Why did the node stop?', 'Event, such as node 7', 'The journal records no stop.'],
+  stall: ['Why did a chain stall?', null, 'This node has seen no chain stall.'],
+  conditions: ['Which conditions arose?', 'Condition code', 'The journal records no condition.'],
+}));
+
+const VERDICTS = {
+  ok: ['good', 'The journal is intact.'],
+  unknown: ['warning', 'Part of the journal could not be checked.'],
+  wrong: ['bad', 'The journal is damaged.'],
+};
+
+/** Shows the sentences about `topic`, each with the events that support it. */
+export function openExplanation(view, topic) {
+  const { id } = view.query;
+  const page = (content) => explanationPage(topic, id, content);
+  if (!TOPICS.has(topic)) return view.show(page(empty('Choose one of the questions.')));
+  const needsId = topic === 'height' && !id;
+  view.show(page(needsId ? empty('Enter a height of Alpha.') : loading('the explanation')));
+  resetForm();
+  if (needsId) return;
+  const askAgain = view.live(['journal'], async () => {
+    try {
+      const answer = await get(route`/v1/journal/explain/${topic}`, { id });
+      if (answer.state === 'running') askAgain();
+      return page(story(topic, answer));
+    } catch (error) {
+      if (error.status !== 400 && error.status !== 404) throw error;
+      return page(failure(error));
+    }
+  });
+}
+
+function explanationPage(topic, id, content) {
+  const link = ([name, [question]]) => html`<a href=${href(['journal', 'explain', name])}
+    aria-current=${name === topic ? 'true' : nothing}>${question}</a>`;
+  const [question, idName] = TOPICS.get(topic) ?? ['No such question'];
+  const usual = { height: '', conditions: 'All' }[topic] ?? 'The newest';
+  const form = html`<form class="row small journal-form"
+      @submit=${submitTo(['journal', 'explain', topic])}>
+    <label for="journal-subject" class="muted">${idName}</label>
+    <input id="journal-subject" name="id" size="14" spellcheck="false" placeholder=${usual}
+      value=${id ?? ''}>
+    <button>Explain</button>
+  </form>`;
+  return frame('Explain', html`<div class="journal-explain">
+    <nav class="journal-topics" aria-label="Questions">${[...TOPICS].map(link)}</nav>
+    ${card(question, content, idName ? form : nothing)}
+  </div>`);
+}
+
+function story(topic, { state, sentences, omitted }) {
+  if (sentences.length === 0) {
+    return state === 'running' ? loading('the explanation') : empty(TOPICS.get(topic)[2]);
+  }
+  const line = ({ text, events }) => html`<li>
+    ${sentence(text)} ${events.map((event) => html`${eventLink(event)} `)}</li>`;
+  return html`${omitted > 0
+      ? html`<p class="muted"><code>adn journal explain</code> also prints
+          ${format.count(omitted, 'older sentence')}.</p>`
+      : nothing}
+    <ol class="journal-story">${sentences.map(line)}</ol>`;
+}
+
+/** Shows the result of checking the journal. An open page does not make the node check again. */
+export function openVerification(view) {
+  let answer = null;
+  let isWanted = true;
+  const checkAgain = () => {
+    isWanted = true;
+    askAgain();
+  };
+  view.show(frame('Integrity', loading('the result')));
+  const askAgain = view.live([], async () => {
+    if (isWanted) answer = await get('/v1/journal/verification');
+    isWanted = answer.state === 'running';
+    if (isWanted) askAgain();
+    return frame('Integrity', verification(answer, checkAgain));
+  });
+}
+
+function verification({ state, read, result }, checkAgain) {
+  const progress = html`<span class="muted" role="status">
+    ${state === 'running' ? `Checking: ${format.count(read, 'event')} read so far…` : ''}</span>`;
+  const controls = html`<div class="row small">
+    ${progress} <button @click=${checkAgain}>Refresh</button></div>`;
+  const content = result ? verdict(result) : empty('The first check of the journal is running.');
+  return html`${card('Result of the check', content, controls)}
+    ${result?.findings.length > 0 ? card('Findings', findings(result.findings)) : nothing}
+    ${result ? card('What is checked', scope(result)) : nothing}`;
+}
+
+function verdict(result) {
+  const [tone, text] = VERDICTS[result.verdict] ?? VERDICTS.unknown;
+  return notice(tone, html`
+    <strong class="journal-lead" data-verdict=${result.verdict}>${text}</strong>
+    <div>Checked ${format.count(result.events, 'event')}
+      in ${format.count(result.streams, 'stream')} at ${format.time(result.time_millis)}.</div>`);
+}
+
+function findings(list) {
+  const line = (finding) => html`<li>
+    ${badge(format.label(finding.kind), finding.kind === 'unknown' ? 'warning' : 'bad')}
+    ${foreign(finding.sentence)} ${finding.event ? eventLink(finding.event) : nothing}</li>`;
+  return html`<ol class="journal-story">${list.map(line)}</ol>
+    <p class="muted">Copy the home directory before you change anything in it.
+      <code>docs/damage.md</code> says how to recover from each kind of finding.</p>`;
+}
+
+function scope(result) {
+  return html`<p>No event may be missing. Each must include the hash of the event before it, have
+      valid signatures, and be consistent with the earlier events.</p>
+    ${result.scope === 'home'
+      ? html`<p>The journal is also compared with the other files of the home directory.</p>`
+      : html`<p>The node checks itself, and reuses a recent result. To compare the journal with the
+          node's other files too, run <code>adn journal verify --home DIR</code>.</p>`}
+    <p>Somebody with access to the machine could rewrite the events together with their hashes.
+      To detect that, keep the output of <code>adn journal checkpoint</code> on another
+      machine.</p>`;
+}
