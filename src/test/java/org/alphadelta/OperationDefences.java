@@ -13,6 +13,18 @@ final class OperationDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "JOURNAL_SEARCH_IS_BOUNDED",
+              "api.journal.BrowsingRoutesTest#aSearchReadsABoundedAmountAndTheNextOneSkipsWhatCannotMatch",
+              edit("api.journal.Search", "read < MAX_READ && ", "")),
+          row(
+              "JOURNAL_TASKS_ARE_BOUNDED",
+              "api.journal.BrowsingRoutesTest#aTaskThatFindsTheQueueFullIsNotKept",
+              edit("api.journal.WholeReads", "Queue<>(MAX_QUEUED)", "Queue<>(1_000)")),
+          row(
+              "JOURNAL_SERVE_CHECKS_THE_HOST",
+              "cli.JournalServeTest#servesADamagedHomeToLocalNamesOnlyAndChangesNoFile",
+              edit("api.JournalServer", "LOCAL.matcher(found).matches()", "true")),
+          row(
               "RESTORED_KEY_IS_NOT_LOADED",
               "app.BackupTest#aRestoredHomeSignsNothingUntilBothWatermarksAreRaised",
               edit("cli.HomeFiles", "SigningHold.of(layout(config.home())).requireNone();", "")),

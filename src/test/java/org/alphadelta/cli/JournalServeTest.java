@@ -1,0 +1,117 @@
+package org.alphadelta.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class JournalServeTest {
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+  private final Thread command = Thread.ofPlatform().unstarted(this::run);
+
+  @TempDir private Path home;
+  private URI url;
+
+  @BeforeEach
+  void writeAJournal() throws IOException {
+    JournalHome.of(home, Histories.records());
+  }
+
+  @AfterEach
+  void stop() throws InterruptedException {
+    command.interrupt();
+    command.join();
+  }
+
+  @Test
+  void servesADamagedHomeToLocalNamesOnlyAndChangesNoFile() throws Exception {
+    JournalHome.damage(home, 2_000);
+    List<String> before = files();
+    serve();
+
+    assertThat(url.getHost()).isEqualTo("127.0.0.1");
+    assertThat(get("/", "localhost:9")).contains(" 200 ", "text/html");
+    assertThat(json("/v1/journal").path("problems")).isNotEmpty();
+    assertThat(json("/v1/journal/events").findValuesAsText("reading"))
+        .contains("known", "unreadable");
+    assertThat(json("/v1/proposals?limit=1").path("code").asText()).isEqualTo("journal-only");
+    JsonNode verified =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> json("/v1/journal/verification"), found -> found.hasNonNull("result"));
+    assertThat(verified.at("/result/verdict").asText()).isEqualTo("wrong");
+    for (String host : List.of("example.org", "localhost.example.org", "127.0.0.1.example.org")) {
+      assertThat(get("/v1/journal", host)).contains(" 421 ", "wrong-host");
+    }
+    stop();
+    assertThat(files()).isEqualTo(before);
+  }
+
+  @Test
+  void readsTheFilesOfALockedHomeWhoseNodeDoesNotRespond() throws IOException {
+    HomeLock lock = HomeLock.require(new HomeLayout(home));
+    try (lock) {
+      serve();
+
+      assertThat(json("/v1/journal").path("events").asInt()).isEqualTo(Histories.records().size());
+      assertThat(json("/v1/journal").path("problems")).hasSize(1);
+    }
+  }
+
+  private void run() {
+    new Cli()
+        .root(new PrintWriter(out, true), new PrintWriter(err, true))
+        .execute("journal", "serve", "--home", home.toString(), "-o", "json");
+  }
+
+  private void serve() {
+    command.start();
+    await().atMost(Duration.ofMinutes(1)).until(() -> out.toString().endsWith("\n"));
+    assertThat(out.toString()).as(err.toString()).contains("\"url\"");
+    url = URI.create(Json.parse(out.toString()).path("url").asText());
+  }
+
+  private JsonNode json(String target) throws IOException {
+    String response = get(target, url.getAuthority());
+    return Json.parse(response.substring(response.indexOf("\r\n\r\n")));
+  }
+
+  private String get(String target, String host) throws IOException {
+    try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+      String request = "GET " + target + " HTTP/1.1\r\nConnection: close\r\nHost: " + host;
+      socket.getOutputStream().write((request + "\r\n\r\n").getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+
+  private List<String> files() throws IOException {
+    try (Stream<Path> paths = Files.walk(home)) {
+      return paths
+          .map(path -> path + " " + path.toFile().length() + " " + path.toFile().lastModified())
+          .sorted()
+          .toList();
+    }
+  }
+}
