@@ -1,7 +1,186 @@
-import { html } from '../lit.js';
-import { empty, heading } from '../ui.js';
+// #/proposals lists the upgrade proposals of all stored generations, and #/proposals/ID shows one.
+// ?network= and ?generation= limit both to one generation, and ?skip= lists older proposals.
+import { html, nothing } from '../lit.js';
+import * as format from '../format.js';
+import { card, empty, facts, heading, href, id, notice, stylesheet, table } from '../ui.js';
+import { node } from '../api.js';
+import { accountLink, blockLink, pairName, whole, within } from './chain/chains.js';
+import { changesCard, distance } from './proposals/changes.js';
+import { ProposalReader } from './proposals/reader.js';
+import { rulesCard, splitCard, tallyCard, votersCard } from './proposals/votes.js';
+import { balancesBadge, dropsBalances, statusBadge, targetName } from './proposals/terms.js';
+
+await stylesheet(new URL('proposals/proposals.css', import.meta.url));
 
 /** Opens the page. */
 export default function open(view) {
-  view.show(html`${heading('Proposals')} ${empty('There is nothing here yet.')}`);
+  const reader = new ProposalReader(view);
+  const proposalId = view.params[0]?.toLowerCase();
+  view.live(['status', 'proposal', 'vote'], () => {
+    if (node.error) throw node.error;
+    return proposalId ? showOne(reader, proposalId) : showAll(reader, view.query.skip);
+  });
+}
+
+async function showAll(reader, skip) {
+  const [pages, upgrades] = await Promise.all([reader.pages(skip), reader.unstoredUpgrades()]);
+  return html`${heading('Proposals', 'Validators vote on proposals to replace both chains.')}
+    ${pages.length ? pages.map(generationCard) : empty(whyNoChain())}
+    ${upgrades.length ? unstoredCard(upgrades) : nothing}`;
+}
+
+function whyNoChain() {
+  if (!node.status.pair) return 'This node has no genesis yet, so it knows no proposals.';
+  return node.status.chains.some((chain) => chain.chain === 'alpha')
+    ? 'This node does not store that generation.'
+    : 'This node has not opened Alpha yet. Its proposals will appear here by themselves.';
+}
+
+function generationCard({ chain, proposals, next_skip: skip }) {
+  const name = format.label(pairName(chain));
+  const none = chain.network === 'mainnet'
+    ? 'Mainnet cannot be upgraded, so it has no proposals.'
+    : 'There are no proposals. A new one appears here as soon as a block includes it.';
+  const rows = proposals.toSorted(openThenNewest);
+  const older = html`<p>
+    <a class="button" href=${within(chain, ['proposals'], { skip })}>Older proposals</a>
+  </p>`;
+  return card(
+    name,
+    html`${rows.length ? table(name, columns(chain), rows, (row) => row.proposal_id) : empty(none)}
+      ${skip ? older : nothing}`,
+    html`<span class="muted small">Alpha is at height ${format.number(chain.height)}</span>`,
+  );
+}
+
+function openThenNewest(one, other) {
+  return (other.status === 'open') - (one.status === 'open')
+    || Number(BigInt(other.created_at_height) - BigInt(one.created_at_height));
+}
+
+function columns(chain) {
+  const link = (row) => id(row.proposal_id, within(chain, ['proposals', row.proposal_id]));
+  const votes = (row) =>
+    `${format.count(row.governor_yes, 'governor')}, ${row.public_yes} public`;
+  return [
+    { title: 'Proposal', cell: link },
+    { title: 'Status', cell: (row) => html`${statusBadge(row, chain)} ${balancesBadge(row)}` },
+    { title: 'Upgrade to', class: 'wide-only', cell: targetName },
+    { title: 'Proposer', class: 'wide-only', cell: (row) => accountLink(chain, row.proposer) },
+    { title: 'Yes votes', class: 'wide-only', cell: votes },
+    { ...heightColumn('Voting ends', 'voting_ends_height'), class: 'numeric wide-only' },
+    heightColumn('Activation', 'activation_height'),
+  ];
+}
+
+function heightColumn(title, field) {
+  return { title, class: 'numeric', cell: (row) => format.number(row[field]) };
+}
+
+function unstoredCard(upgrades) {
+  const link = (row) => id(row.proposal_id, href(['proposals', row.proposal_id]));
+  return card('Earlier upgrades', html`
+    <p class="muted">This node has their certificates, but not the chains with their votes.</p>
+    ${table('Earlier upgrades', [
+      { title: 'Proposal', cell: link },
+      { title: 'From', class: 'wide-only', cell: (row) => pairName(row.source) },
+      { title: 'To', cell: (row) => pairName(row.target) },
+      heightColumn('Activation', 'activation_height'),
+    ], upgrades.toReversed())}`);
+}
+
+async function showOne(reader, proposalId) {
+  if (!/^[0-9a-f]{64}$/.test(proposalId)) return absent('A proposal id has 64 hexadecimal digits.');
+  const review = await reader.review(proposalId);
+  if (!review) return showUnstored(await reader.unstoredUpgrades(), proposalId);
+  const { chain, proposal, tally } = review;
+  const lead = `From ${pairName(chain)}, to ${targetName(proposal)}.`;
+  return html`<div class="proposal-head">
+      ${heading(`Proposal ${format.short(proposalId)}`, lead)}
+      <div class="row">${statusBadge(tally, tally)} ${timelineLink(proposalId)}</div>
+    </div>
+    ${dropsBalances(proposal) ? balancesWarning() : nothing}
+    ${outlook(review)} ${changesCard(review)}
+    <div class="columns">${tallyCard(review)} ${rulesCard(review)}</div>
+    ${votersCard(review)} ${splitCard(review)} ${termsCard(review)}`;
+}
+
+function balancesWarning() {
+  return notice('bad', html`<strong>This proposal drops all balances.</strong>
+    The new chains have only the accounts that their genesis lists.`);
+}
+
+function showUnstored(upgrades, proposalId) {
+  const upgrade = upgrades.find((one) => one.proposal_id === proposalId);
+  if (!upgrade) {
+    return absent('This node has no such proposal. A new one appears with the next block.');
+  }
+  return html`${heading(`Proposal ${format.short(proposalId)}`)}
+    ${notice('good', `Approved, and activated at height ${format.number(upgrade.activation_height)}
+      of ${pairName(upgrade.source)}. This node does not store that chain with its votes. Ask an
+      archive node.`)}
+    <p>${timelineLink(proposalId)}</p>`;
+}
+
+function absent(reason) {
+  return html`${heading('No such proposal')}
+    ${empty(html`${reason} <a href=${href(['proposals'])}>See all proposals.</a>`)}`;
+}
+
+function timelineLink(proposalId) {
+  return html`<a class="button" href=${href(['timeline', proposalId])}>Show the timeline</a>`;
+}
+
+/** Says how the proposal ended, or what happens next. */
+function outlook(review) {
+  const { tally } = review;
+  const activation = `height ${format.number(tally.activation_height)}`;
+  const [tone, sentence] = {
+    approved: ['good', `Approved: every rule was met at ${activation}.`],
+    rejected: ['neutral', `Rejected: not every rule was met at ${activation}.`],
+    withdrawn: ['neutral', 'Its proposer withdrew this proposal.'],
+    lapsed: ['neutral', 'This proposal lapsed, because another one was approved first.'],
+  }[tally.status] ?? openOutlook(review);
+  return html`<div id="outlook">${notice(tone, sentence)}</div>`;
+}
+
+function openOutlook(review) {
+  const { tally } = review;
+  const votingLeft = ahead(review, tally.voting_ends_height);
+  const voting = votingLeft ? `Voting ends in ${votingLeft}.` : 'Voting has ended.';
+  const decision = `The chain decides in ${ahead(review, tally.activation_height)}.`;
+  if (!tally.can_still_pass) return ['warning', `This proposal can no longer pass. ${decision}`];
+  const unmet = tally.rules.filter((rule) => !rule.ok).length;
+  const rules = unmet
+    ? `It can still pass, with ${format.count(unmet, 'rule')} not met yet.`
+    : 'Every rule is met.';
+  return ['info', `${voting} ${rules} ${decision}`];
+}
+
+/** Says how far away a height of an open proposal is, or returns null if it is not ahead. */
+function ahead({ tally, changes }, height) {
+  const blocks = BigInt(height) - BigInt(tally.height);
+  if (tally.status !== 'open' || blocks <= 0n) return null;
+  return distance(blocks, changes.alpha.old.block_interval_millis);
+}
+
+function termsCard(review) {
+  const { chain, proposal, tally } = review;
+  const deadline = (height) => {
+    const left = ahead(review, height);
+    return html`Height ${format.number(height)}
+      ${left ? html`<span class="muted">(in ${left})</span>` : nothing}`;
+  };
+  return card('Terms', facts([
+    ['Id', whole(proposal.proposal_id)],
+    ['Proposer', accountLink(chain, proposal.proposer)],
+    ['Proposed', html`Height ${blockLink(chain, proposal.created_at_height)}`],
+    ['Voting ends', deadline(tally.voting_ends_height)],
+    ['Readiness due', proposal.readiness_required ? deadline(tally.freeze_height) : 'Not needed'],
+    ['Activation', deadline(tally.activation_height)],
+    ['New Alpha genesis', whole(proposal.alpha_expected_hash)],
+    ['New Delta genesis', whole(proposal.delta_expected_hash)],
+    ['Alpha parameter file', whole(proposal.alpha_params_hash)],
+    ['Delta parameter file', whole(proposal.delta_params_hash)],
+  ]));
 }

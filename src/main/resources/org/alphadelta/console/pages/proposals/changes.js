@@ -1,0 +1,142 @@
+// Old against new. The rows, their values and which of them differ follow `adn proposal show`
+// (UpgradeChanges and Quantities). A row is {name, before, after, differs}.
+import { html, nothing } from '../../lit.js';
+import * as format from '../../format.js';
+import { card, id, notice, table } from '../../ui.js';
+import { KINDS, whole } from '../chain/chains.js';
+
+const UNKNOWN = 'unknown';
+const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
+
+/** The names of the parameters whose keys do not explain themselves. */
+const NAMES = {
+  block_interval_millis: 'Block interval',
+  min_block_interval_millis: 'Minimum block interval',
+  notice: 'Notice before activation',
+  freeze: 'Freeze before activation',
+  horizon: 'Latest activation (horizon)',
+  memo_byte_fee: 'Fee per memo byte',
+};
+
+const COLUMNS = [
+  { title: 'What', cell: (row) => row.name },
+  { title: 'Old', class: 'before', cell: (row) => row.before },
+  { title: 'New', class: 'after', cell: (row) => row.after },
+];
+
+/** The comparison: first what differs, and folded away what does not. */
+export function changesCard(review) {
+  const rows = allRows(review);
+  const changed = rows.filter((row) => row.differs);
+  const others = rows.filter((row) => !row.differs);
+  const isKnown = isKnownFrom(review.changes);
+  const verify = whole(`adn proposal verify ${format.short(review.proposal.proposal_id)}`);
+  return card('What it changes', html`<div class="stack changes">
+    ${isKnown ? nothing : whyUnknown(review.changes)}
+    ${changed.length ? html`<div class="differs">${table('Changes', COLUMNS, changed)}</div>`
+      : html`<p>The members ${isKnown ? 'and the parameters' : ''} stay the same.</p>`}
+    ${review.changes.inherits_accounts ? html`<p>All accounts keep their balances.</p>` : nothing}
+    <details>
+      <summary>${isKnown ? 'Unchanged' : 'Unchanged or unknown'} (${others.length})</summary>
+      ${table('Unchanged', COLUMNS, others)}
+    </details>
+    <p class="muted small">Before you vote, rebuild the genesis yourself with ${verify}.</p>
+  </div>`);
+}
+
+function isKnownFrom(changes) {
+  return KINDS.every((kind) => changes[kind].new);
+}
+
+function whyUnknown(changes) {
+  const isUnusable = KINDS.some((kind) => changes[kind].file === 'unusable');
+  return notice(isUnusable ? 'bad' : 'warning', `The new parameters are unknown. ${isUnusable
+    ? 'A parameter file is malformed or contradicts the proposal.'
+    : 'This node lacks a parameter file. It fetches the files while a proposal is open.'}`);
+}
+
+function allRows(review) {
+  const { changes, proposal } = review;
+  const gate = (blocks) => format.count(blocks, 'block');
+  return [
+    ...KINDS.flatMap((kind) => totals(review, kind)),
+    ...members(changes.old_committee.members, proposal.successor.members),
+    ...Object.keys(changes.alpha.old).flatMap((key) => parameter(changes, key)),
+    row('Alpha blocks before Delta starts',
+      gate(changes.old_delta_min_alpha_blocks), gate(proposal.delta_min_alpha_blocks)),
+  ];
+}
+
+function row(name, before, after) {
+  return { name, before, after, differs: ![before, after].includes(UNKNOWN) && before !== after };
+}
+
+function totals({ changes, supply }, kind) {
+  const [old, inherits] = [supply[kind], changes.inherits_accounts];
+  const proposed = isKnownFrom(changes) ? changes[kind].new : {};
+  const total = (key, text) => {
+    const counted = old.height && `${text(old[key])} at height ${format.number(old.height)}`;
+    const listed = (proposed[key] ?? null) === null ? UNKNOWN : text(proposed[key]);
+    return {
+      name: `${format.label(kind)} ${key}`,
+      before: counted ?? (old.isCounting ? 'still counting' : UNKNOWN),
+      after: inherits ? 'inherited' : listed,
+      differs: !inherits,
+    };
+  };
+  return [total('accounts', format.number), total('supply', credits)];
+}
+
+function members(old, proposed) {
+  const role = (committee, { key }) => committee.find((member) => member.key === key)?.role;
+  const change = (member) => row(html`Member ${id(member.address)}`,
+    role(old, member) ?? 'none', role(proposed, member) ?? 'removed');
+  const everybody = [...proposed, ...old.filter((member) => !role(proposed, member))];
+  return [
+    row('Members', sizes(old), sizes(proposed)),
+    ...everybody.map(change).filter((one) => one.differs),
+  ];
+}
+
+function sizes(committee) {
+  const governors = committee.filter((member) => member.role === 'governor').length;
+  return `${format.count(governors, 'governor')}, ${committee.length - governors} public`;
+}
+
+/** Returns one row if it holds for both chains, and otherwise one for each chain. */
+function parameter(changes, key) {
+  const name = NAMES[key] ?? format.label(key);
+  const proposed = (kind) => (isKnownFrom(changes) ? changes[kind].new.parameters : null);
+  const [alpha, delta] = KINDS.map((kind) => row(`${name} on ${format.label(kind)}`,
+    value(key, changes[kind].old, changes.alpha.old),
+    value(key, proposed(kind), proposed('alpha'))));
+  const isShared = alpha.before === delta.before && alpha.after === delta.after;
+  return isShared ? [{ ...alpha, name }] : [alpha, delta];
+}
+
+/** Periods are counted in Alpha blocks on both chains, so one also differs if only its hours do. */
+function value(key, parameters, ofAlpha) {
+  if (!parameters) return UNKNOWN;
+  if (key.endsWith('_millis')) return `${format.number(parameters[key])} ms`;
+  if (key.endsWith('_fee')) return credits(parameters[key]);
+  return period(parameters[key], ofAlpha.block_interval_millis);
+}
+
+function credits(amount) {
+  return format.count(amount, 'credit');
+}
+
+function period(blocks, intervalMillis) {
+  const hours = ((blocks / 1000) * intervalMillis) / HOUR;
+  const text = distance(blocks, intervalMillis);
+  if (text.endsWith(' h') || hours < 0.005) return text;
+  return `${text} (${hours < 2 ? hours.toFixed(2) : format.number(Math.round(hours))} h)`;
+}
+
+/** Returns, for example, '43,200 blocks, about 24 h'. */
+export function distance(blocks, intervalMillis) {
+  const seconds = (Number(blocks) / 1000) * intervalMillis;
+  const [, unit, name] = [[2 * MINUTE, 1, 's'], [2 * HOUR, MINUTE, 'min'], [4 * DAY, HOUR, 'h']]
+    .find(([limit]) => seconds < limit) ?? [Infinity, DAY, 'days'];
+  return `${format.count(blocks, 'block')}, about ${Math.round(seconds / unit)} ${name}`;
+}
