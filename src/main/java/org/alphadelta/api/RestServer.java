@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.api.console.ConsoleFiles;
+import org.alphadelta.api.console.VerifierFiles;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Operation;
@@ -50,6 +51,7 @@ public final class RestServer {
   private RestServer(List<Operation> routes, Optional<HttpMetrics> metrics, RestSettings settings) {
     List<Operation> all = new ArrayList<>(routes);
     if (settings.hasConsole()) {
+      all.replaceAll(VerifierFiles::admit);
       all.addAll(new ConsoleFiles(ConsoleFiles.Mode.NODE).endpoints());
     }
     this.gateway =

@@ -147,6 +147,30 @@ class RestServerTest {
   }
 
   @Test
+  void localFilesMayReadOnlyWhatTheSavedVerifierChecks() {
+    for (String target :
+        List.of(
+            "/network/genesis",
+            "/network/genesis/certificate",
+            "/network/alpha/block/1",
+            "/network/alpha/block/999999",
+            "/network/program/credits.alpha/mapping/account/nobody")) {
+      assertThat(allowedOrigins("null", target)).as(target).containsExactly("null");
+      assertThat(allowedOrigins("https://other.example", target)).as(target).isEmpty();
+    }
+    for (String target : List.of("/v1/node/status", "/v1/node/peers", "/v1/journal/streams")) {
+      assertThat(allowedOrigins("null", target)).as(target).isEmpty();
+    }
+  }
+
+  private List<String> allowedOrigins(String origin, String target) {
+    return servers
+        .send(HttpRequest.newBuilder(servers.open.resolve(target)).header("Origin", origin))
+        .headers()
+        .allValues("Access-Control-Allow-Origin");
+  }
+
+  @Test
   void respondsWith304ForAKnownImmutableResource() {
     HttpResponse<String> first = servers.get("/network/alpha/block/1");
     String tag = first.headers().firstValue("ETag").orElseThrow();

@@ -33,6 +33,7 @@ public final class ConsoleFiles {
 
   private static final String OWN_FILES = "/org/alphadelta/console/";
   private static final String LIBRARIES = "/META-INF/resources/";
+  private static final String SAVED_VERIFIER = "adn-verifier.html";
   private static final int MAX_DEPTH = 6;
 
   /** A name that cannot leave its directory. */
@@ -77,7 +78,7 @@ public final class ConsoleFiles {
   }
 
   private Answer page() {
-    return cached(OWN_FILES + "index.html").orElseGet(ConsoleFiles::notFound);
+    return cached("index.html").orElseGet(ConsoleFiles::notFound);
   }
 
   private Answer file(Call call) {
@@ -85,25 +86,38 @@ public final class ConsoleFiles {
     if (!names.stream().allMatch(NAME.asMatchPredicate())) {
       return notFound();
     }
-    String root = names.getFirst().equals("webjars") ? LIBRARIES : OWN_FILES;
-    return cached(root + String.join("/", names)).orElseGet(ConsoleFiles::notFound);
+    return cached(String.join("/", names)).orElseGet(ConsoleFiles::notFound);
   }
 
-  private Optional<Answer> cached(String resource) {
-    return Optional.ofNullable(files.computeIfAbsent(resource, name -> read(name).orElse(null)));
+  /** Returns where the class path has a file, whose name is relative to {@code /console/}. */
+  static String resource(String name) {
+    return (name.startsWith("webjars/") ? LIBRARIES : OWN_FILES) + name;
   }
 
-  private static Optional<Answer> read(String resource) {
-    String type = MEDIA_TYPES.get(resource.substring(resource.lastIndexOf('.') + 1));
+  private Optional<Answer> cached(String name) {
+    return Optional.ofNullable(files.computeIfAbsent(name, same -> answer(name).orElse(null)));
+  }
+
+  private static Optional<Answer> answer(String name) {
+    String type = MEDIA_TYPES.get(name.substring(name.lastIndexOf('.') + 1));
     if (type == null) {
       return Optional.empty();
     }
-    try (InputStream content = ConsoleFiles.class.getResourceAsStream(resource)) {
-      return content == null
-          ? Optional.empty()
-          : Optional.of(
-              Answer.immutable(type, Bytes.of(content.readAllBytes()))
-                  .with("Content-Security-Policy", POLICY));
+    if (name.equals(SAVED_VERIFIER)) {
+      return Optional.of(
+          Answer.immutable(type, Bytes.utf8(VerifierFiles.savedPage()))
+              .with("Content-Disposition", "attachment; filename=" + SAVED_VERIFIER));
+    }
+    return read(name)
+        .map(content -> Answer.immutable(type, content).with("Content-Security-Policy", POLICY));
+  }
+
+  private static Optional<Bytes> read(String name) {
+    if (name.equals(VerifierFiles.LIBRARIES)) {
+      return Optional.of(Bytes.utf8(VerifierFiles.module(name)));
+    }
+    try (InputStream content = ConsoleFiles.class.getResourceAsStream(resource(name))) {
+      return content == null ? Optional.empty() : Optional.of(Bytes.of(content.readAllBytes()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
+import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
@@ -48,6 +49,7 @@ final class Exchange {
   private static final int SLICE_BYTES = 64 * 1024;
 
   private static final String FORWARDED_FOR = "X-Forwarded-For";
+  private static final String FILE_ORIGIN = "null";
   private static final String FORWARDED = "Forwarded";
   private static final MonotonicClock CLOCK = MonotonicClock.system();
 
@@ -105,6 +107,13 @@ final class Exchange {
 
   void matched(Operation operation) {
     route = Optional.of(operation.template());
+    if (operation.isOpenToFiles()) {
+      HttpFields.Mutable headers = response.getHeaders();
+      headers.ensureField(new HttpField(HttpHeader.VARY, "Origin"));
+      if (header("Origin").equals(Optional.of(FILE_ORIGIN))) {
+        headers.put(HttpHeader.ACCESS_CONTROL_ALLOW_ORIGIN, FILE_ORIGIN);
+      }
+    }
   }
 
   boolean isHead() {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
  * @param queries the allowed query parameters, each with its meaning
  * @param body the request body that the route accepts
  * @param isVital whether the route is a health check, which bypasses the request queue
+ * @param isOpenToFiles whether a page that was opened from a local file may read the responses
  */
 public record Operation(
     Method method,
@@ -23,6 +24,7 @@ public record Operation(
     List<Query> queries,
     Body body,
     boolean isVital,
+    boolean isOpenToFiles,
     Handler handler,
     Contract contract) {
 
@@ -73,12 +75,12 @@ public record Operation(
 
   public static Operation get(String template, String summary, Handler handler) {
     return new Operation(
-        Method.GET, template, summary, List.of(), Body.NONE, false, handler, Contract.NONE);
+        Method.GET, template, summary, List.of(), Body.NONE, false, false, handler, Contract.NONE);
   }
 
   public static Operation post(String template, String summary, Body body, Handler handler) {
     return new Operation(
-        Method.POST, template, summary, List.of(), body, false, handler, Contract.NONE);
+        Method.POST, template, summary, List.of(), body, false, false, handler, Contract.NONE);
   }
 
   /** Sets the OpenAPI operation id, and the Java record types that the JSON response may have. */
@@ -100,13 +102,15 @@ public record Operation(
   }
 
   private Operation with(Contract changed) {
-    return new Operation(method, template, summary, queries, body, isVital, handler, changed);
+    return new Operation(
+        method, template, summary, queries, body, isVital, isOpenToFiles, handler, changed);
   }
 
   public Operation with(String query, String meaning) {
     List<Query> all = new ArrayList<>(queries);
     all.add(new Query(query, meaning));
-    return new Operation(method, template, summary, all, body, isVital, handler, contract);
+    return new Operation(
+        method, template, summary, all, body, isVital, isOpenToFiles, handler, contract);
   }
 
   /**
@@ -136,7 +140,17 @@ public record Operation(
 
   /** Marks this route as a health check, which bypasses the request queue. */
   public Operation vital() {
-    return new Operation(method, template, summary, queries, body, true, handler, contract);
+    return new Operation(
+        method, template, summary, queries, body, true, isOpenToFiles, handler, contract);
+  }
+
+  /**
+   * Lets pages with the origin {@code null} read this route's responses (CORS). Local files have
+   * that origin, but any website can take it too, in a sandboxed frame.
+   */
+  public Operation openToFiles() {
+    return new Operation(
+        method, template, summary, queries, body, isVital, true, handler, contract);
   }
 
   public List<String> templateSegments() {

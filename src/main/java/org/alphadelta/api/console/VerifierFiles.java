@@ -1,0 +1,100 @@
+package org.alphadelta.api.console;
+
+import static com.google.common.base.Preconditions.checkState;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Sha256;
+
+/**
+ * Assembles the two files of the console's verifier that have several sources: its libraries, and
+ * the single page that visitors save. Both depend only on the jar, so all nodes of one version
+ * serve the same bytes.
+ */
+public final class VerifierFiles {
+  /** The ES module that wraps the verifier's CommonJS libraries, relative to the console. */
+  static final String LIBRARIES = "verifier/libraries.js";
+
+  /** The routes that the saved page reads. It verifies their responses, which are public. */
+  private static final Set<String> ROUTES =
+      Set.of("getGenesis", "getGenesisCertificate", "getBlock", "getStateEntry");
+
+  private static final Pattern INCLUDE = Pattern.compile("(?m)^ *// include (\\S+)$");
+
+  /** Finds a module's imports, as loader.js does. */
+  private static final Pattern IMPORT = Pattern.compile("\\bfrom\\s*[\"'](\\.[\\w./-]+\\.js)");
+
+  private static final Pattern BREAKS_OUT_OF_SCRIPT = Pattern.compile("(?i)</?script");
+
+  private VerifierFiles() {}
+
+  /** Opens a route to local files if the saved page reads it, and returns others unchanged. */
+  public static Operation admit(Operation route) {
+    return ROUTES.contains(route.contract().id()) ? route.openToFiles() : route;
+  }
+
+  /** Returns the verifier as one HTML page that holds all its modules as readable text. */
+  public static String savedPage() {
+    Map<String, String> modules = new LinkedHashMap<>();
+    collect("verifier/saved.js", modules);
+    String style = text("console.css") + text("verifier/verifier.css");
+    String loader = text("verifier/loader.js");
+    String policy =
+        "default-src 'none'; base-uri 'none'; form-action 'none'; connect-src http: https:;"
+            + (" script-src blob: " + hashSource(loader) + "; style-src " + hashSource(style));
+    return text("verifier/saved.html")
+        .replace("{policy}", policy)
+        .replace("{style}", style)
+        .replace("{loader}", loader)
+        .replace("{modules}", String.join("\n", modules.values()));
+  }
+
+  /**
+   * Returns a module, with each of its {@code include} lines replaced by the file that it names.
+   */
+  static String module(String name) {
+    return INCLUDE
+        .matcher(text(name))
+        .replaceAll(line -> Matcher.quoteReplacement(text(line.group(1))));
+  }
+
+  /** Adds a module and everything that it imports, each as an element that browsers do not run. */
+  private static void collect(String name, Map<String, String> modules) {
+    if (modules.containsKey(name)) {
+      return;
+    }
+    String source = module(name);
+    checkState(!BREAKS_OUT_OF_SCRIPT.matcher(source).find(), "%s cannot be embedded", name);
+    modules.put(name, "<script type=\"text/plain\" id=\"" + name + "\">\n" + source + "</script>");
+    IMPORT
+        .matcher(source)
+        .results()
+        .forEach(found -> collect(URI.create(name).resolve(found.group(1)).toString(), modules));
+  }
+
+  private static String hashSource(String text) {
+    byte[] hash = Sha256.plain(Bytes.utf8(text)).bytes().toArray();
+    return "'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
+  }
+
+  /** Reads a file of the console, with the line ends that browsers hash. */
+  private static String text(String name) {
+    try {
+      var file = Resources.getResource(VerifierFiles.class, ConsoleFiles.resource(name));
+      return Resources.toString(file, UTF_8).replace("\r\n", "\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

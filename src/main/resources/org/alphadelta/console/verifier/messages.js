@@ -1,0 +1,112 @@
+// The messages that the verifier reads, as in src/main/proto, with their hashes and signatures.
+import { isSigned } from './ed25519.js';
+import { between, bytes, list, message, optional, tagged, utf8 } from './encoding.js';
+
+/** The numbers of the chains, of the roles, and of the Yes ballot. */
+export const [ALPHA, DELTA, GOVERNOR, PUBLIC, YES] = [1n, 2n, 1n, 2n, 1n];
+
+/** The networks, by their numbers. */
+export const NETWORKS = ['mainnet', 'testnet', 'devnet'];
+
+const MAX_MEMBERS = 200;
+const [hash, key, signature] = [bytes(32), bytes(32), bytes(64)];
+const [uint32, uint64] = [between(0n, 2n ** 31n - 1n), between(0n, 2n ** 63n - 1n)];
+const [network, kind, generation] = [between(0n, 2n), between(ALPHA, DELTA), uint32];
+const anchor = optional(message({ height: uint64, hash }));
+const trees = list(hash, 16);
+
+export const Committee = message({
+  members: list(message({ key, role: between(GOVERNOR, PUBLIC) }), MAX_MEMBERS, (one) => one.key),
+});
+export const ChainId = message({ network, generation, kind, genesis: hash });
+export const PairId = message({ network, generation, alpha: hash, delta: hash });
+export const GenesisHeader = message({
+  network, generation, kind, predecessor: optional(hash), parameters: hash, committee: hash,
+  stateRoot: hash, deltaMinAlphaBlocks: uint64, anchor,
+}, (header) => (header.anchor !== null) === (header.kind === DELTA));
+const Header = message({
+  chain: ChainId, height: uint64, timeMillis: uint64, previous: hash, transactionRoot: hash,
+  stateRoot: hash, committee: hash, nextCommittee: hash, proposer: key, upgrade: optional(hash),
+  anchor, inherited: optional(hash),
+}, (header) => header.height >= 1n
+  && (header.anchor !== null) === (header.chain.kind === DELTA)
+  && (header.inherited === null || header.height === 1n));
+
+export const Vote = message({
+  type: uint32, height: uint64, round: uint32, value: hash, validator: key,
+});
+const Commit = message({
+  height: uint64, round: uint32, value: hash,
+  signatures: list(message({ validator: key, signature }), MAX_MEMBERS, (one) => one.validator),
+});
+export const CertifiedBlock = message({
+  block: message({ header: Header, transactions: list(bytes(), Infinity) }), commit: Commit,
+});
+export const SplitProof = message({ header: Header, commit: Commit, stayers: Committee, trees });
+
+export const Account = message({ balance: uint64, nextSequence: uint64 });
+export const StateProof = message({
+  program: bytes(), mapping: bytes(), key: bytes(),
+  entry: optional(message({ value: bytes() })),
+  other: optional(message({ path: hash, value: hash })),
+  nothing: optional(message({})),
+  siblings: list(hash, 256), trees,
+}, (proof) => [proof.entry, proof.other, proof.nothing].filter(Boolean).length === 1);
+
+const Manifest = message({ size: uint64, chunks: list(hash, Infinity) });
+export const Attestation = message({
+  pair: PairId, alpha: Manifest, delta: Manifest, governor: key,
+});
+export const SignedAttestation = message({ attestation: Attestation, signature });
+
+const Terms = message({
+  sourceNetwork: network, network, generation, activationHeight: uint64,
+  alpha: hash, alphaParameters: hash, delta: hash, deltaParameters: hash,
+  deltaMinAlphaBlocks: uint64, minGovernors: uint32, minPublics: uint32,
+  readinessRequired: between(0n, 1n),
+  alphaHeader: GenesisHeader, deltaHeader: GenesisHeader, successor: Committee,
+});
+const never = list(bytes(), 0);
+/** A transaction that casts a vote. */
+export const VoteTransaction = message({
+  chain: ChainId, sender: key, sequence: uint64, transfer: never, submit: never, withdraw: never,
+  vote: message({ proposal: hash, ballot: uint32 }),
+});
+const SignedVote = message({ transaction: VoteTransaction, signature });
+export const UpgradeCertificate = message({
+  source: GenesisHeader,
+  committee: Committee,
+  attestations: list(SignedAttestation, MAX_MEMBERS, (one) => one.attestation.governor),
+  proposal: hash, terms: Terms, proposer: key, sequence: uint64,
+  yesVotes: list(SignedVote, MAX_MEMBERS, (one) => one.transaction.sender),
+  stayers: Committee, activation: Header, commit: Commit,
+});
+
+export const committeeHash = (committee) => tagged('adn/committee', Committee.encode(committee));
+export const genesisHash = (header) => tagged('adn/genesis-header', GenesisHeader.encode(header));
+export const blockHash = (header) => tagged('adn/block-header', Header.encode(header));
+
+/** Returns the id of the proposal that an upgrade certificate describes. */
+export function proposalId(chain, certificate) {
+  const by = message({ proposer: key, sequence: uint64 }).encode(certificate);
+  return tagged('adn/proposal', ChainId.encode(chain), Terms.encode(certificate.terms), by);
+}
+
+/** Returns whether two values of a message type are equal. */
+export const isSame = (type, one, other) => type.encode(one) === type.encode(other);
+
+/** Returns the id of the chain that starts with a genesis header. */
+export const chainOf = (header) => ({ ...header, genesis: genesisHash(header) });
+
+/** Returns the keys of a committee's members in ascending order, or only those with a role. */
+export function keysOf(committee, role) {
+  return committee.members.filter((one) => !role || one.role === role).map((one) => one.key);
+}
+
+const SigningBytes = message({ purpose: bytes(), chain: ChainId, content: bytes() });
+
+/** Returns whether `signer` signed `content` for one purpose on one chain. */
+export function hasSigned(signer, purpose, chain, content, signed) {
+  const text = SigningBytes.encode({ purpose: utf8(`adn/sign/${purpose}`), chain, content });
+  return isSigned(signer, text, signed);
+}

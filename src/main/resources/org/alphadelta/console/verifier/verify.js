@@ -1,0 +1,171 @@
+// Asks a node for its genesis, certificates, newest blocks and an account, and believes only what
+// follows from the pin file. Nothing that the node merely states reaches the findings.
+import { checkFits, verifyAccount, verifyBlock } from './chain.js';
+import { Refusal, check, toHex } from './encoding.js';
+import {
+  ALPHA, CertifiedBlock, Committee, DELTA, GOVERNOR, GenesisHeader, NETWORKS, PUBLIC, PairId,
+  SignedAttestation, SplitProof, StateProof, UpgradeCertificate, chainOf, committeeHash,
+  genesisHash, isSame, keysOf,
+} from './messages.js';
+import { addressOf, keyOf, nameOf, parsePins } from './pins.js';
+import { MAX_UPGRADES, agreed, succession } from './upgrades.js';
+
+const KINDS = { alpha: ALPHA, delta: DELTA };
+const TIMEOUT_MILLIS = 15_000;
+const MAX_ATTESTATIONS = 400;
+
+/** Returns a route's body as `read` takes it from the response. */
+async function request(node, path, read = (response) => response.json()) {
+  const options = { credentials: 'omit', signal: AbortSignal.timeout(TIMEOUT_MILLIS) };
+  const response = await fetch(new URL(path, node), options).catch(() => null);
+  check(response, 'no-answer', 'The node does not answer. Check its address, and that its console '
+    + 'is switched on.');
+  check(response.ok, 'no-answer', `The node answered with status ${response.status}. It may be `
+    + 'starting, joining or swapping its chains. Try again later.');
+  return read(response).catch((error) => {
+    if (error instanceof SyntaxError) throw error;
+    throw new Refusal('no-answer', 'The node did not finish its answer. Try again.');
+  });
+}
+
+/** Encodes a value from the node's JSON and decodes it again, which checks its form. */
+const checked = (type, value) => type.decode(type.encode(value));
+
+function genesisHeaderOf({ header }, kind) {
+  return checked(GenesisHeader, {
+    network: BigInt(NETWORKS.indexOf(header.network)),
+    generation: BigInt(header.generation),
+    kind,
+    predecessor: header.predecessor,
+    parameters: header.parameters_hash,
+    committee: header.committee_hash,
+    stateRoot: header.state_root,
+    deltaMinAlphaBlocks: BigInt(header.delta_min_alpha_blocks),
+    anchor: header.anchor && { height: BigInt(header.anchor.height), hash: header.anchor.hash },
+  });
+}
+
+/** Returns the genesis that the node claims: its `pair` id, `chains` and `founders`. */
+function claimedGenesis(json) {
+  const [alpha, delta] = [genesisHeaderOf(json.alpha, ALPHA), genesisHeaderOf(json.delta, DELTA)];
+  const member = ({ key, role }) => ({ key, role: role === 'governor' ? GOVERNOR : PUBLIC });
+  const founders = checked(Committee, { members: json.alpha.committee.members.map(member) });
+  check([alpha, delta].every((header) => header.committee === committeeHash(founders)),
+    'wrong-genesis', 'The node names other validators than its genesis does.');
+  const { network, generation } = alpha;
+  const pair = { network, generation, alpha: genesisHash(alpha), delta: genesisHash(delta) };
+  return { pair, founders, chains: { alpha: chainOf(alpha), delta: chainOf(delta) } };
+}
+
+/** Verifies that the pins lead to a genesis. Returns how many pinned governors attest it. */
+function verifyGenesis({ pair, founders }, pins, upgrades, attestations) {
+  const name = nameOf(pair);
+  const named = upgrades.flatMap((one) => [one.from, one.to]).filter((id) => nameOf(id) === name);
+  check(named.every((id) => isSame(PairId, id, pair)), 'wrong-genesis',
+    `The node's genesis is not the genesis of ${name} that the upgrade certificates name.`);
+  if (name !== nameOf(pins)) {
+    check(named.length > 0, 'not-reached', `The node claims to run ${name}, and its upgrade `
+      + `certificates do not lead there from ${nameOf(pins)}. Check the pin file, or try another `
+      + 'node.');
+    return 0;
+  }
+  const equal = agreed(pins, attestations);
+  check(String(keysOf(founders, GOVERNOR)) === String(pins.governors)
+    && equal.length > 0 && isSame(PairId, equal[0].pair, pair), 'not-attested',
+  "The pinned governors do not confirm the node's genesis. Check the pin file, or try another "
+    + 'node.');
+  return equal.length;
+}
+
+/** Returns the verified genesis, with the `upgrades` before it and the `next` one, if any. */
+async function findGenesis(node, pins) {
+  const served = await request(node, 'network/genesis/certificate');
+  const { network, generation } = served.pair;
+  const query = new URLSearchParams({ network, generation });
+  const genesis = claimedGenesis(await request(node, `network/genesis?${query}`));
+  const decoded = (type, items, most) =>
+    items.slice(0, most).map((one) => type.decode(one.canonical));
+  const certificates = decoded(UpgradeCertificate, served.upgrades, 2 * MAX_UPGRADES);
+  const upgrades = [];
+  for (const upgrade of succession(pins, certificates)) {
+    upgrades.push(upgrade);
+    await new Promise((resume) => setTimeout(resume)); // Keeps the page responsive.
+  }
+  const attestations = decoded(SignedAttestation, served.attestations, MAX_ATTESTATIONS);
+  const isFrom = (id) => (upgrade) => nameOf(upgrade.from) === nameOf(id);
+  return {
+    ...genesis,
+    upgrades,
+    attested: verifyGenesis(genesis, pins, upgrades, attestations),
+    next: upgrades.find(isFrom(genesis.pair)),
+    unchecked: certificates.filter((one) => !upgrades.some(isFrom(one.source))).length,
+  };
+}
+
+/** Returns a chain's newest block and an account in it, both verified. */
+async function findChain(node, { pair, chains, founders, next }, kind, owner) {
+  const [network, query] = [NETWORKS[pair.network], `generation=${pair.generation}`];
+  const entry = `program/credits.${kind}/mapping/account/${addressOf(pair.network, owner)}`;
+  const { proof: json } = await request(node, `${network}/${entry}?${query}&proof=true`);
+  const height = BigInt(json.height);
+  check(height > 0n, 'no-block', 'The node has no block of this chain yet. Try again later.');
+  const certified = CertifiedBlock.decode(await request(
+    node, `${network}/${kind}/block/${height}?${query}&canonical=true`,
+    async (response) => toHex(new Uint8Array(await response.arrayBuffer()))));
+  const proof = StateProof.decode(json.canonical);
+  const split = json.split ? SplitProof.decode(json.split) : null;
+  const committee = verifyBlock({ chain: chains[kind], founders }, certified, proof.trees, split);
+  const { header, transactions } = certified.block;
+  if (next && KINDS[kind] === ALPHA) {
+    // The node may have left out the split, or sent another, but the certificate proves it.
+    checkFits(header, next.certificate.activation);
+    if (split) checkFits(split.header, next.certificate.activation);
+  }
+  return {
+    header,
+    transactions: transactions.length,
+    signers: certified.commit.signatures.length,
+    members: committee.members.length,
+    isLeft: Boolean(next || split) || header.nextCommittee !== committeeHash(founders),
+    ageMillis: Date.now() - Number(header.timeMillis),
+    account: verifyAccount(owner, proof),
+  };
+}
+
+/** Returns the finding of `step`, or {refusal}. Answers of an unexpected shape are refused too. */
+async function attempt(step) {
+  try {
+    return await step();
+  } catch (error) {
+    const malformed = new Refusal('malformed', 'The node sent malformed data.');
+    return { refusal: error instanceof Refusal ? error : malformed };
+  }
+}
+
+/** Returns the root of a node's API. */
+function parseNode(text) {
+  const address = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
+  check(/^https?:/i.test(address) && URL.canParse(address), 'bad-node',
+    'Enter the address of a node, such as https://node.example.');
+  const { origin, pathname } = new URL(address);
+  return origin + pathname.replace(/\/*$/, '/');
+}
+
+/**
+ * Verifies a node. The arguments are text as the visitor typed it, and `address` may be empty.
+ * Returns {pins, address, genesis, alpha, delta}. The result itself, or a chain in it, is
+ * {refusal} if it could not be verified.
+ */
+export function verifyNode({ node, pins: pinFile, address }) {
+  return attempt(async () => {
+    const [root, pins] = [parseNode(node), parsePins(pinFile)];
+    const genesis = await findGenesis(root, pins);
+    const { network } = genesis.pair;
+    // Only a state proof comes with the proof of a split, so one is needed even without an address.
+    const owner = address ? keyOf(network, address) : pins.governors[0];
+    check(owner, 'bad-address', `The account is not an address of ${NETWORKS[network]}.`);
+    const [alpha, delta] = await Promise.all(
+      Object.keys(KINDS).map((kind) => attempt(() => findChain(root, genesis, kind, owner))));
+    return { pins, address, genesis, alpha, delta };
+  });
+}
