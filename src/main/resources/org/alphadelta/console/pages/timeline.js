@@ -1,7 +1,218 @@
-import { html } from '../lit.js';
-import { empty, heading } from '../ui.js';
+// The upgrade timeline: #/timeline shows the upgrade that matters now, #/timeline/ID any other.
+// It is built from the journal, which outlasts the swap and can be read without a node.
+import { html, nothing } from '../lit.js';
+import { get, keepFresh, node, on } from '../api.js';
+import * as format from '../format.js';
+import * as ui from '../ui.js';
+import { diagram, list } from './timeline-diagram.js';
+import { OUTLINE_TYPES, Selection, byProposal } from './timeline-journal.js';
+import { lanesOf, stepsOf } from './timeline-steps.js';
+import { Upgrade } from './timeline-upgrade.js';
 
-/** Opens the page. */
+await ui.stylesheet(new URL('timeline.css', import.meta.url));
+
+const TITLE = 'Upgrade timeline';
+const MAX_LISTED_FAILURES = 20;
+const MIN_BLOCKS_FOR_PACE = 3n;
+
+/** Each stage of an Upgrade. Without an id, the page shows the newest of the lowest `rank`. */
+const STAGES = {
+  blocked: { label: 'Blocked', tone: 'bad', rank: 0 },
+  swapping: { label: 'Swapping', tone: 'info', rank: 0 },
+  open: { label: 'Open', tone: 'info', rank: 1 },
+  completed: { label: 'Complete', tone: 'good', rank: 2 },
+  'handed-over': { label: 'Handed over', tone: 'good', rank: 2 },
+  stayed: { label: 'Approved', tone: 'good', rank: 2 },
+  joined: { label: 'Approved', tone: 'good', rank: 2 },
+  rejected: { label: 'Rejected', tone: 'bad', rank: 3 },
+  withdrawn: { label: 'Withdrawn', tone: 'neutral', rank: 3 },
+  lapsed: { label: 'Lapsed', tone: 'neutral', rank: 3 },
+};
+
+/** Opens the page. It asks the node only when the journal grows; heights come with the status. */
 export default function open(view) {
-  view.show(html`${heading('Timeline')} ${empty('There is nothing here yet.')}`);
+  const wanted = view.params[0]?.toLowerCase();
+  const pace = new Pace();
+  let history = new History(wanted);
+  let shown;
+  let hasFailed = false;
+  const show = () => view.show(page(shown, wanted, pace));
+  on(['position'], () => (history = new History(wanted)), view.signal); // It may be another journal.
+  on(['status'], () => shown && !hasFailed && show(), view.signal);
+  const refresh = keepFresh(['journal', 'upgrade'], async () => {
+    try {
+      const read = await history.read();
+      if (!read.isWhole) refresh();
+      if (read.isWhole || !shown?.isWhole) shown = read;
+      hasFailed = false;
+      show();
+    } catch (error) {
+      hasFailed = true;
+      view.fail(error);
+    }
+  }, view.signal);
+}
+
+/** The outline of every upgrade that the node knows, and all events of the chosen one. */
+class History {
+  #outline = new Selection({ type: OUTLINE_TYPES.join(',') });
+  #stories = new Map();
+  #certificates;
+  #wanted;
+
+  constructor(wanted) {
+    this.#wanted = wanted;
+  }
+
+  /** Returns {isWhole, unreadable, upgrades, chosen}, with the newest upgrade first. */
+  async read() {
+    await this.#outline.read();
+    if (!this.#outline.isWhole) return { isWhole: false };
+    if (!this.#certificates && node.status?.phase === 'running') {
+      this.#certificates = (await get('/network/genesis/certificate')).upgrades;
+    }
+    const unreadable = this.#outline.events.filter((it) => it.reading === 'unreadable').length;
+    const upgrades = this.#upgrades();
+    const outline = choose(upgrades, this.#wanted);
+    if (!outline) return { isWhole: true, unreadable, upgrades };
+    const { id, certificate } = outline;
+    if (!this.#stories.has(id)) this.#stories.set(id, new Selection({ subject: id }));
+    const story = this.#stories.get(id);
+    await story.read();
+    const events = story.events.filter((event) => event.reading !== 'unreadable');
+    return { isWhole: story.isWhole, unreadable, upgrades, chosen: { id, events, certificate } };
+  }
+
+  #upgrades() {
+    const proven = new Map((this.#certificates ?? []).map((it) => [it.proposal_id, it]));
+    const groups = byProposal(this.#outline.events);
+    const earlier = [...proven.keys()].filter((id) => !groups.has(id));
+    return [...earlier, ...groups.keys()]
+      .map((id) => new Upgrade(id, groups.get(id) ?? [], proven.get(id), node.status))
+      .reverse();
+  }
+}
+
+function choose(upgrades, wanted) {
+  if (wanted) return upgrades.find((upgrade) => upgrade.id.startsWith(wanted));
+  return upgrades.toSorted((a, b) => STAGES[a.stage].rank - STAGES[b.stage].rank)[0];
+}
+
+/** Estimates waiting times from the blocks that have come since the page was opened. */
+class Pace {
+  #first;
+
+  /** Returns ', about 7 minutes' for `blocks` more blocks of `chain`, or '' if that is unknown. */
+  estimate(chain, blocks) {
+    if (chain?.activity !== 'agreeing' || chain.liveness.stalled || node.connection !== 'live') {
+      this.#first = undefined;
+      return '';
+    }
+    if (this.#first?.genesis_hash !== chain.genesis_hash) {
+      this.#first = { ...chain, millis: node.statusMillis };
+    }
+    const seen = BigInt(chain.height) - BigInt(this.#first.height);
+    if (seen < MIN_BLOCKS_FOR_PACE) return '';
+    const millisPerBlock = (node.statusMillis - this.#first.millis) / Number(seen);
+    return `, about ${format.duration(millisPerBlock * Number(blocks))}`;
+  }
+}
+
+function page({ isWhole, unreadable, upgrades, chosen }, wanted, pace) {
+  if (!isWhole) return html`${ui.heading(TITLE)} ${ui.loading('the journal')}`;
+  const damage = `${format.count(unreadable, 'journal event')} cannot be read, so steps may be missing.`;
+  return html`${ui.heading(TITLE, 'From the proposal to the new chains, as this node recorded it.')}
+    ${unreadable ? ui.notice('warning', damage) : nothing}
+    ${chosen
+      ? story(new Upgrade(chosen.id, chosen.events, chosen.certificate, node.status), pace)
+      : ui.empty(whyEmpty(wanted))}
+    ${upgrades.length > (chosen ? 1 : 0) ? others(upgrades, chosen?.id) : nothing}`;
+}
+
+function whyEmpty(wanted) {
+  const { status } = node;
+  if (wanted) return 'This node has no record of that proposal.';
+  if (!status) return 'This journal has no record of an upgrade or a proposal.';
+  if (!status.pair) return 'This node has no genesis yet, so it knows of no upgrade.';
+  if (status.pair.network === 'mainnet') return 'Mainnet cannot be upgraded.';
+  return 'This node has seen no proposal yet. The timeline starts as soon as a block holds one.';
+}
+
+function story(upgrade, pace) {
+  const steps = stepsOf(upgrade);
+  const lanes = lanesOf(upgrade, steps);
+  const aside = html`<span class="row">${proposalLink(upgrade)} ${stageBadge(upgrade)}</span>`;
+  const overview = html`
+    <p class="timeline-summary" data-stage=${upgrade.stage}>${summary(upgrade, pace)}</p>
+    ${upgrade.stage === 'blocked' ? ui.notice('bad', ui.foreign(upgrade.obstacle.sentence)) : nothing}
+    ${diagram(upgrade, steps, lanes)}`;
+  return html`${ui.card(`From ${upgrade.sourceName} to ${upgrade.targetName}`, overview, aside)}
+    ${ui.card('Step by step', list(upgrade, steps, lanes))}`;
+}
+
+/** The proposal's id. It is a link if this node stores the chain that has the proposal. */
+function proposalLink(upgrade) {
+  const { network, generation } = upgrade.chain('source', 'alpha') ?? {};
+  const address = network && ui.href(['proposals', upgrade.id], { network, generation });
+  return html`<span class="muted">Proposal ${ui.id(upgrade.id, address)}</span>`;
+}
+
+function stageBadge({ stage }) {
+  return ui.badge(STAGES[stage].label, STAGES[stage].tone);
+}
+
+/** Says where the upgrade stands, and what happens next. */
+function summary(upgrade, pace) {
+  const { sourceName, targetName } = upgrade;
+  switch (upgrade.stage) {
+    case 'open': return countdown(upgrade, pace);
+    case 'blocked': return 'This node cannot go on with the upgrade until its operator acts.';
+    case 'swapping': return `The upgrade is approved, and this node is moving to ${targetName}.`;
+    case 'completed': return `This node moved to ${targetName}.${swapTime(upgrade)}`;
+    case 'handed-over': return 'This node handed its home over to the mainnet build.';
+    case 'stayed': return `The upgrade was approved, and this node stayed on ${sourceName}.`;
+    case 'joined': return `This node joined ${targetName} without taking part in the swap.`;
+    default: return `The proposal closed without an upgrade, so nobody moved to ${targetName}.`;
+  }
+}
+
+function swapTime(upgrade) {
+  const start = upgrade.last('activated');
+  if (!start) return '';
+  const millis = upgrade.last('completed').time_millis - start.time_millis;
+  return ` The swap took ${millis < 1000 ? 'less than a second' : format.duration(millis)}.`;
+}
+
+function countdown(upgrade, pace) {
+  const chain = upgrade.chain('source', 'alpha');
+  if (!chain || !upgrade.proposal) return 'The journal has no decision on this proposal.';
+  const left = (height) => BigInt(height) - upgrade.height;
+  const wait = (blocks) => `${format.count(blocks, 'block')}${pace.estimate(chain, blocks)}`;
+  const toVotingEnd = left(upgrade.proposal.voting_ends_height);
+  const toActivation = left(upgrade.activationHeight);
+  if (toActivation <= 0n) return 'The chain is deciding.';
+  return (toVotingEnd > 0n ? `Voting ends in ${wait(toVotingEnd)}.` : 'Voting has ended.') +
+    ` If the chain approves, the upgrade activates in ${wait(toActivation)}.`;
+}
+
+/** Lists every upgrade, and the newest of the proposals that did not lead to one. */
+function others(upgrades, chosenId) {
+  const failures = upgrades.filter((upgrade) => STAGES[upgrade.stage].rank === STAGES.lapsed.rank);
+  const omitted = new Set(failures.slice(MAX_LISTED_FAILURES));
+  const link = ({ id, targetName }) => html`<a href=${ui.href(['timeline', id])}
+    aria-current=${id === chosenId ? 'true' : nothing}>To ${targetName}</a>`;
+  const proposed = (upgrade) => {
+    const event = upgrade.last('proposal-recorded');
+    return event ? format.time(event.time_millis) : 'Not in this journal';
+  };
+  const columns = [
+    { title: 'Upgrade', cell: link },
+    { title: 'Proposal', cell: (upgrade) => ui.id(upgrade.id) },
+    { title: 'Recorded', cell: proposed, class: 'wide-only' },
+    { title: 'State', cell: stageBadge },
+  ];
+  const rows = upgrades.filter((upgrade) => !omitted.has(upgrade));
+  const note = `The journal also has ${format.count(omitted.size, 'older closed proposal')}.`;
+  return ui.card('All upgrades', html`${ui.table('Upgrades', columns, rows, (it) => it.id)}
+    ${omitted.size ? html`<p class="small muted">${note}</p>` : nothing}`);
 }

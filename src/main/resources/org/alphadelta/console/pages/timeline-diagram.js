@@ -1,0 +1,155 @@
+// Draws the steps twice: as lanes from left to right, and as a list along the same lanes.
+import { html, nothing, repeat, svg } from '../lit.js';
+import * as format from '../format.js';
+import { badge, foreign, href } from '../ui.js';
+import { COLUMN, stayersSentence } from './timeline-steps.js';
+
+const MAX_LISTED_EVENTS = 100;
+const STATES = {
+  done: 'done', active: 'under way', pending: 'to come', failed: 'stopped here',
+  unseen: 'not in this journal',
+};
+
+const eventAddress = (event) => href(['journal', event.stream, event.sequence]);
+const percent = (column) => `${(100 * (column + 0.5)) / (COLUMN.end + 1)}%`;
+const left = (column) => `left: ${percent(column)}`;
+
+/** The lanes from left to right. Narrow screens show only the list. */
+export function diagram(upgrade, steps, lanes) {
+  const own = (lane) => steps.filter((step) => step.lane === lane.name);
+  const hasSwap = lanes.some((lane) => lane.fork);
+  return html`<div class="timeline-diagram">
+    <div class="phases" aria-hidden="true">
+      <span .style=${left(-0.5)}>Voting</span>
+      ${hasSwap ? html`<span .style=${left(COLUMN.activation + 0.5)}>Swap</span>` : nothing}
+    </div>
+    ${lanes.map((lane) => laneRow(upgrade, lane, own(lane)))}
+    <p class="legend small muted" aria-hidden="true">
+      ${Object.entries(STATES)
+        .filter(([state]) => steps.some((step) => step.state === state))
+        .map(([state, words]) => html`<span data-state=${state}><i class="dot"></i>${words}</span>`)}
+      <span>Distances are not to scale.</span>
+    </p>
+  </div>`;
+}
+
+function laneRow(upgrade, lane, steps) {
+  const title = format.label(lane.name);
+  const isChain = lane.name !== 'governance';
+  return html`<div class="lane ${lane.name}" role="group" aria-label="${title} lane">
+    <h3>${title}${isChain ? html`<small>${upgrade.sourceName}</small>` : nothing}</h3>
+    <div class="course">
+      <svg aria-hidden="true">${lines(lane)}</svg>
+      ${repeat(steps, (step) => step.name, station)}
+      ${isChain ? chainLabels(upgrade, lane) : nothing}
+    </div>
+  </div>`;
+}
+
+function lines({ name, end, reached, fork, branch }) {
+  const start = name === 'governance' ? 0 : -0.5;
+  const line = (kind, from, to) =>
+    svg`<line class=${kind} x1=${percent(from)} x2=${percent(to)}></line>`;
+  const solid = name === 'governance' ? 'target' : 'source';
+  return svg`
+    ${line('pending', end, reached)}
+    ${line(solid, start, Math.min(reached, fork ?? end))}
+    ${reached > fork ? line('target', fork, reached) : nothing}
+    ${fork && branch !== 'none' ? branchLine(fork, branch) : nothing}`;
+}
+
+/** The curve has a fixed size, so the line that follows it is shifted by the curve's width. */
+function branchLine(fork, state) {
+  return svg`<g class=${state === 'done' ? 'source' : 'pending'}>
+    <svg x=${percent(fork)}><path d="M0 0C24 0 20 36 48 36"></path></svg>
+    <line x1=${percent(fork)} x2=${percent(COLUMN.end)} transform="translate(48 36)"></line>
+  </g>`;
+}
+
+function station(step) {
+  const content = html`<strong>${step.title}</strong>
+    <span class="note">${step.note}</span>
+    <span class="visually-hidden">(${STATES[step.state]})</span>
+    <i class="dot"></i>`;
+  const event = step.events.at(-1);
+  return html`<div class="station" data-state=${step.state} .style=${left(step.column)}>
+    <a href=${event ? eventAddress(event) : nothing} title=${step.text}>${content}</a>
+  </div>`;
+}
+
+/** Names the chain at each end of a lane, with its height if this node is following it. */
+function chainLabels(upgrade, lane) {
+  const height = (side) => {
+    const chain = upgrade.chain(side, lane.name);
+    return chain && chain.activity !== 'archived' ? `height ${format.number(chain.height)}` : '';
+  };
+  const head = (name, note) => html`<div class="head" .style=${left(COLUMN.end)}>
+    <strong>${name}</strong><span class="note">${note}</span>
+  </div>`;
+  if (!lane.fork) return head(upgrade.sourceName, height('source'));
+  const isOpen = upgrade.outcome === 'open';
+  return html`${head(upgrade.targetName, height('target'))}
+    ${isOpen && height('source')
+      ? html`<span class="now" .style=${left(lane.reached)}>${height('source')}</span>`
+      : nothing}
+    <p class="branch">
+      ${[stayersSentence(upgrade), isOpen ? '' : height('source')].filter(Boolean).join(' · ')}
+    </p>`;
+}
+
+/** The steps from top to bottom, each with the journal events behind it. */
+export function list(upgrade, steps, lanes) {
+  const row = (step, index) => html`<li data-step=${step.name} data-state=${step.state}>
+    <div class="rails" aria-hidden="true">
+      ${lanes.map((lane) => rails(lane, steps, index))}
+    </div>
+    ${description(step)}
+  </li>`;
+  return html`<ol class="timeline-steps">${repeat(steps, (step) => step.name, row)}</ol>
+    ${lanes.some((lane) => lane.fork)
+      ? html`<p class="timeline-stayers muted">${stayersSentence(upgrade)}.</p>`
+      : nothing}`;
+}
+
+/** One lane's piece of the row `index`. It leads from that row's step down to the next step. */
+function rails(lane, steps, index) {
+  const [step, next = step] = steps.slice(index);
+  const forkIndex = steps.findIndex((it) => it.lane === lane.name && it.column === lane.fork);
+  const isForked = forkIndex >= 0 && index >= forkIndex;
+  const solid = isForked || lane.name === 'governance' ? 'target' : 'source';
+  const isReached = next.column <= lane.reached && !(isForked && lane.reached === lane.fork);
+  const hasRail = lane.name !== 'governance' || step.column < lane.end;
+  const branch = `${lane.branch === 'done' ? 'source' : 'pending'} ${index === forkIndex ? 'fork' : ''}`;
+  return html`<span class=${lane.name}>
+    ${hasRail ? html`<i class="rail ${isReached ? solid : 'pending'}"></i>` : nothing}
+    ${isForked && lane.branch !== 'none' ? html`<i class="rail side ${branch}"></i>` : nothing}
+    ${step.lane === lane.name ? html`<i class="dot"></i>` : nothing}
+  </span>`;
+}
+
+function description(step) {
+  const millis = step.events.at(-1)?.time_millis;
+  const tone = step.state === 'failed' ? 'bad' : step.state === 'active' ? 'info' : 'neutral';
+  return html`<div class="description">
+    <div class="row">
+      <h3>${step.title}</h3>
+      <span class="lane-name small ${step.lane}">${format.label(step.lane)}</span>
+      <span class="small muted">${step.note}</span>
+      ${step.state === 'done' ? nothing : badge(STATES[step.state], tone)}
+      ${millis ? html`<span class="when small muted">${format.time(millis)}</span>` : nothing}
+    </div>
+    <p>${step.text}</p>
+    ${step.events.length ? eventList(step.events) : nothing}
+  </div>`;
+}
+
+function eventList(events) {
+  const item = (event) =>
+    html`<li><a href=${eventAddress(event)}>${event.id}</a> ${foreign(event.sentence)}</li>`;
+  const shown = events.slice(-MAX_LISTED_EVENTS);
+  return html`<details class="small">
+    <summary>${format.count(events.length, 'journal event')}</summary>
+    ${shown.length < events.length ? html`<p>The newest ${shown.length} are listed.</p>` : nothing}
+    <ul>${repeat(shown, (event) => event.id, item)}</ul>
+  </details>`;
+}

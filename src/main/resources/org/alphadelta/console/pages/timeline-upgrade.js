@@ -1,0 +1,119 @@
+// What one node knows about one upgrade. Nothing here makes a request or reads a clock.
+
+/**
+ * An upgrade, from its journal events. A node that joined later has only `certificate`, an item of
+ * /network/genesis/certificate. Any event may be missing, because journals can be pruned, and any
+ * event may lack its fields, because the mainnet build cannot decode the events of a swap.
+ */
+export class Upgrade {
+  /** `status` is /v1/node/status, or null if no node is running. */
+  constructor(id, events, certificate, status) {
+    Object.assign(this, { id, events, certificate, status });
+    const recorded = this.last('proposal-recorded')?.fields;
+    const swap = this.last('preflighted', 'blocked')?.fields;
+    this.proposal = recorded?.proposal;
+    this.terms = this.proposal?.terms;
+    /** The fields of the event that closed the proposal. */
+    this.decision = (this.last('proposal-approved', 'proposal-closed') ??
+      this.last('status-recorded'))?.fields;
+    this.activationHeight = this.terms?.activation_height ?? certificate?.activation_height ??
+      swap?.activation_height ?? this.last('activated', 'proposal-approved')?.fields?.height;
+    /** The Alpha genesis hashes of the source and the target chains. */
+    this.sourceHash = recorded?.chain ?? certificate?.source.genesis_hash ?? swap?.source.alpha;
+    this.targetHash =
+      this.terms?.alpha_expected_hash ?? certificate?.target.genesis_hash ?? swap?.target.alpha;
+    const target = this.terms?.alpha_header ?? certificate?.target ?? swap?.target;
+    const source = swap?.source ?? certificate?.source ?? this.chain('source', 'alpha');
+    this.isToMainnet = target?.network === 'mainnet';
+    this.targetName = target ? pairName(target) : 'the new chains';
+    this.sourceName = source ? pairName(source) : 'the old chains';
+  }
+
+  /** Returns the events of these types, oldest first. */
+  all(...types) {
+    return this.events.filter((event) => types.includes(event.type));
+  }
+
+  /** Returns the newest event of these types, if there is one. */
+  last(...types) {
+    return this.events.findLast((event) => types.includes(event.type));
+  }
+
+  /** 'open', 'approved', 'rejected', 'withdrawn' or 'lapsed'. */
+  get outcome() {
+    const isApproved = this.last('proposal-approved', 'activated', 'completed', 'handed-over');
+    return isApproved || this.certificate ? 'approved' : (this.decision?.status ?? 'open');
+  }
+
+  /**
+   * The outcome, with 'approved' divided by what this node did: 'swapping', 'completed',
+   * 'handed-over', 'stayed' or 'joined'. 'blocked' replaces 'open' and 'swapping'.
+   */
+  get stage() {
+    if (!['open', 'approved'].includes(this.outcome)) return this.outcome;
+    const end = this.last('completed', 'handed-over');
+    if (end) return end.type;
+    if (this.obstacle) return 'blocked';
+    if (this.outcome === 'open') return 'open';
+    if (this.#isMoving()) return 'swapping';
+    const hasJoined = this.events.length === 0 || this.status?.pair?.alpha === this.targetHash;
+    return hasJoined ? 'joined' : 'stayed';
+  }
+
+  /** The event that says why the upgrade cannot continue, while that is so. */
+  get obstacle() {
+    const event = this.last('blocked', 'resumed', 'dropped', 'preflighted', 'activated');
+    return event?.type === 'blocked' ? event : undefined;
+  }
+
+  /** How many validators continue the source chains, once the upgrade is approved. */
+  get stayers() {
+    return this.decision?.stayers?.members.length ?? this.certificate?.stayers;
+  }
+
+  /** The votes of both electorates together: {yes, no, abstain}. */
+  get votes() {
+    const tally = this.last('tally-recorded', 'proposal-approved', 'proposal-closed')?.fields;
+    const sum = (ballot) => (tally ? tally.governors[ballot] + tally.publics[ballot] : 0);
+    return { yes: sum('yes'), no: sum('no'), abstain: sum('abstain') };
+  }
+
+  /** How many validators have reported the genesis hashes that the proposal expects. */
+  get ready() {
+    const reports = this.all('readiness-recorded').filter((event) => event.fields);
+    const latest = new Map(reports.map(({ fields }) => [fields.voter, fields.readiness]));
+    const isExpected = ({ alpha, delta }) =>
+      !this.terms || (alpha === this.targetHash && delta === this.terms.delta_expected_hash);
+    return [...latest.values()].filter(isExpected).length;
+  }
+
+  /** The highest height of the source Alpha that the node, or else its journal, knows. */
+  get height() {
+    const heights = this.events
+      .filter((event) => event.stream !== 'succession')
+      .map(({ fields }) => (fields?.readiness ?? fields)?.height)
+      .concat(this.proposal?.created_at_height, this.chain('source', 'alpha')?.height);
+    return heights.map((height) => BigInt(height ?? 0)).reduce((a, b) => (a > b ? a : b));
+  }
+
+  /** Returns the status of the 'source' or 'target' chain of a kind, if the node stores it. */
+  chain(side, kind) {
+    const chains = this.status?.chains ?? [];
+    const hash = side === 'source' ? this.sourceHash : this.targetHash;
+    const alpha = chains.find((chain) => chain.genesis_hash === hash);
+    return alpha && chains.find((it) => it.chain === kind && pairName(it) === pairName(alpha));
+  }
+
+  #isMoving() {
+    if (this.last('activated')) return true;
+    const key = this.status?.validator?.key;
+    if (this.last('dropped') || this.decision?.stayers?.members.some((it) => it.key === key)) {
+      return false;
+    }
+    return Boolean(this.last('preflighted')) || this.last('vote-cast')?.fields?.ballot === 'yes';
+  }
+}
+
+function pairName({ network, generation }) {
+  return `${network} g${generation}`;
+}
