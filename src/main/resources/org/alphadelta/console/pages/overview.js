@@ -1,7 +1,192 @@
-import { html } from '../lit.js';
-import { empty, heading } from '../ui.js';
+// The first page: what happens next, the node's conditions, both chains and the node itself.
+import { html, nothing, repeat, svg } from '../lit.js';
+import { currentChain, get, keepFresh, node, route } from '../api.js';
+import * as format from '../format.js';
+import {
+  age, account, badge, card, empty, facts, failure, foreign, heading, href, id, stylesheet, table,
+} from '../ui.js';
+import { nextEvent } from './next-event.js';
+
+const KINDS = ['alpha', 'delta'];
+const INTERVALS = 30;
+const SEVERITY_TONES = { critical: 'bad', warning: 'warning', info: 'info' };
+const ROLES = { governor: 'Governor', public: 'Public validator', observer: 'Observer' };
+const ACTIVITIES = {
+  agreeing: ['Validating', 'good'],
+  following: ['Following', 'good'],
+  waiting: ['Waiting for Alpha', 'info'],
+  closing: ['Closing', 'info'],
+  syncing: ['Catching up', 'warning'],
+  'below-watermark': ['Not signing yet', 'warning'],
+  stalled: ['Stalled', 'bad'],
+};
+
+await stylesheet(new URL('overview.css', import.meta.url));
 
 /** Opens the page. */
 export default function open(view) {
-  view.show(html`${heading('Overview')} ${empty('There is nothing here yet.')}`);
+  const histories = {};
+  let tally = null;
+  const redraw = view.live(['status'], async () => {
+    const { status } = node;
+    if (!status) return html`${heading('Overview')} ${failure(node.error)}`;
+    await Promise.all(KINDS.map(async (kind) => {
+      histories[kind] = await readHistory(currentChain(kind, status), histories[kind]);
+    }));
+    return page(status, histories, tally);
+  });
+  keepFresh(['proposal', 'vote', 'upgrade', 'condition'], async () => {
+    tally = await readTally(currentChain('alpha')).catch(() => tally);
+    redraw();
+  }, view.signal);
+}
+
+/** Returns a chain's newest blocks. It asks the node only if the chain has a new block. */
+async function readHistory(chain, known) {
+  if (!chain || chain.height === '0') return null;
+  if (known?.head === chain.head_hash) return known;
+  const query = { generation: chain.generation, limit: INTERVALS + 1 };
+  const { blocks } = await get(route`/${chain.network}/${chain.chain}/blocks`, query);
+  const times = blocks.map((block) => block.time_millis).reverse();
+  const intervals = times.slice(1).map((time, index) => time - times[index]);
+  // The median ignores a pause, such as a restart.
+  const paceMillis = intervals.toSorted((a, b) => a - b)[intervals.length >> 1] ?? null;
+  return { head: chain.head_hash, newestMillis: times.at(-1), intervals, paceMillis };
+}
+
+/** Returns the tally of the open proposal with the lowest activation height, or null. */
+async function readTally(alpha) {
+  if (!alpha || node.connection === 'lost') return null;
+  const query = { network: alpha.network, generation: alpha.generation };
+  const [first] = (await get('/v1/proposals', query)).proposals
+    .filter((proposal) => proposal.status === 'open')
+    .sort((a, b) => Number(BigInt(a.activation_height) - BigInt(b.activation_height)));
+  if (!first) return null;
+  const tally = await get(route`/v1/proposals/${first.proposal_id}/tally`, query);
+  return { ...tally, genesisHash: alpha.genesis_hash };
+}
+
+function page(status, histories, tally) {
+  const currentTally = tally?.genesisHash === status.pair?.alpha ? tally : null;
+  return html`${heading('Overview')}
+    ${headline(nextEvent(status, currentTally, histories.alpha?.paceMillis))}
+    <div class="columns">
+      ${KINDS.map((kind) => chainCard(kind, currentChain(kind, status), histories[kind]))}
+    </div>
+    <div class="columns">${conditionsCard(status.conditions)} ${nodeCard(status)}</div>
+    ${earlierChains(status)}`;
+}
+
+function headline({ sentence, tone, page: details }) {
+  return html`<div class="notice next ${tone}">
+    <p id="next">${sentence}</p>
+    ${details ? html`<a href=${href(details)}>Details</a>` : nothing}
+  </div>`;
+}
+
+function chainCard(kind, chain, history) {
+  if (!chain) return card(format.label(kind), empty('This node has not started the chain yet.'));
+  const [activity, tone] = ACTIVITIES[chain.activity] ?? [format.label(chain.activity), 'neutral'];
+  return card(format.label(kind), html`<div id=${kind} class=${kind}>
+    <div class="figures">
+      ${figure('Height', height(chain))}
+      ${figure('Time per block', history?.paceMillis ? pace(history.paceMillis) : '–')}
+      ${intervalChart(history)}
+    </div>
+    ${facts([
+      ['Newest block', history?.newestMillis ? age(history.newestMillis) : 'None yet'],
+      ['This node', ROLES[chain.role] ?? chain.role],
+      ['Committee', committee(chain)],
+      ['Genesis', id(chain.genesis_hash)],
+    ])}
+  </div>`, badge(activity, tone));
+}
+
+function figure(name, value) {
+  return html`<p class="figure"><span class="muted small">${name}</span><b>${value}</b></p>`;
+}
+
+function height(chain) {
+  const address = href(['blocks', chain.chain], { generation: chain.generation });
+  return html`<a href=${address}>${format.number(chain.height)}</a>`;
+}
+
+function pace(millis) {
+  if (millis < 1000) return `${millis} ms`;
+  return millis < 90_000 ? `${(millis / 1000).toFixed(1)} s` : format.duration(millis);
+}
+
+/** One bar for the time that each recent block took. A full bar took twice the usual time. */
+function intervalChart(history) {
+  if (!history?.paceMillis) return nothing;
+  const { intervals, paceMillis } = history;
+  const column = (millis, index) => {
+    const size = Math.max(1, Math.min(40, (20 * millis) / paceMillis));
+    return svg`<rect class=${size === 40 ? 'warning' : ''} width="4" height=${size} rx="1"
+      x=${6 * (INTERVALS - intervals.length + index)} y=${40 - size}></rect>`;
+  };
+  const description = `The slowest of the last ${format.count(intervals.length, 'block')} took `
+    + `${pace(Math.max(...intervals))}.`;
+  return html`<svg class="intervals" viewBox="0 0 ${6 * INTERVALS} 40" role="img"
+    preserveAspectRatio="xMaxYMax"><title>${description}</title>${intervals.map(column)}</svg>`;
+}
+
+function committee({ committee_size: size, tolerates, liveness }) {
+  const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
+  const silent = liveness.missing.length;
+  return html`<a href=${href(['validators'])}>${format.count(size, 'validator')}</a>,
+    tolerates ${faults} ${silent ? badge(`${silent} silent`, 'warning') : nothing}`;
+}
+
+function conditionsCard(conditions) {
+  if (conditions.length === 0) {
+    return card('Conditions', empty('Nothing needs your attention.'), badge('Healthy', 'good'));
+  }
+  return card('Conditions', html`<ul class="conditions">
+    ${repeat(conditions, ({ code, subject }) => `${code} ${subject}`, condition)}
+  </ul>`);
+}
+
+function condition({ code, severity, since, sentence, next_step: nextStep, page: runbook }) {
+  return html`<li>
+    <div class="row">
+      ${badge(format.label(severity), SEVERITY_TONES[severity])} <code>${code}</code>
+      <span class="muted small">began ${age(Date.parse(since))}</span>
+    </div>
+    <p>${foreign(sentence.charAt(0).toUpperCase() + sentence.slice(1))}.</p>
+    <p><b>Next step:</b> ${withCommands(nextStep)}</p>
+    <p class="muted small">Runbook: <code>${runbook}</code></p>
+  </li>`;
+}
+
+/** Sets the quoted commands of a sentence as code. */
+function withCommands(sentence) {
+  return sentence.split(/'(adn [^']*)'/)
+    .map((part, index) => (index % 2 ? html`<code>${foreign(part)}</code>` : foreign(part)));
+}
+
+function nodeCard(status) {
+  const role = currentChain('alpha', status)?.role;
+  return card('This node', facts([
+    ['Role', ROLES[role]],
+    status.validator && ['Validator', account(status.validator.address)],
+    status.seat && ['Seat', foreign(status.seat.sentence)],
+    ['Peers', html`<a href=${href(['validators'])}>${format.count(status.peers, 'peer')}</a>`],
+    ['Genesis', foreign(status.genesis.sentence)],
+    status.evidence > 0 && ['Evidence', format.count(status.evidence, 'offence')],
+    ['Node key', id(status.node_key)],
+    ['Software', `adn ${status.version}, ${status.build} build`],
+  ]), badge(format.label(status.phase), status.phase === 'blocked' ? 'bad' : 'neutral'));
+}
+
+function earlierChains({ chains, pair }) {
+  const others = chains.filter((chain) => chain.genesis_hash !== pair?.[chain.chain]);
+  if (others.length === 0) return nothing;
+  return card('Other chains on this node', table('Other chains', [
+    { title: 'Chain', cell: (chain) => badge(format.label(chain.chain), chain.chain) },
+    { title: 'Generation', cell: (chain) => `${chain.network} g${chain.generation}` },
+    { title: 'Genesis', cell: (chain) => id(chain.genesis_hash), class: 'wide-only' },
+    { title: 'State', cell: (chain) => format.label(chain.activity) },
+    { title: 'Height', cell: height, class: 'numeric' },
+  ], others, (chain) => chain.genesis_hash));
 }
