@@ -78,12 +78,13 @@ final class ProcessLog {
             config.home().root());
   }
 
-  static void listening(NetworkId network, ListenAddress p2p, String rest) {
+  static void listening(NetworkId network, ListenAddress p2p, String rest, boolean hasConsole) {
+ String console = hasConsole ? ", web console " + rest + "/" : "";
     LogCode.NODE_LISTENING
         .with("network", network)
         .with("p2p", p2p)
         .with("rest", rest)
-        .log("listening on {}, p2p {}, rest {}", network, p2p, rest);
+        .log("listening on {}{}, p2p {}, rest {}", network, console, p2p, rest);
   }
 
   /** Logs why the node has ended, after any pending counts. */

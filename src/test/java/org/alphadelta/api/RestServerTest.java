@@ -47,7 +47,6 @@ class RestServerTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "/v1/nope, 404, no-such-route",
-    "/, 404, no-such-route",
     "/mainnet/alpha/height/latest, 404, other-network",
     "/network/alpha/height/latest?generation=1, 404, other-network",
     "/network/alpha/height/latest?generation=-1, 400, malformed-generation",

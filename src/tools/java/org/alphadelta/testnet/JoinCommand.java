@@ -125,7 +125,7 @@ final class JoinCommand extends AdnCommand {
         long alpha,
         long delta) {}
     print(
-        "%s has synced %s to Alpha height %s and Delta height %s. REST API: %s"
+        "%s has synced %s to Alpha height %s and Delta height %s. REST API and web console: %s"
             .formatted(name, generation, alpha, delta, joiner.rest()),
         new Joined(
             name,

@@ -98,6 +98,7 @@ final class RunCommand extends AdnCommand {
     Files.writeString(run.directory().summary(), summary.json().toPrettyString() + "\n");
     print(summary.text().lines().toList(), summary.json());
     if (keep) {
+      summary.console().ifPresent(address -> shell().say("Web console: " + address));
       shell()
           .say(
               "The network is still running in "

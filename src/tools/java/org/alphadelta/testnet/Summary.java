@@ -52,6 +52,11 @@ record Summary(
     return until.isEmpty() ? Result.COMPLETE : Result.PARTIAL;
   }
 
+  /** Returns the address of the web console of the first node that has responded. */
+  Optional<String> console() {
+    return nodes.stream().filter(row -> row.generation() >= 0).findFirst().map(row -> row.rest() + "/");
+  }
+
   /** Returns the content of {@code summary.json}. */
   JsonNode json() {
     record Document(

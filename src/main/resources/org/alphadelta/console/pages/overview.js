@@ -5,7 +5,8 @@ import * as format from '../format.js';
 import {
   age, account, badge, card, empty, facts, failure, foreign, heading, href, id, stylesheet, table,
 } from '../ui.js';
-import { nextEvent } from './next-event.js';
+import { within } from './chain/chains.js';
+import { nextEvent } from './overview/next-event.js';
 
 const KINDS = ['alpha', 'delta'];
 const INTERVALS = 30;
@@ -31,7 +32,9 @@ export default function open(view) {
     const { status } = node;
     if (!status) return html`${heading('Overview')} ${failure(node.error)}`;
     await Promise.all(KINDS.map(async (kind) => {
-      histories[kind] = await readHistory(currentChain(kind, status), histories[kind]);
+      // The conditions matter most when blocks cannot be read, so such a failure is not fatal.
+      const known = histories[kind];
+      histories[kind] = await readHistory(currentChain(kind, status), known).catch(() => known);
     }));
     return page(status, histories, tally);
   });
@@ -44,7 +47,7 @@ export default function open(view) {
 /** Returns a chain's newest blocks. It asks the node only if the chain has a new block. */
 async function readHistory(chain, known) {
   if (!chain || chain.height === '0') return null;
-  if (known?.head === chain.head_hash) return known;
+  if (known?.head === chain.head_hash || node.connection === 'lost') return known;
   const query = { generation: chain.generation, limit: INTERVALS + 1 };
   const { blocks } = await get(route`/${chain.network}/${chain.chain}/blocks`, query);
   const times = blocks.map((block) => block.time_millis).reverse();
@@ -78,7 +81,7 @@ function page(status, histories, tally) {
 }
 
 function headline({ sentence, tone, page: details }) {
-  return html`<div class="notice next ${tone}">
+  return html`<div class="notice overview-next ${tone}">
     <p id="next">${sentence}</p>
     ${details ? html`<a href=${href(details)}>Details</a>` : nothing}
   </div>`;
@@ -88,13 +91,13 @@ function chainCard(kind, chain, history) {
   if (!chain) return card(format.label(kind), empty('This node has not started the chain yet.'));
   const [activity, tone] = ACTIVITIES[chain.activity] ?? [format.label(chain.activity), 'neutral'];
   return card(format.label(kind), html`<div id=${kind} class=${kind}>
-    <div class="figures">
+    <div class="overview-figures">
       ${figure('Height', height(chain))}
       ${figure('Time per block', history?.paceMillis ? pace(history.paceMillis) : '–')}
       ${intervalChart(history)}
     </div>
     ${facts([
-      ['Newest block', history?.newestMillis ? age(history.newestMillis) : 'None yet'],
+      ['Newest block', history?.newestMillis ? age(history.newestMillis) : null],
       ['This node', ROLES[chain.role] ?? chain.role],
       ['Committee', committee(chain)],
       ['Genesis', id(chain.genesis_hash)],
@@ -103,11 +106,11 @@ function chainCard(kind, chain, history) {
 }
 
 function figure(name, value) {
-  return html`<p class="figure"><span class="muted small">${name}</span><b>${value}</b></p>`;
+  return html`<p><span class="muted small">${name}</span><b>${value}</b></p>`;
 }
 
 function height(chain) {
-  const address = href(['blocks', chain.chain], { generation: chain.generation });
+  const address = within(chain, ['blocks', chain.chain]);
   return html`<a href=${address}>${format.number(chain.height)}</a>`;
 }
 
@@ -127,7 +130,7 @@ function intervalChart(history) {
   };
   const description = `The slowest of the last ${format.count(intervals.length, 'block')} took `
     + `${pace(Math.max(...intervals))}.`;
-  return html`<svg class="intervals" viewBox="0 0 ${6 * INTERVALS} 40" role="img"
+  return html`<svg class="overview-intervals" viewBox="0 0 ${6 * INTERVALS} 40" role="img"
     preserveAspectRatio="xMaxYMax"><title>${description}</title>${intervals.map(column)}</svg>`;
 }
 
@@ -142,7 +145,7 @@ function conditionsCard(conditions) {
   if (conditions.length === 0) {
     return card('Conditions', empty('Nothing needs your attention.'), badge('Healthy', 'good'));
   }
-  return card('Conditions', html`<ul class="conditions">
+  return card('Conditions', html`<ul class="overview-conditions">
     ${repeat(conditions, ({ code, subject }) => `${code} ${subject}`, condition)}
   </ul>`);
 }
@@ -186,7 +189,7 @@ function earlierChains({ chains, pair }) {
     { title: 'Chain', cell: (chain) => badge(format.label(chain.chain), chain.chain) },
     { title: 'Generation', cell: (chain) => `${chain.network} g${chain.generation}` },
     { title: 'Genesis', cell: (chain) => id(chain.genesis_hash), class: 'wide-only' },
-    { title: 'State', cell: (chain) => format.label(chain.activity) },
+    { title: 'State', cell: (chain) => format.label(chain.activity), class: 'wide-only' },
     { title: 'Height', cell: height, class: 'numeric' },
   ], others, (chain) => chain.genesis_hash));
 }

@@ -1,6 +1,6 @@
 // Says in one sentence what will happen next. It makes no requests.
-import { currentChain } from '../api.js';
-import * as format from '../format.js';
+import { currentChain } from '../../api.js';
+import * as format from '../../format.js';
 
 const BEFORE_THE_CHAINS = {
   unknown: ({ genesis }) =>
