@@ -12,6 +12,7 @@ import zipfile
 from formats import File, sha256, text
 
 NOTICE = re.compile(r"(?i)(^|/)(licen[cs]e|notice|copying)[^/]*$|-(licen[cs]e|notice)$")
+WEBJAR_README = re.compile(r"META-INF/resources/webjars/[^/]+/[^/]+/README\.md")
 HEADING = """The libraries in lib/, and the licences that they declare. A directory here holds the notices of one library.
 Akka's releases declare BUSL-1.1, which turns into Apache-2.0 three years after a release. adn uses only releases that old.
 """
@@ -20,6 +21,12 @@ Akka's releases declare BUSL-1.1, which turns into Apache-2.0 three years after 
 def jar_name(component):
     classifier = re.search(r"[?&]classifier=([^&]+)", component["purl"])
     return "-".join([component["name"], component["version"], *(classifier.groups() if classifier else ())]) + ".jar"
+
+
+def notices(paths):
+    """Returns the entries of a jar that hold its notices. Some libraries from npm have theirs only in the README."""
+    found = [path for path in paths if NOTICE.search(path) and not path.endswith(".class")]
+    return found or [path for path in paths if WEBJAR_README.fullmatch(path)]
 
 
 def hashes(content):
@@ -48,9 +55,8 @@ class Libraries:
                 if "id" in licence and "text" in licence:
                     tree[licence["id"] + ".txt"] = File(base64.b64decode(licence["text"]["content"]))
             with zipfile.ZipFile(io.BytesIO(jar.content)) as content:
-                for path in content.namelist():
-                    if NOTICE.search(path) and not path.endswith(".class"):
-                        tree[f"{name.removesuffix('.jar')}/{path.rsplit('/', 1)[-1]}"] = File(content.read(path))
+                for path in notices(content.namelist()):
+                    tree[f"{name.removesuffix('.jar')}/{path.rsplit('/', 1)[-1]}"] = File(content.read(path))
         return tree | {"README.txt": text("\n".join(index) + "\n")}
 
     def sbom(self, package, others):

@@ -71,6 +71,7 @@ class Contents(unittest.TestCase):
             for path in self.files(package, r"^(?!.*/runtime/).*/lib/[^/]*\.jar$"):
                 self.assertRegex(index.decode(), re.escape(Path(path).name) + r"\n +\S")
             self.assertTrue(self.files(package, "/licenses/Apache-2.0.txt$"), package)
+            self.assertTrue(self.files(package, "/licenses/elliptic-[^/]*/README.md$"), package)
 
     def test_nothing_depends_on_the_builder_or_is_writable_by_the_node(self):
         for package, all_entries in self.packages.items():

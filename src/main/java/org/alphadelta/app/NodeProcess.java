@@ -338,7 +338,8 @@ final class NodeProcess {
     ListenAddress rest =
         new HttpPorts(context, config, home, shutdown)
             .open(system, node, storage.others().commands().apply(node), restSettings);
-    ProcessLog.listening(network, peers.listen(), config.rest().scheme() + rest, restSettings.hasConsole());
+    ProcessLog.listening(
+        network, peers.listen(), config.rest().scheme() + rest, restSettings.hasConsole());
   }
 
   /**

@@ -79,7 +79,7 @@ final class ProcessLog {
   }
 
   static void listening(NetworkId network, ListenAddress p2p, String rest, boolean hasConsole) {
- String console = hasConsole ? ", web console " + rest + "/" : "";
+    String console = hasConsole ? ", web console " + rest + "/" : "";
     LogCode.NODE_LISTENING
         .with("network", network)
         .with("p2p", p2p)

@@ -91,7 +91,12 @@ class ConsoleFilesTest {
     Stream.Builder<URI> targets = Stream.builder();
     for (Path script : scripts()) {
       URI address = URI.create("/console/" + SOURCES.relativize(script));
-      for (String name : imported.matcher(Files.readString(script)).results().map(found -> found.group(1)).toList()) {
+      for (String name :
+          imported
+              .matcher(Files.readString(script))
+              .results()
+              .map(found -> found.group(1))
+              .toList()) {
         assertThat(name).as("an import of %s", address).startsWith(".");
         targets.add(address.resolve(name));
       }

@@ -39,6 +39,7 @@ class MainnetBuildIT {
 
     assertThat(contentOf(jar, "adn-build.properties")).contains("build=mainnet");
     assertThat(contentOf(jar, "org/alphadelta/app/Upgrades.class")).isNotEmpty();
+    assertThat(contentOf(jar, "org/alphadelta/console/index.html")).isNotEmpty();
     assertThat(traces(jar)).isEmpty();
     assertThat(classes(jar))
         .contains("org/alphadelta/app/Main.class")

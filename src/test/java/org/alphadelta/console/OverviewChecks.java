@@ -43,14 +43,16 @@ final class OverviewChecks implements PageChecks {
     }
     HEADLINES.forEach(
         (changes, part) ->
-            Assertions.assertThat((String) tab.page().evaluate(HEADLINE, changes.replace('\'', '"')))
+            Assertions.assertThat(
+                    (String) tab.page().evaluate(HEADLINE, changes.replace('\'', '"')))
                 .contains(part));
   }
 
   @Override
   public void duringVoting(Scene scene) throws Exception {
     Tab tab = scene.open(scene.movers().getLast(), "#/overview");
-    assertThat(next(tab)).containsText("Voting on proposal " + scene.proposal().id().toString().substring(0, 8));
+    assertThat(next(tab))
+        .containsText("Voting on proposal " + scene.proposal().id().toString().substring(0, 8));
     assertThat(tab.main().locator("li", new Locator.LocatorOptions().setHasText("vote-needed")))
         .containsText("adn proposal");
     tab.inspect("overview");

@@ -85,6 +85,7 @@ class SummaryTest {
     assertThat(lines.get(1))
         .contains("v1", "yes", "testnet g1", "12", "7", "verified", "http://127.0.0.1:20001");
     assertThat(lines.get(2)).contains("v6", "none", "http://127.0.0.1:20003");
+    assertThat(summary.console()).hasValue("http://127.0.0.1:20001/");
   }
 
   private static Participant v1() {

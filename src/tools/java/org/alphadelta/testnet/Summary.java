@@ -54,7 +54,10 @@ record Summary(
 
   /** Returns the address of the web console of the first node that has responded. */
   Optional<String> console() {
-    return nodes.stream().filter(row -> row.generation() >= 0).findFirst().map(row -> row.rest() + "/");
+    return nodes.stream()
+        .filter(row -> row.generation() >= 0)
+        .findFirst()
+        .map(row -> row.rest() + "/");
   }
 
   /** Returns the content of {@code summary.json}. */

@@ -67,7 +67,7 @@ public final class ConsoleFiles {
   public List<Operation> endpoints() {
     Answer modeFile = Answer.immutable(Map.of("mode", mode.name().toLowerCase(Locale.ROOT)));
     List<Operation> all = new ArrayList<>();
-    all.add(Operation.get("/", "The web console", call -> completedFuture(page())));
+    all.add(Operation.get("/", "The web console", call -> completedFuture(page())).withAnyQuery());
     all.add(Operation.get("/console/mode.json", "Its mode", call -> completedFuture(modeFile)));
     StringBuilder template = new StringBuilder("/console");
     for (int depth = 1; depth <= MAX_DEPTH; depth++) {
