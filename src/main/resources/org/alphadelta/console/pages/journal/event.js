@@ -6,13 +6,14 @@ import { badge, card, facts, foreign, href, notice } from '../../ui.js';
 import { entryList, eventAddress, eventLink, frame, readingBadge } from './parts.js';
 
 const MAX_LIST_ITEMS = 200;
+const MAX_CAUSES = 3;
 
 /** Shows the event with the number `sequence` in `stream`. */
 export function openEvent(view, stream, sequence) {
   view.live(['journal'], async () => {
     try {
       const record = await get(route`/v1/journal/streams/${stream}/events/${sequence}`);
-      return frame('Events', details(record), `Event ${format.visible(record.event.id)}`);
+      return frame('Events', details(record), `Event “${format.visible(record.event.id)}”`);
     } catch (error) {
       if (error.status !== 404 && error.status !== 400) throw error;
       return frame('Events', notice('warning', html`${foreign(error.message)}
@@ -66,10 +67,11 @@ function neighbours({ before, after }) {
 
 function history({ event, causes, effects }) {
   if (causes.length + effects.length === 0) return nothing;
-  const earlier = causes.at(-1)?.cause;
+  const nearest = causes.slice(0, MAX_CAUSES);
+  const earlier = nearest.at(-1)?.cause;
   return card('Causes and effects', html`<div class="journal-history">
     ${earlier ? html`<p class="muted small">Continued from ${eventLink(earlier)}</p>` : nothing}
-    ${entryList([...causes.toReversed(), event, ...effects], event.id)}
+    ${entryList([...nearest.toReversed(), event, ...effects], event.id)}
   </div>`);
 }
 

@@ -6,6 +6,8 @@ import { card, empty, failure, foreign, href, notice } from '../../ui.js';
 import { Feed } from './feed.js';
 import { entryList, frame, resetForm, submitTo } from './parts.js';
 
+const MAX_PROBLEMS = 3;
+
 /** Shows the events that match `query`. Its `order` and `cursor` select the page. */
 export function openList(view, query) {
   const { stream, type, subject, text, since, until } = query;
@@ -79,7 +81,10 @@ class EventList {
   }
 
   #whyEmpty() {
-    if (this.#journal.events === '0') return 'The journal has no events yet.';
+    const { events, problems: found } = this.#journal;
+    if (events === '0') {
+      return found.length > 0 ? 'No event could be read.' : 'The journal has no events yet.';
+    }
     if (this.#feed.hasOlder || this.#feed.hasNewer) {
       return 'No event matches in this part of the journal. Continue with the links below.';
     }
@@ -155,9 +160,11 @@ function millis(text, extraMillis) {
 
 function problems(journal) {
   if (journal.problems.length === 0) return nothing;
-  return notice('bad', html`<strong>Part of this journal could not be read.</strong>
-    <a href=${href(['journal', 'verify'])}>Check its integrity</a>
-    <ul>${journal.problems.slice(0, 5).map((text) => html`<li>${foreign(text)}</li>`)}</ul>`);
+  const shown = journal.problems.slice(0, MAX_PROBLEMS);
+  return notice('bad', html`<strong>
+      Opening this journal revealed ${format.count(journal.problems.length, 'problem')}.</strong>
+    <a href=${href(['journal', 'verify'])}>See all findings</a>
+    <ul class="journal-problems">${shown.map((text) => html`<li>${foreign(text)}</li>`)}</ul>`);
 }
 
 function filterForm(filter, journal, isFiltered) {

@@ -16,7 +16,7 @@ export function frame(section, content, title = 'Journal') {
     aria-current=${name === section ? 'true' : nothing}>${name}</a>`;
   const lead = node.mode === 'node'
     ? 'The permanent record of what this node did, and why.'
-    : 'The permanent record of what a node did, read from its home directory.';
+    : html`The record of what a node did, as it was when <code>adn journal serve</code> started.`;
   return html`<div class="journal-head">
       ${heading(title, lead)}
       <nav class="journal-tabs" aria-label="Journal">${Object.entries(SECTIONS).map(link)}</nav>

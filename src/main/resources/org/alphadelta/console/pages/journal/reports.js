@@ -3,7 +3,9 @@
 import { html, nothing } from '../../lit.js';
 import { get, route } from '../../api.js';
 import * as format from '../../format.js';
-import { badge, card, empty, failure, foreign, href, loading, notice } from '../../ui.js';
+import {
+  badge, card, empty, failure, foreign, href, id as shortId, loading, notice,
+} from '../../ui.js';
 import { eventLink, frame, resetForm, sentence, submitTo } from './parts.js';
 
 /** For each topic: its question, what its id means, and what to say if there are no sentences. */
@@ -12,15 +14,18 @@ const TOPICS = new Map(Object.entries({
   proposal: ['How was a proposal decided?', 'Proposal id', 'The journal records no such proposal.'],
   join: ['Why is the genesis trusted?', 'Alpha genesis hash', 'The node accepted no such genesis.'],
   height: ['What happened at a height?', 'Alpha height', 'No event concerns this height.'],
-  stop: ['Why did the node stop?', 'Event, such as node 7', 'The journal records no stop.'],
+  stop: ['Why did the node stop?', 'Event number', 'The journal records no stop.'],
   stall: ['Why did a chain stall?', null, 'This node has seen no chain stall.'],
   conditions: ['Which conditions arose?', 'Condition code', 'The journal records no condition.'],
 }));
 
+const MAX_CITATIONS = 6;
+const RECENT_PROPOSALS = { stream: 'governor', type: 'proposal-recorded', limit: 6 };
+
 const VERDICTS = {
   ok: ['good', 'The journal is intact.'],
   unknown: ['warning', 'Part of the journal could not be checked.'],
-  wrong: ['bad', 'The journal is damaged.'],
+  wrong: ['bad', 'The journal is damaged, or has been changed.'],
 };
 
 /** Shows the sentences about `topic`, each with the events that support it. */
@@ -32,11 +37,13 @@ export function openExplanation(view, topic) {
   view.show(page(needsId ? empty('Enter a height of Alpha.') : loading('the explanation')));
   resetForm();
   if (needsId) return;
+  let recorded = topic === 'upgrade' || topic === 'proposal' ? null : [];
   const askAgain = view.live(['journal'], async () => {
     try {
       const answer = await get(route`/v1/journal/explain/${topic}`, { id });
       if (answer.state === 'running') askAgain();
-      return page(story(topic, answer));
+      recorded ??= (await get('/v1/journal/events', RECENT_PROPOSALS)).events;
+      return page(html`${otherProposals(topic, recorded)} ${story(topic, answer)}`);
     } catch (error) {
       if (error.status !== 400 && error.status !== 404) throw error;
       return page(failure(error));
@@ -62,17 +69,35 @@ function explanationPage(topic, id, content) {
   </div>`);
 }
 
+/** Links to the explanations of the newest proposals, so that nobody has to look up an id. */
+function otherProposals(topic, recorded) {
+  const ids = new Set(recorded.flatMap(({ correlation }) => correlation?.split(' ')[1] ?? []));
+  if (ids.size < 2) return nothing;
+  return html`<p class="row small">
+    <span class="muted">Recent proposals</span>
+    ${[...ids].map((id) => shortId(id, href(['journal', 'explain', topic], { id })))}
+  </p>`;
+}
+
 function story(topic, { state, sentences, omitted }) {
   if (sentences.length === 0) {
     return state === 'running' ? loading('the explanation') : empty(TOPICS.get(topic)[2]);
   }
-  const line = ({ text, events }) => html`<li>
-    ${sentence(text)} ${events.map((event) => html`${eventLink(event)} `)}</li>`;
+  const line = ({ text, events }) => html`<li>${sentence(text)} ${citations(events)}</li>`;
   return html`${omitted > 0
       ? html`<p class="muted"><code>adn journal explain</code> also prints
           ${format.count(omitted, 'older sentence')}.</p>`
       : nothing}
     <ol class="journal-story">${sentences.map(line)}</ol>`;
+}
+
+/** A sentence about the votes of a large committee cites one event for each member. */
+function citations(events) {
+  const links = events.map((event) => html`${eventLink(event)} `);
+  if (events.length <= MAX_CITATIONS) return links;
+  return html`<details>
+    <summary class="small muted">${format.count(events.length, 'event')}</summary>${links}
+  </details>`;
 }
 
 /** Shows the result of checking the journal. An open page does not make the node check again. */
