@@ -10,7 +10,6 @@ import org.alphadelta.api.console.ConsoleFiles;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.ConnectionEviction;
-import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.HttpGateway;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.http.Operation;
@@ -19,7 +18,6 @@ import org.alphadelta.api.http.RouteTable;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.api.journal.BrowsingRoutes;
 import org.alphadelta.api.journal.ServedJournal;
-import org.alphadelta.core.Bytes;
 
 /** The port of {@code adn journal serve}: the console and one journal, on loopback only. */
 public final class JournalServer {
@@ -38,9 +36,6 @@ public final class JournalServer {
    */
   public static HttpServer bind(ServedJournal journal, int port) {
     List<Operation> routes = new ArrayList<>(new BrowsingRoutes(journal).endpoints());
-    routes.add(
-        Operation.get("/v1/events", "A stream without events", call -> completedFuture(silence()))
-            .with("topics", "Ignored."));
     routes.addAll(new ConsoleFiles(ConsoleFiles.Mode.JOURNAL).endpoints());
     for (int segments = 1; segments <= MOST_SEGMENTS; segments++) {
       routes.add(
@@ -49,13 +44,6 @@ public final class JournalServer {
     }
     HttpGateway gateway = new HttpGateway(new RouteTable(routes), new LocalHostOnly());
     return HttpServer.listen(LOOPBACK, port, gateway, SLOTS).serve();
-  }
-
-  /** The console keeps this stream open, and so notices when the command ends. */
-  private static Answer silence() {
-    Bytes position = Bytes.utf8("event: position\nid: 0\ndata: {}\n\nretry: 1000\n\n");
-    return Answer.of(Status.OK, EventStream.MEDIA_TYPE, position)
-        .followedBy(new EventStream.Sequel("0", () -> false));
   }
 
   private static Answer noNode() {

@@ -81,7 +81,7 @@ function otherProposals(topic, recorded) {
 
 function story(topic, { state, sentences, omitted }) {
   if (sentences.length === 0) {
-    return state === 'running' ? loading('the explanation') : empty(TOPICS.get(topic)[2]);
+    return state === 'running' ? loading('the whole journal') : empty(TOPICS.get(topic)[2]);
   }
   const line = ({ text, events }) => html`<li>${sentence(text)} ${citations(events)}</li>`;
   return html`${omitted > 0
@@ -137,9 +137,9 @@ function verdict(result) {
 }
 
 function findings(list) {
-  const line = (finding) => html`<li>
-    ${badge(format.label(finding.kind), finding.kind === 'unknown' ? 'warning' : 'bad')}
-    ${foreign(finding.sentence)} ${finding.event ? eventLink(finding.event) : nothing}</li>`;
+  const line = ({ kind, sentence: text, event }) => html`<li>
+    ${badge(format.label(kind), kind === 'unknown' ? 'warning' : 'bad')}
+    ${foreign(text.replace(`${kind} `, ''))} ${event ? eventLink(event) : nothing}</li>`;
   return html`<ol class="journal-story">${list.map(line)}</ol>
     <p class="muted">Copy the home directory before you change anything in it.
       <code>docs/damage.md</code> says how to recover from each kind of finding.</p>`;
