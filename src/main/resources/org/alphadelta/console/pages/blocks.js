@@ -4,8 +4,8 @@ import { route } from '../api.js';
 import * as format from '../format.js';
 import { age, badge, card, empty, facts, heading, id, notice, table } from '../ui.js';
 import {
-  KINDS, accountLink, ask, blockLink, chainName, generations, ifOpen, pager, proposalLink,
-  rememberLast, requireChain, selectPair, when, whole, within,
+  KINDS, accountLink, ask, blockLink, chainName, generations, ifOpen, liveList, pager,
+  proposalLink, rememberLast, requireChain, selectPair, when, whole, within,
 } from './chain/chains.js';
 import { transactionPage, transactionTable } from './chain/transaction-list.js';
 
@@ -18,13 +18,13 @@ const TRANSACTIONS_PER_PAGE = 100;
 export default function open(view) {
   const [kind, block] = view.params;
   if (block) openBlock(view, kind, block);
-  else if (kind) view.live(['status'], () => oneChain(view.query, kind));
+  else if (kind) liveList(view, () => oneChain(view.query, kind));
   else openBothChains(view);
 }
 
 function openBothChains(view) {
   const memory = { alpha: rememberLast(), delta: rememberLast() };
-  view.live(['status'], async () => {
+  liveList(view, async () => {
     const pair = selectPair(view.query);
     const [alpha, delta] = await Promise.all(KINDS.map((kind) => newest(pair, kind, memory[kind])));
     return html`${heading('Blocks', 'The newest final blocks and transactions of both chains.')}

@@ -5,7 +5,7 @@ import { route } from '../api.js';
 import * as format from '../format.js';
 import { badge, card, facts, foreign, heading, id } from '../ui.js';
 import {
-  accountLink, ask, blockLink, chainName, pager, requireChain, selectPair, whole, within,
+  accountLink, ask, blockLink, chainName, liveList, pager, requireChain, selectPair, whole, within,
 } from './chain/chains.js';
 import { action, memoText, transactionPage } from './chain/transaction-list.js';
 
@@ -20,7 +20,7 @@ export default function open(view) {
 function openList(view, kind) {
   const { address, before } = view.query;
   let page;
-  view.live(['status'], async () => {
+  liveList(view, async () => {
     const chain = requireChain(selectPair(view.query), kind);
     const isFixed = (address || before) && page?.chain.genesis_hash === chain.genesis_hash;
     if (!isFixed) page = await ask(chain, 'transactions', { address, before });

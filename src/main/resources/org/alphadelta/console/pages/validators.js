@@ -76,7 +76,7 @@ function stall({ idle_seconds: idleSeconds, missing }) {
 }
 
 function cluster(seat) {
-  const isInOrder = seat.holder && seat.members.length > 0;
+  const isInOrder = seat.held || (seat.holder && seat.holder !== seat.machine && seat.members.length);
   const signed = seat.signed_millis_ago;
   const unknown = seat.members.length ? 'None yet' : 'Unknown without the database';
   const state = ({ name, running, ready }) => {
@@ -86,12 +86,13 @@ function cluster(seat) {
   };
   const name = (machine) => html`${foreign(machine.name)}
     ${machine.name === seat.machine ? badge('This machine') : nothing}`;
+  const lag = ({ blocks_behind: blocks }) => html`<span class="muted small">
+    ${blocks === '0' ? nothing : `${format.count(blocks, 'block')} behind`}</span>`;
   const machines = table('Machines', [
     { title: 'Machine', cell: name },
-    { title: 'State', cell: state },
-    { title: 'Behind', cell: (one) => format.count(one.blocks_behind, 'block'), class: 'numeric' },
+    { title: 'State', cell: (machine) => html`${state(machine)} ${lag(machine)}` },
   ], seat.members, (machine) => machine.name);
-  return card('Cluster', html`<div class="columns">
+  return card('Cluster', html`<div class="columns cluster">
     ${facts([
       ['Seat', foreign(seat.sentence)],
       ['Last signature', signed === null ? unknown : format.ago(node.statusMillis - signed)],
@@ -128,7 +129,8 @@ function peerTable(peers) {
   const who = (peer) => html`${peer.validator ? account(peer.validator) : 'Not a validator'}
     ${peer.stale ? badge('Unaware of the upgrade', 'warning') : nothing}`;
   // 'devnet g1 alpha 3a2133c9 delta 509ddd9f' becomes 'devnet g1'.
-  const chains = (peer) => foreign(peer.pairs.map((pair) => pair.split(' alpha ')[0]).join(', '));
+  const chains = ({ pairs }) =>
+    foreign(pairs.map((pair) => pair.split(' alpha ')[0]).sort().join(', '));
   const direction = (peer) => (peer.inbound ? 'Inbound' : 'Outbound');
   const since = (peer) => format.duration(Date.now() - peer.since_millis);
   return table('Peers', [

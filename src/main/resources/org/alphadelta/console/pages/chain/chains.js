@@ -65,6 +65,17 @@ export function rememberLast() {
   };
 }
 
+/** Like view.live, but a list stands still while the keyboard is in it, to keep the focused row. */
+export function liveList(view, load) {
+  let content;
+  view.live(['status'], async () => {
+    const isInUse = () => content && document.activeElement?.matches('tbody a:focus-visible');
+    const fresh = isInUse() ? content : await load();
+    content = isInUse() ? content : fresh;
+    return content;
+  });
+}
+
 /** Returns a view's address. It names the generation, so it stays right after an upgrade. */
 export function within({ network, generation }, segments, query = {}) {
   const other = network === node.status.network ? undefined : network;

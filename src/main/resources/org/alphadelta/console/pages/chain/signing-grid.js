@@ -10,13 +10,13 @@ export const COLUMNS = 60;
 
 const ROW_HEIGHT = 10;
 
-/** The marks of the route 'signatures', and 'p' for a proposer. Height tells them apart too. */
+/** The marks of the route 'signatures', and 'p' for a proposer. Shape tells them apart too. */
 const MARKS = {
-  p: { name: 'proposed', text: 'Proposed and signed', height: 10 },
-  s: { name: 'signed', text: 'Signed', height: 7 },
-  v: { name: 'voted', text: 'Voted, but not in the certificate', height: 5 },
-  m: { name: 'missed', text: 'Missed', height: 10 },
-  '?': { name: 'unknown', text: 'Not in the certificate, and no vote seen', height: 2 },
+  p: { name: 'proposed', text: 'Proposed and signed', bars: [[0, 10]] },
+  s: { name: 'signed', text: 'Signed', bars: [[0, 7]] },
+  v: { name: 'voted', text: 'Voted, but not in the certificate', bars: [[0, 5]] },
+  m: { name: 'missed', text: 'Missed', bars: [[0, 2], [4, 6]] },
+  '?': { name: 'unknown', text: 'Not in the certificate, and no vote seen', bars: [[0, 2]] },
 };
 
 /** Counts the marks of a validator that are among `wanted`, such as 'sv'. */
@@ -63,8 +63,8 @@ function row(signatures, validator) {
 function cells({ chain, blocks }, validator) {
   const marks = [...validator.marks].map((mark, age) =>
     (mark === 's' && blocks[age].proposer === validator.address ? 'p' : mark));
-  const path = ([mark, { name, height }]) => {
-    const shapes = marks.map((one, age) => (one === mark ? cell(COLUMNS - 1 - age, height) : ''));
+  const path = ([mark, { name, bars }]) => {
+    const shapes = marks.map((one, age) => (one === mark ? cell(COLUMNS - 1 - age, bars) : ''));
     return svg`<path class=${name} d=${shapes.join('')}></path>`;
   };
   const ageAt = ({ clientX, currentTarget }) => {
@@ -87,8 +87,10 @@ function cells({ chain, blocks }, validator) {
   </span>`;
 }
 
-function cell(column, height) {
-  return `M${column + 0.12} ${ROW_HEIGHT}v-${height}h0.76v${height}z`;
+function cell(column, bars) {
+  const bar = ([bottom, height]) =>
+    `M${column + 0.12} ${ROW_HEIGHT - bottom}v-${height}h0.76v${height}z`;
+  return bars.map(bar).join('');
 }
 
 function describe(validator) {
@@ -97,10 +99,10 @@ function describe(validator) {
     + `unknown ${unknown}`;
 }
 
-function legend({ name, text, height }) {
+function legend({ name, text, bars }) {
   return html`<span>
     <svg viewBox="0 0 1 ${ROW_HEIGHT}" preserveAspectRatio="none" aria-hidden="true">
-      <path class=${name} d=${cell(0, height)}></path>
+      <path class=${name} d=${cell(0, bars)}></path>
     </svg>
     ${text}
   </span>`;
