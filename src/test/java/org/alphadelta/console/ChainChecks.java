@@ -1,0 +1,117 @@
+package org.alphadelta.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import java.util.regex.Pattern;
+
+/** The pages about validators, blocks, transactions and accounts, and the search field. */
+final class ChainChecks implements PageChecks {
+  private static final String CLUSTER =
+      """
+      {"machine": "m1", "holder": "m1", "held": true, "epoch": "4", "machines": 1,
+       "sentence": "<img src=x>", "signed_millis_ago": 7200000, "members": [
+        {"name": "m1", "running": true, "ready": true, "blocks_behind": "0"},
+        {"name": "<img src=x>\\u202E", "running": false, "ready": false, "blocks_behind": "1200"}]}
+      """;
+
+  private static final String EVIDENCE =
+      """
+      {"evidence": [{"kind": "double-vote", "type": "precommit", "chain": "alpha", "height": "4321",
+        "round": 0, "offender": {"address": "<img src=x>"}, "first": {}, "second": {}}]}
+      """;
+
+  private static final String PEERS =
+      """
+      {"peers": [{"node_key": "<img src=x>", "pairs": ["<img src=peer>"], "since_millis": 0}]}
+      """;
+
+  @Override
+  public void beforeProposal(Scene scene) throws Exception {
+    Tab tab = scene.open(scene.node(), "#/validators");
+    assertThat(tab.main().locator("li.signer")).hasCount(4);
+    assertThat(tab.main().locator("li.signer .signed[d^=M]").first()).isAttached();
+    assertThat(rows(tab, "Peers")).hasCount(3);
+
+    search(tab, scene.transfer());
+    assertThat(tab.main().locator(".memo")).containsText("<script>alert(2)</script>‹U+202E›");
+    assertThat(tab.main().locator("img, script")).hasCount(0);
+    tab.inspect("transaction");
+
+    tab.main().locator("a[href^='#/blocks/alpha/']").click();
+    assertThat(rows(tab, "Transactions").filter(sent(scene))).containsText("1,234");
+    tab.inspect("block");
+
+    search(tab, scene.stayer().address());
+    assertThat(rows(tab, "Transactions on Alpha").filter(sent(scene))).containsText("1,234");
+    assertThat(tab.main().locator(".balance").first()).containsText(balanceOfStayer(scene));
+    tab.inspect("account");
+
+    search(tab, "<img src=x>");
+    assertThat(tab.main().locator("h2")).hasText(Pattern.compile("^0 "));
+    showsAClusterAndEvidence(scene);
+  }
+
+  /** This network has no cluster, offender or hostile peer, so their responses are made up. */
+  private static void showsAClusterAndEvidence(Scene scene) throws Exception {
+    ObjectNode status = (ObjectNode) scene.node().node().get("/v1/node/status");
+    status.set("seat", new ObjectMapper().readTree(CLUSTER));
+    try (Tab tab = scene.watch(scene.node(), "#/search")) {
+      answer(tab, "**/v1/node/status", status.toString());
+      answer(tab, "**/v1/evidence", EVIDENCE);
+      answer(tab, "**/v1/node/peers", PEERS);
+      tab.open(Scene.url(scene.node()) + "?again#/validators");
+      assertThat(rows(tab, "Machines").last()).containsText("1,200");
+      assertThat(tab.main().locator(".cluster")).containsText("2 hours");
+      assertThat(rows(tab, "Evidence")).containsText("4,321");
+      assertThat(rows(tab, "Peers")).containsText("<img src=peer>");
+      assertThat(tab.main().locator("img")).hasCount(0);
+      tab.inspect("validators");
+    }
+  }
+
+  @Override
+  public void afterUpgrade(Scene scene) throws Exception {
+    Tab tab = scene.open(scene.node(), "#/validators?chain=delta");
+    assertThat(tab.main().locator("li.signer")).hasCount(3);
+
+    search(tab, scene.transfer());
+    assertThat(tab.page()).hasURL(Pattern.compile(scene.transfer() + "\\?generation=0$"));
+    assertThat(tab.main().locator(".memo")).isVisible();
+
+    search(tab, "1");
+    assertThat(rows(tab, "Results")).hasCount(4);
+
+    scene.open(scene.node(), "#/blocks?generation=0");
+    assertThat(rows(tab, "Alpha blocks").locator(".badge.governance")).hasCount(1);
+    tab.inspect("blocks");
+  }
+
+  private static String balanceOfStayer(Scene scene) {
+    String path = "/network/program/credits.alpha/mapping/account/" + scene.stayer().address();
+    String digits = scene.node().node().get(path).at("/value/balance").asText();
+    return digits.replaceAll("\\B(?=(\\d{3})+$)", ",");
+  }
+
+  private static Locator.FilterOptions sent(Scene scene) {
+    return new Locator.FilterOptions().setHasText(scene.transfer().substring(0, 8));
+  }
+
+  private static Locator rows(Tab tab, String table) {
+    return tab.main().locator("[aria-label='" + table + "'] tbody tr");
+  }
+
+  private static void search(Tab tab, String text) {
+    Locator field = tab.page().locator("header").getByRole(AriaRole.SEARCHBOX);
+    field.fill(text);
+    field.press("Enter");
+  }
+
+  private static void answer(Tab tab, String url, String json) {
+    tab.page().route(url, route -> route.fulfill(new Route.FulfillOptions().setBody(json)));
+  }
+}
