@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NotInMainnetBuild
 class ConsoleIT {
-  private final List<PageChecks> pages = List.of(new OverviewChecks());
+  private final List<PageChecks> pages = List.of(new OverviewChecks(), new ChainChecks());
 
   @TempDir private Path directory;
 

@@ -65,7 +65,7 @@ function misses({ blocks, validators }) {
   if (missing) return `${format.count(missing, 'validator')} missed some of ${span}.`;
   const unseen = validators.filter((validator) => !tally(validator, 'sv')).length;
   if (unseen) return `No vote was seen from ${format.count(unseen, 'validator')} in ${span}.`;
-  return `This node has seen no miss in ${span}.`;
+  return `No miss was seen in ${span}.`;
 }
 
 function stall({ idle_seconds: idleSeconds, missing }) {
