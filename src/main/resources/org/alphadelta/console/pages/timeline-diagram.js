@@ -11,7 +11,7 @@ const STATES = {
 };
 
 const eventAddress = (event) => href(['journal', event.stream, event.sequence]);
-const percent = (column) => `${(100 * (column + 0.5)) / (COLUMN.end + 1)}%`;
+const percent = (column) => `${(100 * (column + 0.5)) / (COLUMN.end + 0.75)}%`;
 const left = (column) => `left: ${percent(column)}`;
 
 /** The lanes from left to right. Narrow screens show only the list. */
@@ -27,10 +27,14 @@ export function diagram(upgrade, steps, lanes) {
     <p class="legend small muted" aria-hidden="true">
       ${Object.entries(STATES)
         .filter(([state]) => steps.some((step) => step.state === state))
-        .map(([state, words]) => html`<span data-state=${state}><i class="dot"></i>${words}</span>`)}
+        .map(legendItem)}
       <span>Distances are not to scale.</span>
     </p>
   </div>`;
+}
+
+function legendItem([state, words]) {
+  return html`<span data-state=${state}><i class="dot"></i>${words}</span>`;
 }
 
 function laneRow(upgrade, lane, steps) {
@@ -83,9 +87,10 @@ function chainLabels(upgrade, lane) {
     const chain = upgrade.chain(side, lane.name);
     return chain && chain.activity !== 'archived' ? `height ${format.number(chain.height)}` : '';
   };
-  const head = (name, note) => html`<div class="head" .style=${left(COLUMN.end)}>
-    <strong>${name}</strong><span class="note">${note}</span>
-  </div>`;
+  const head = (name, note) => html`<div class="head">
+      <strong>${name}</strong><span class="note">${note}</span>
+    </div>
+    <i class="arrow ${lane.reached < lane.end ? 'pending' : ''}" .style=${left(lane.end)}></i>`;
   if (!lane.fork) return head(upgrade.sourceName, height('source'));
   const isOpen = upgrade.outcome === 'open';
   return html`${head(upgrade.targetName, height('target'))}
@@ -119,7 +124,7 @@ function rails(lane, steps, index) {
   const solid = isForked || lane.name === 'governance' ? 'target' : 'source';
   const isReached = next.column <= lane.reached && !(isForked && lane.reached === lane.fork);
   const hasRail = lane.name !== 'governance' || step.column < lane.end;
-  const branch = `${lane.branch === 'done' ? 'source' : 'pending'} ${index === forkIndex ? 'fork' : ''}`;
+  const branch = `${lane.branch} ${index === forkIndex ? 'fork' : ''}`;
   return html`<span class=${lane.name}>
     ${hasRail ? html`<i class="rail ${isReached ? solid : 'pending'}"></i>` : nothing}
     ${isForked && lane.branch !== 'none' ? html`<i class="rail side ${branch}"></i>` : nothing}

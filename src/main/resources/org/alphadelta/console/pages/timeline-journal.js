@@ -7,7 +7,7 @@ const PAGES_PER_READ = 10;
 
 /** The types that say which proposals exist, and what became of each. */
 export const OUTLINE_TYPES = [
-  'proposal-recorded', 'status-recorded', 'proposal-approved', 'proposal-closed',
+  'proposal-recorded', 'vote-cast', 'status-recorded', 'proposal-approved', 'proposal-closed',
   'preflighted', 'activated', 'blocked', 'resumed', 'dropped', 'completed', 'handed-over',
 ];
 

@@ -5,7 +5,7 @@
 import { count, label, number } from '../format.js';
 
 /** The columns that divide the timeline. Columns give the order of steps, not their times. */
-export const COLUMN = { ready: 3, votingEnds: 4, activation: 5, closing: 6, end: 10 };
+export const COLUMN = { ready: 3, votingEnds: 4, activation: 5, closing: 6, end: 10.5 };
 
 /** Returns the steps of an upgrade, in order. */
 export function stepsOf(upgrade) {
@@ -16,7 +16,11 @@ export function stepsOf(upgrade) {
   return withObstacles(upgrade, steps);
 }
 
-const atHeight = (height) => (height === undefined ? '' : `height ${number(height)}`);
+/** A long height has no room for the word. */
+function atHeight(height) {
+  if (height === undefined) return '';
+  return `${height.length > 5 ? '#' : 'height '}${number(height)}`;
+}
 
 /** The state of a step that can happen for as long as the proposal is open. */
 function stateOf(upgrade, hasHappened) {
@@ -87,9 +91,9 @@ function votingEnds(upgrade) {
   const height = upgrade.proposal?.voting_ends_height;
   const hasEnded = height !== undefined && upgrade.height >= BigInt(height);
   return {
-    name: 'voting-ends', title: hasEnded ? 'Voting ended' : 'Voting ends',
+    name: 'voting-ends', title: 'Deadline',
     state: stateOf(upgrade, hasEnded), note: atHeight(height),
-    text: 'Later blocks accept no more votes.',
+    text: hasEnded ? 'Voting has ended.' : 'Voting ends with this block.',
   };
 }
 
@@ -122,13 +126,13 @@ const CLOSING = {
 };
 const SWAP = [CLOSING, {
   name: 'alpha-started', also: 'alpha-genesis-verified', lane: 'alpha', column: 6,
-  title: 'Alpha starts', text: 'The node checks the new Alpha’s genesis and starts that chain.',
+  title: 'Start', text: 'The node checks the new Alpha’s genesis and starts that chain.',
 }, {
-  name: 'alpha-stable', lane: 'alpha', column: 7, title: 'Alpha stable',
+  name: 'alpha-stable', lane: 'alpha', column: 7, title: 'Stable',
   text: 'The new Alpha has enough final blocks for Delta to start.',
 }, {
   name: 'delta-started', also: 'delta-genesis-verified', lane: 'delta', column: 8,
-  title: 'Delta starts', text: 'The node checks the new Delta’s genesis and starts that chain.',
+  title: 'Start', text: 'The node checks the new Delta’s genesis and starts that chain.',
 }, {
   name: 'completed', lane: 'delta', column: 9, title: 'Complete',
   text: 'The new Delta executes its first block, which completes the swap.',
@@ -189,7 +193,9 @@ function progress(upgrade) {
   const [start, votingEnd, activation, now] = [upgrade.proposal.created_at_height,
     upgrade.proposal.voting_ends_height, upgrade.activationHeight, upgrade.height].map(BigInt);
   const part = (from, to) => (now >= to ? 1 : Math.max(0, Number(now - from) / Number(to - from)));
-  return COLUMN.ready + part(start, votingEnd) + (now > votingEnd ? part(votingEnd, activation) : 0);
+  return now < votingEnd
+    ? COLUMN.ready + part(start, votingEnd)
+    : COLUMN.votingEnds + part(votingEnd, activation);
 }
 
 /**
@@ -206,7 +212,7 @@ export function lanesOf(upgrade, steps) {
     }
     const done = steps.filter((step) => step.lane === name && step.state === 'done');
     const isRunning = ['completed', 'joined'].includes(stage) ||
-      (upgrade.isToMainnet ? upgrade.chain('target', name) : false);
+      (stage === 'handed-over' && upgrade.chain('target', name));
     const hasForked = stage === 'stayed' || isRunning || done.length > 0;
     const columns = done.map((step) => step.column);
     const reached = isRunning ? COLUMN.end : Math.max(hasForked ? fork : now, ...columns);

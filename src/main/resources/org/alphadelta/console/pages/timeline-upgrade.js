@@ -26,7 +26,7 @@ export class Upgrade {
     const source = swap?.source ?? certificate?.source ?? this.chain('source', 'alpha');
     this.isToMainnet = target?.network === 'mainnet';
     this.targetName = target ? pairName(target) : 'the new chains';
-    this.sourceName = source ? pairName(source) : 'the old chains';
+    this.sourceName = source ? pairName(source) : sourceNameIn(this.terms);
   }
 
   /** Returns the events of these types, oldest first. */
@@ -56,8 +56,9 @@ export class Upgrade {
     if (this.obstacle) return 'blocked';
     if (this.outcome === 'open') return 'open';
     if (this.#isMoving()) return 'swapping';
-    const hasJoined = this.events.length === 0 || this.status?.pair?.alpha === this.targetHash;
-    return hasJoined ? 'joined' : 'stayed';
+    const current = this.status?.pair?.alpha;
+    if (!current || current === this.sourceHash) return 'stayed';
+    return current === this.targetHash || this.events.length === 0 ? 'joined' : 'stayed';
   }
 
   /** The event that says why the upgrade cannot continue, while that is so. */
@@ -112,6 +113,12 @@ export class Upgrade {
     }
     return Boolean(this.last('preflighted')) || this.last('vote-cast')?.fields?.ballot === 'yes';
   }
+}
+
+function sourceNameIn(terms) {
+  if (!terms) return 'the old chains';
+  const { source_network: network, target_network: target, target_generation: next } = terms;
+  return network === target ? pairName({ network, generation: next - 1 }) : network;
 }
 
 function pairName({ network, generation }) {

@@ -1,6 +1,6 @@
 // The upgrade timeline: #/timeline shows the upgrade that matters now, #/timeline/ID any other.
 // It is built from the journal, which outlasts the swap and can be read without a node.
-import { html, nothing } from '../lit.js';
+import { html, nothing, repeat } from '../lit.js';
 import { get, keepFresh, node, on } from '../api.js';
 import * as format from '../format.js';
 import * as ui from '../ui.js';
@@ -12,7 +12,7 @@ import { Upgrade } from './timeline-upgrade.js';
 await ui.stylesheet(new URL('timeline.css', import.meta.url));
 
 const TITLE = 'Upgrade timeline';
-const MAX_LISTED_FAILURES = 20;
+const MAX_LISTED_FAILURES = 3;
 const MIN_BLOCKS_FOR_PACE = 3n;
 
 /** Each stage of an Upgrade. Without an id, the page shows the newest of the lowest `rank`. */
@@ -37,7 +37,8 @@ export default function open(view) {
   let shown;
   let hasFailed = false;
   const show = () => view.show(page(shown, wanted, pace));
-  on(['position'], () => (history = new History(wanted)), view.signal); // It may be another journal.
+  // After a restart, the node may have another journal.
+  on(['position'], () => (history = new History(wanted)), view.signal);
   on(['status'], () => shown && !hasFailed && show(), view.signal);
   const refresh = keepFresh(['journal', 'upgrade'], async () => {
     try {
@@ -69,7 +70,8 @@ class History {
     await this.#outline.read();
     if (!this.#outline.isWhole) return { isWhole: false };
     if (!this.#certificates && node.status?.phase === 'running') {
-      this.#certificates = (await get('/network/genesis/certificate')).upgrades;
+      // Only a node that joined later needs them, so a failure just waits for the next read.
+      this.#certificates = (await get('/network/genesis/certificate').catch(() => null))?.upgrades;
     }
     const unreadable = this.#outline.events.filter((it) => it.reading === 'unreadable').length;
     const upgrades = this.#upgrades();
@@ -120,13 +122,13 @@ class Pace {
 
 function page({ isWhole, unreadable, upgrades, chosen }, wanted, pace) {
   if (!isWhole) return html`${ui.heading(TITLE)} ${ui.loading('the journal')}`;
-  const damage = `${format.count(unreadable, 'journal event')} cannot be read, so steps may be missing.`;
+  const damage = `${format.count(unreadable, 'event')} cannot be read, so steps may be missing.`;
   return html`${ui.heading(TITLE, 'From the proposal to the new chains, as this node recorded it.')}
     ${unreadable ? ui.notice('warning', damage) : nothing}
+    ${upgrades.length > (chosen ? 1 : 0) ? choices(upgrades, chosen?.id) : nothing}
     ${chosen
       ? story(new Upgrade(chosen.id, chosen.events, chosen.certificate, node.status), pace)
-      : ui.empty(whyEmpty(wanted))}
-    ${upgrades.length > (chosen ? 1 : 0) ? others(upgrades, chosen?.id) : nothing}`;
+      : ui.empty(whyEmpty(wanted))}`;
 }
 
 function whyEmpty(wanted) {
@@ -141,10 +143,11 @@ function whyEmpty(wanted) {
 function story(upgrade, pace) {
   const steps = stepsOf(upgrade);
   const lanes = lanesOf(upgrade, steps);
+  const obstacle = upgrade.stage === 'blocked' && upgrade.obstacle;
   const aside = html`<span class="row">${proposalLink(upgrade)} ${stageBadge(upgrade)}</span>`;
   const overview = html`
     <p class="timeline-summary" data-stage=${upgrade.stage}>${summary(upgrade, pace)}</p>
-    ${upgrade.stage === 'blocked' ? ui.notice('bad', ui.foreign(upgrade.obstacle.sentence)) : nothing}
+    ${obstacle ? ui.notice('bad', ui.foreign(obstacle.sentence)) : nothing}
     ${diagram(upgrade, steps, lanes)}`;
   return html`${ui.card(`From ${upgrade.sourceName} to ${upgrade.targetName}`, overview, aside)}
     ${ui.card('Step by step', list(upgrade, steps, lanes))}`;
@@ -166,7 +169,7 @@ function summary(upgrade, pace) {
   const { sourceName, targetName } = upgrade;
   switch (upgrade.stage) {
     case 'open': return countdown(upgrade, pace);
-    case 'blocked': return 'This node cannot go on with the upgrade until its operator acts.';
+    case 'blocked': return 'This node cannot go on with the upgrade. It keeps trying.';
     case 'swapping': return `The upgrade is approved, and this node is moving to ${targetName}.`;
     case 'completed': return `This node moved to ${targetName}.${swapTime(upgrade)}`;
     case 'handed-over': return 'This node handed its home over to the mainnet build.';
@@ -195,24 +198,18 @@ function countdown(upgrade, pace) {
     ` If the chain approves, the upgrade activates in ${wait(toActivation)}.`;
 }
 
-/** Lists every upgrade, and the newest of the proposals that did not lead to one. */
-function others(upgrades, chosenId) {
+/** Links to every upgrade, and to the newest of the proposals that did not lead to one. */
+function choices(upgrades, chosenId) {
   const failures = upgrades.filter((upgrade) => STAGES[upgrade.stage].rank === STAGES.lapsed.rank);
-  const omitted = new Set(failures.slice(MAX_LISTED_FAILURES));
-  const link = ({ id, targetName }) => html`<a href=${ui.href(['timeline', id])}
-    aria-current=${id === chosenId ? 'true' : nothing}>To ${targetName}</a>`;
-  const proposed = (upgrade) => {
-    const event = upgrade.last('proposal-recorded');
-    return event ? format.time(event.time_millis) : 'Not in this journal';
-  };
-  const columns = [
-    { title: 'Upgrade', cell: link },
-    { title: 'Proposal', cell: (upgrade) => ui.id(upgrade.id) },
-    { title: 'Recorded', cell: proposed, class: 'wide-only' },
-    { title: 'State', cell: stageBadge },
-  ];
-  const rows = upgrades.filter((upgrade) => !omitted.has(upgrade));
-  const note = `The journal also has ${format.count(omitted.size, 'older closed proposal')}.`;
-  return ui.card('All upgrades', html`${ui.table('Upgrades', columns, rows, (it) => it.id)}
-    ${omitted.size ? html`<p class="small muted">${note}</p>` : nothing}`);
+  const omitted = failures.slice(MAX_LISTED_FAILURES).filter(({ id }) => id !== chosenId);
+  const link = (upgrade) => html`<a class="button" href=${ui.href(['timeline', upgrade.id])}
+    aria-current=${upgrade.id === chosenId ? 'true' : nothing}>
+    To ${upgrade.targetName} <span class="muted small">${ui.id(upgrade.id)}</span>
+    ${stageBadge(upgrade)}
+  </a>`;
+  const note = `and ${format.count(omitted.length, 'older closed proposal')}`;
+  return html`<nav class="timeline-choices row" aria-label="Upgrades">
+    ${repeat(upgrades.filter((it) => !omitted.includes(it)), (it) => it.id, link)}
+    ${omitted.length ? html`<span class="muted">${note}</span>` : nothing}
+  </nav>`;
 }
