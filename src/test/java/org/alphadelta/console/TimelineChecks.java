@@ -74,7 +74,8 @@ final class TimelineChecks implements PageChecks {
     assertStage(tab, "completed");
     assertSteps(tab, "done", List.of("proposed", "decided", "activated"));
     assertSteps(tab, "done", SWAP);
-    assertThat(lane(tab, "alpha").locator(".branch")).containsText("1 validator stays on devnet g0");
+    assertThat(lane(tab, "alpha").locator(".branch"))
+        .containsText("1 validator stays on devnet g0");
   }
 
   private static void assertStage(Tab tab, String stage) {
