@@ -86,6 +86,14 @@ install_kubo() {
   fi
 }
 
+# Installs the browser that ConsoleIT drives. With TEST_CHROMIUM set, that test cannot be skipped.
+install_chromium() {
+  [ -n "${TEST_CHROMIUM:-}" ] || command -v chromium >/dev/null || apt_install chromium ||
+    fail "Chromium is not installed, and apt does not offer it. Install it, or set TEST_CHROMIUM to its path."
+  TEST_CHROMIUM=${TEST_CHROMIUM:-$(command -v chromium)}
+  export TEST_CHROMIUM
+}
+
 # install_server PROGRAM PACKAGE: installs a server that tests start themselves. Under systemd its service is masked
 # first, so that the package cannot start it.
 install_server() {

@@ -1,9 +1,17 @@
 package org.alphadelta.console;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.alphadelta.harness.ProposedUpgrade.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.opentest4j.TestAbortedException;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,12 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NotInMainnetBuild
 class ConsoleIT {
-  private final List<PageChecks> pages = List.of(new OverviewChecks(), new ChainChecks());
+  private final List<PageChecks> pages = List.of(new ShellChecks());
+
+  /** A failed check does not end the test, so that one run shows what is wrong on every page. */
+  private final List<Throwable> failures = new ArrayList<>();
 
   @TempDir private Path directory;
 
   @Test
-  void everyPageFollowsAnUpgrade() throws Exception {
+  void everyPageFollowsAnUpgrade() {
     try (Chromium browser = new Chromium();
         LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
       Scene scene = new Scene(network, browser);
@@ -31,13 +42,49 @@ class ConsoleIT {
       check(browser, page -> page.beforeActivation(scene));
       scene.upgrade();
       check(browser, page -> page.afterUpgrade(scene));
+      restartTheNode(scene, browser);
+    } catch (TestAbortedException skipped) {
+      throw skipped;
+    } catch (Exception | AssertionError failure) {
+      failures.add(failure);
     }
+    assertAll(failures.stream().map(failure -> () -> { throw failure; }));
   }
 
-  private void check(Chromium browser, Moment moment) throws Exception {
+  /** An open tab says that its node is down, and follows the chain again once the node is back. */
+  private void restartTheNode(Scene scene, Chromium browser) throws Exception {
+    LiveMember node = scene.node();
+    Tab shared = browser.sharedTab();
+    shared.page().navigate("about:blank");
+    Tab tab = scene.watch(node, "#/blocks");
+    assertThat(tab.page().locator("#connection")).hasText("Live");
+    tab.expectFailuresOf(Scene.url(node));
+
+    scene.network().stop(List.of(node));
+    assertThat(tab.page().locator("#connection")).hasText("Reconnecting");
+    tab.inspect("node-down");
+    try (ServedHome home = new ServedHome(node.home(), directory.resolve("serve.log"))) {
+      shared.open(home.url());
+      check(browser, page -> page.withoutNode(scene, shared));
+      shared.page().navigate("about:blank");
+    }
+
+    scene.network().start(node);
+    await("the restarted node", () -> node.newestHeight() > 0);
+    assertThat(tab.page().locator("#connection")).hasText("Live");
+    long height = node.newestHeight() + 1;
+    scene.network().pacemaker(scene.proposal().target().chain(ChainKind.ALPHA)).advanceTo(height);
+    assertThat(tab.main().locator("a[href^='#/blocks/alpha/" + height + "']").first()).isVisible();
+    browser.assertNoProblems();
+  }
+
+  private void check(Chromium browser, Moment moment) {
     for (PageChecks page : pages) {
-      moment.check(page);
-      browser.assertNoProblems();
+      try {
+        assertAll(page.getClass().getSimpleName(), () -> moment.check(page), browser::assertNoProblems);
+      } catch (AssertionError failure) {
+        failures.add(failure);
+      }
     }
   }
 

@@ -2,7 +2,6 @@ package org.alphadelta.console;
 
 import static org.alphadelta.harness.ProposedUpgrade.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -10,8 +9,12 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.jspecify.annotations.Nullable;
 
 /** A devnet of four governors on its way through an upgrade, and the browser that looks at it. */
@@ -92,18 +95,20 @@ final class Scene {
     for (LiveMember member : network.members()) {
       await("Delta at " + member.name(), () -> member.height(ChainKind.DELTA) >= 2);
     }
-    JsonNode sent =
-        OperatorCommands.json(
-            List.of(
-                "tx",
-                "transfer",
-                "--home=" + node().home(),
-                "--chain=alpha",
-                "--to=" + stayer().address(),
-                "--amount=" + AMOUNT,
-                "--memo=" + HOSTILE_MEMO,
-                "--wait"));
-    transfer = sent.findValuesAsText("transaction_id").getFirst();
+    sendHostileMemo();
+  }
+
+  private void sendHostileMemo() {
+    var payload = new Payload.TransferPublic(stayer().key(), AMOUNT, Bytes.utf8(HOSTILE_MEMO));
+    var unsigned = new Transaction(network.pair().chain(ChainKind.ALPHA), node().key(), 0, payload);
+    SignedTransaction signed = SignedTransaction.sign(unsigned, node().validatorKeys());
+    node()
+        .node()
+        .post("/network/transaction/broadcast", "application/octet-stream", signed.canonical());
+    transfer = signed.id().hex();
+    for (LiveMember member : network.members()) {
+      await("transfer at " + member.name(), () -> member.newestHeight() > ChainTiming.DELTA_GATE);
+    }
   }
 
   void beginVoting() {
@@ -126,6 +131,11 @@ final class Scene {
     movers().forEach(mover -> await("upgrade of " + mover.name(), mover::hasUpgraded));
     proposal().pacemaker().runTo(0);
     network.pacemaker(proposal().target().chain(ChainKind.DELTA)).advanceTo(2);
+    movers().forEach(mover -> await("new Delta at " + mover.name(), () -> deltaHeight(mover) >= 2));
     await("activation at the stayer", () -> stayer().newestHeight() >= proposal().activation());
+  }
+
+  private static long deltaHeight(LiveMember member) {
+    return member.ask("/network/delta/height/latest", HeadJson.class).map(HeadJson::height).orElse(-1L);
   }
 }
