@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.opentest4j.TestAbortedException;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
@@ -15,6 +14,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Chromium follows four real validators through an upgrade, and looks at every page of the console.
@@ -48,7 +48,13 @@ class ConsoleIT {
     } catch (Exception | AssertionError failure) {
       failures.add(failure);
     }
-    assertAll(failures.stream().map(failure -> () -> { throw failure; }));
+    assertAll(
+        failures.stream()
+            .map(
+                failure ->
+                    () -> {
+                      throw failure;
+                    }));
   }
 
   /** An open tab says that its node is down, and follows the chain again once the node is back. */
@@ -81,7 +87,8 @@ class ConsoleIT {
   private void check(Chromium browser, Moment moment) {
     for (PageChecks page : pages) {
       try {
-        assertAll(page.getClass().getSimpleName(), () -> moment.check(page), browser::assertNoProblems);
+        assertAll(
+            page.getClass().getSimpleName(), () -> moment.check(page), browser::assertNoProblems);
       } catch (AssertionError failure) {
         failures.add(failure);
       }

@@ -5,16 +5,16 @@ import static org.alphadelta.harness.ProposedUpgrade.await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.alphadelta.api.json.ChainApi.HeadJson;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
-import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.jspecify.annotations.Nullable;
 
 /** A devnet of four governors on its way through an upgrade, and the browser that looks at it. */
@@ -136,6 +136,9 @@ final class Scene {
   }
 
   private static long deltaHeight(LiveMember member) {
-    return member.ask("/network/delta/height/latest", HeadJson.class).map(HeadJson::height).orElse(-1L);
+    return member
+        .ask("/network/delta/height/latest", HeadJson.class)
+        .map(HeadJson::height)
+        .orElse(-1L);
   }
 }
