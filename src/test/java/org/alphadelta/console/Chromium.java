@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ReducedMotion;
@@ -53,6 +54,12 @@ final class Chromium implements AutoCloseable {
 
   Tab newTab() {
     return new Tab(context.newPage(), problems);
+  }
+
+  /** Saves a screenshot of every open tab. */
+  void photograph(String name) {
+    List<Page> pages = context.pages();
+    pages.forEach(page -> Tab.photograph(page, name + "-tab-" + pages.indexOf(page)));
   }
 
   /** Fails if a tab has had a problem since the last call. */

@@ -22,7 +22,8 @@ import org.opentest4j.TestAbortedException;
  */
 @NotInMainnetBuild
 class ConsoleIT {
-  private final List<PageChecks> pages = List.of(new ShellChecks());
+  private final List<PageChecks> pages =
+      List.of(new ShellChecks(), new OverviewChecks(), new TimelineChecks(), new ChainChecks());
 
   /** A failed check does not end the test, so that one run shows what is wrong on every page. */
   private final List<Throwable> failures = new ArrayList<>();
@@ -91,6 +92,7 @@ class ConsoleIT {
             page.getClass().getSimpleName(), () -> moment.check(page), browser::assertNoProblems);
       } catch (AssertionError failure) {
         failures.add(failure);
+        browser.photograph("failure-" + failures.size());
       }
     }
   }

@@ -98,9 +98,13 @@ final class Tab implements AutoCloseable {
     page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
   }
 
-  private void audit(String name) {
+  static void photograph(Page page, String name) {
     page.screenshot(
         new Page.ScreenshotOptions().setFullPage(true).setPath(SCREENSHOTS.resolve(name + ".png")));
+  }
+
+  private void audit(String name) {
+    photograph(page, name);
     ((List<?>) page.evaluate(FLAWS)).forEach(flaw -> problems.add(name + ": " + flaw));
   }
 
