@@ -23,7 +23,12 @@ import org.opentest4j.TestAbortedException;
 @NotInMainnetBuild
 class ConsoleIT {
   private final List<PageChecks> pages =
-      List.of(new ShellChecks(), new OverviewChecks(), new TimelineChecks(), new ChainChecks());
+      List.of(
+          new ShellChecks(),
+          new OverviewChecks(),
+          new ProposalsChecks(),
+          new TimelineChecks(),
+          new ChainChecks());
 
   /** A failed check does not end the test, so that one run shows what is wrong on every page. */
   private final List<Throwable> failures = new ArrayList<>();

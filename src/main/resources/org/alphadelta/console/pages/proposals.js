@@ -41,6 +41,7 @@ function generationCard({ chain, proposals, next_skip: skip }) {
   const none = chain.network === 'mainnet'
     ? 'Mainnet cannot be upgraded, so it has no proposals.'
     : 'There are no proposals. A new one appears here as soon as a block includes it.';
+  const state = chain.activity === 'archived' ? 'Archived' : 'Alpha is';
   const rows = proposals.toSorted(openThenNewest);
   const older = html`<p>
     <a class="button" href=${within(chain, ['proposals'], { skip })}>Older proposals</a>
@@ -49,7 +50,7 @@ function generationCard({ chain, proposals, next_skip: skip }) {
     name,
     html`${rows.length ? table(name, columns(chain), rows, (row) => row.proposal_id) : empty(none)}
       ${skip ? older : nothing}`,
-    html`<span class="muted small">Alpha is at height ${format.number(chain.height)}</span>`,
+    html`<span class="muted small">${state} at height ${format.number(chain.height)}</span>`,
   );
 }
 
@@ -113,7 +114,9 @@ function balancesWarning() {
 function showUnstored(upgrades, proposalId) {
   const upgrade = upgrades.find((one) => one.proposal_id === proposalId);
   if (!upgrade) {
-    return absent('This node has no such proposal. A new one appears with the next block.');
+    return absent(node.status.chains.length
+      ? 'This node has no such proposal. A new one appears with the next block.'
+      : whyNoChain());
   }
   return html`${heading(`Proposal ${format.short(proposalId)}`)}
     ${notice('good', `Approved, and activated at height ${format.number(upgrade.activation_height)}

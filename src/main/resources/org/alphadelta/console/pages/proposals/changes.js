@@ -2,7 +2,7 @@
 // (UpgradeChanges and Quantities). A row is {name, before, after, differs}.
 import { html, nothing } from '../../lit.js';
 import * as format from '../../format.js';
-import { card, id, notice, table } from '../../ui.js';
+import { card, notice, table } from '../../ui.js';
 import { KINDS, whole } from '../chain/chains.js';
 
 const UNKNOWN = 'unknown';
@@ -30,7 +30,6 @@ export function changesCard(review) {
   const changed = rows.filter((row) => row.differs);
   const others = rows.filter((row) => !row.differs);
   const isKnown = isKnownFrom(review.changes);
-  const verify = whole(`adn proposal verify ${format.short(review.proposal.proposal_id)}`);
   return card('What it changes', html`<div class="stack changes">
     ${isKnown ? nothing : whyUnknown(review.changes)}
     ${changed.length ? html`<div class="differs">${table('Changes', COLUMNS, changed)}</div>`
@@ -40,8 +39,13 @@ export function changesCard(review) {
       <summary>${isKnown ? 'Unchanged' : 'Unchanged or unknown'} (${others.length})</summary>
       ${table('Unchanged', COLUMNS, others)}
     </details>
-    <p class="muted small">Before you vote, rebuild the genesis yourself with ${verify}.</p>
+    ${review.tally.status === 'open' ? howToVerify(review.proposal) : nothing}
   </div>`);
+}
+
+function howToVerify(proposal) {
+  return html`<p class="muted small">To rebuild the new genesis yourself, run
+    <code>adn proposal verify ${format.short(proposal.proposal_id)}</code>.</p>`;
 }
 
 function isKnownFrom(changes) {
@@ -89,7 +93,7 @@ function totals({ changes, supply }, kind) {
 
 function members(old, proposed) {
   const role = (committee, { key }) => committee.find((member) => member.key === key)?.role;
-  const change = (member) => row(html`Member ${id(member.address)}`,
+  const change = (member) => row(html`Member ${whole(member.address)}`,
     role(old, member) ?? 'none', role(proposed, member) ?? 'removed');
   const everybody = [...proposed, ...old.filter((member) => !role(proposed, member))];
   return [

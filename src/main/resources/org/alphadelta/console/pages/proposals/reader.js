@@ -1,9 +1,12 @@
-// Reads proposals for one visit, and asks again only for what may have changed. Once loaded, an
-// open proposal costs one request per refresh, and a closed one none.
+// Reads proposals for one visit, and asks again only for what may have changed. Between votes,
+// an open proposal costs one request per refresh, and a closed one none.
 import { find, get, node, on, route } from '../../api.js';
-import { KINDS, ask, selectPair } from '../chain/chains.js';
+import { KINDS, ask, requireChain, selectPair } from '../chain/chains.js';
 
 const RETRY_MILLIS = 10_000;
+
+/** In the order in which upgrades lead through them. */
+const NETWORKS = ['devnet', 'testnet', 'mainnet'];
 
 /** Changes every ten seconds. As a version, it limits how often something is read. */
 const period = () => Math.floor(Date.now() / RETRY_MILLIS);
@@ -51,8 +54,9 @@ export class ProposalReader {
     const { chain } = this.#found;
     const read = (part) => () => get(route`/v1/proposals/${id}/${part}`, pairOf(chain));
     const pair = selectPair(pairOf(chain));
+    const { height } = requireChain(pair, 'alpha');
     const [tally, changes, alpha, delta] = await Promise.all([
-      this.#remember('tally', [pair.alpha?.height, this.#events], read('tally'), isClosed),
+      this.#remember('tally', [height, this.#events], read('tally'), isClosed),
       this.#remember('changes', period(), read('changes'), isComplete),
       ...KINDS.map((kind) => this.#supply(pair[kind])),
     ]);
@@ -62,7 +66,7 @@ export class ProposalReader {
   }
 
   #chains() {
-    const stored = node.status.chains.filter((chain) => chain.chain === 'alpha').reverse();
+    const stored = node.status.chains.filter((chain) => chain.chain === 'alpha').sort(newestFirst);
     if (!this.#query.network && !this.#query.generation) return stored;
     return stored.filter((chain) => chain === selectPair(this.#query).alpha);
   }
@@ -100,6 +104,11 @@ export class ProposalReader {
     this.#answers.set(name, { version: String(version), answer });
     return answer;
   }
+}
+
+function newestFirst(one, other) {
+  return NETWORKS.indexOf(other.network) - NETWORKS.indexOf(one.network)
+    || other.generation - one.generation;
 }
 
 function isClosed(tally) {

@@ -35,7 +35,7 @@ function electorate(name, votes, threshold, demand) {
   return html`<div class="electorate">
     <div class="row">
       <h3>${name} <span class="muted">(${votes.total})</span></h3>
-      <span class="muted small ${threshold ? 'threshold' : ''}">${demand}</span>
+      <span class="muted small">${demand}</span>
     </div>
     ${bar(description, parts, votes.total, threshold || undefined)}
     <ul class="legend small">
@@ -67,11 +67,12 @@ export function votersCard(review) {
     .sort((one, other) => !other.vote - !one.vote || one.role.localeCompare(other.role));
   const silent = tally.governors.silent + tally.public.silent;
   const ready = votes.filter((vote) => vote.readiness?.matches).length;
+  const fate = tally.status === 'approved' ? 'In the upgrade' : 'If approved';
   return card('Validators', table('Votes of the validators', [
     { title: 'Validator', cell: (voter) => identity(chain, voter) },
     { title: 'Vote', cell: (voter) => ballot(chain, voter) },
     { title: 'Readiness', class: 'wide-only', cell: (voter) => readiness(review, voter) },
-    { title: 'If approved', class: 'wide-only', cell: (voter) => destination(review, voter) },
+    { title: fate, class: 'wide-only', cell: (voter) => destination(review, voter) },
   ], voters, (voter) => voter.key), html`<span class="muted small">
     ${voters.length - silent} of ${voters.length} voted, ${ready} ready
   </span>`);
