@@ -127,7 +127,8 @@ async function openAddress() {
     view.show(html`${heading(page.tab)}
       ${empty('This page needs a running node. This server reads only the journal of a home.')}`);
   } else {
-    if (previous?.name !== view.name) render(html`${heading(page.tab)}${loading('the page')}`, main);
+    const placeholder = html`${heading(page.tab)}${loading('the page')}`;
+    if (previous?.name !== view.name) render(placeholder, main);
     await openPage(page, view).catch((error) => view.fail(error));
   }
 }
@@ -135,7 +136,7 @@ async function openAddress() {
 async function openPage(page, view) {
   const module = await import(`./pages/${page.file}.js`).catch((error) => {
     if (!(error instanceof TypeError)) throw error;
-    throw new ApiError(0, { detail: 'The page could not be loaded.', hint: 'Reload to try again.' });
+    throw new ApiError(0, { detail: 'The page did not load.', hint: 'Reload to try again.' });
   });
   if (!view.signal.aborted) await module.default(view);
 }

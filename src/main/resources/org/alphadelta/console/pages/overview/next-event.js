@@ -99,7 +99,7 @@ function routine(status, alpha) {
     return event('Alpha makes no more blocks on this node.', 'neutral', ['timeline']);
   }
   const next = `Alpha makes block ${format.number(BigInt(alpha.height) + 1n)} next.`;
-  if (status.network === 'mainnet') return event(next, 'neutral');
+  if (status.network === 'mainnet' || status.scheduled?.stale) return event(next, 'neutral');
   return event(status.scheduled
     ? `${next} This chain has stayed behind after an upgrade.`
     : `${next} No upgrade is planned.`, 'neutral');
