@@ -64,11 +64,24 @@ final class Chromium implements AutoCloseable {
 
   /** Fails if a tab has had a problem since the last call. */
   void assertNoProblems() {
-    // Playwright delivers events only during a call.
-    context.pages().forEach(page -> page.evaluate("0"));
+    receiveEvents();
     List<String> found = List.copyOf(problems);
     problems.clear();
     assertThat(found).as("problems in the browser").isEmpty();
+  }
+
+  /**
+   * Forgets the responses with status 503, which Chromium logs as errors. No page can foresee that
+   * its request will arrive while the node swaps its chains.
+   */
+  void forgiveUnavailable() {
+    receiveEvents();
+    problems.removeIf(problem -> problem.contains("responded with a status of 503"));
+  }
+
+  /** Playwright delivers events only during a call. */
+  private void receiveEvents() {
+    context.pages().forEach(page -> page.evaluate("0"));
   }
 
   @Override

@@ -14,7 +14,6 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Chromium follows four real validators through an upgrade, and looks at every page of the console.
@@ -37,7 +36,8 @@ class ConsoleIT {
 
   @Test
   void everyPageFollowsAnUpgrade() {
-    try (Chromium browser = new Chromium();
+    Chromium browser = new Chromium();
+    try (browser;
         LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
       Scene scene = new Scene(network, browser);
       scene.begin();
@@ -46,11 +46,11 @@ class ConsoleIT {
       check(browser, page -> page.duringVoting(scene));
       scene.approve();
       check(browser, page -> page.beforeActivation(scene));
+      browser.sharedTab().leave();
       scene.upgrade();
+      browser.forgiveUnavailable();
       check(browser, page -> page.afterUpgrade(scene));
       restartTheNode(scene, browser);
-    } catch (TestAbortedException skipped) {
-      throw skipped;
     } catch (Exception | AssertionError failure) {
       failures.add(failure);
     }
@@ -67,7 +67,7 @@ class ConsoleIT {
   private void restartTheNode(Scene scene, Chromium browser) throws Exception {
     LiveMember node = scene.node();
     Tab shared = browser.sharedTab();
-    shared.page().navigate("about:blank");
+    shared.leave();
     Tab tab = scene.watch(node, "#/blocks");
     assertThat(tab.page().locator("#connection")).hasText("Live");
     tab.expectFailuresOf(Scene.url(node));
@@ -78,7 +78,7 @@ class ConsoleIT {
     try (ServedHome home = new ServedHome(node.home(), directory.resolve("serve.log"))) {
       shared.open(home.url());
       check(browser, page -> page.withoutNode(scene, shared));
-      shared.page().navigate("about:blank");
+      shared.leave();
     }
 
     scene.network().start(node);

@@ -68,6 +68,11 @@ final class Tab implements AutoCloseable {
     return this;
   }
 
+  /** Closes the console in this tab, so that it sends no more requests. */
+  void leave() {
+    page.navigate("about:blank");
+  }
+
   /** Lets the tab send requests to the origin of this URL. */
   void allow(String url) {
     origins.add(URI.create(url).resolve("/").toString());
