@@ -79,11 +79,11 @@ function genesisCard({ pins, genesis: { pair, upgrades, attested, unchecked } })
 }
 
 function chainCard(name, finding, address) {
-  const { verdict, sentence } = judge(finding);
+  const { verdict, code, sentence } = judge(finding);
   const { header, signers, members, transactions, account } = finding;
   const balance = html`<strong data-balance=${name}>
     ${account ? format.count(account.balance, 'credit') : 'No such account'}</strong>`;
-  return card(name, html`
+  return card(name, html`<div data-chain=${name} data-code=${code}>
     ${verdict === 'verified' ? nothing : html`<p>${sentence}</p>`}
     ${finding.refusal ? nothing : facts([
       ['Newest block', html`${format.number(header.height)} · ${id(blockHash(header))}`],
@@ -92,7 +92,8 @@ function chainCard(name, finding, address) {
       ['Transactions', format.number(transactions)],
       address && ['Balance', balance],
       address && account && ['Next sequence', format.number(account.nextSequence)],
-    ])}`, verdictBadge(verdict));
+    ])}
+  </div>`, verdictBadge(verdict));
 }
 
 function findings(result) {

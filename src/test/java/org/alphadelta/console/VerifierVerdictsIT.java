@@ -1,0 +1,293 @@
+package org.alphadelta.console;
+
+import static org.alphadelta.Records.with;
+import static org.alphadelta.core.Hashes.hash;
+import static org.alphadelta.genesis.CertificateSamples.GOOD;
+import static org.alphadelta.genesis.CertificateSamples.PINS;
+import static org.alphadelta.ledger.SplitChains.ALPHA_SPLIT;
+import static org.alphadelta.ledger.SplitChains.CHAINS;
+import static org.alphadelta.ledger.SplitChains.DELTA_SPLIT;
+import static org.alphadelta.ledger.SplitChains.PAIR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.api.console.VerifierFiles;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.MerkleTree;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Vectors;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.CertificateSamples;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.genesis.UpgradeVerdict;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The saved verifier, opened in Chromium, gives the same verdicts as the node's own code. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class VerifierVerdictsIT {
+  private static final String OK = "ok";
+
+  /** Calls a function with the verifier's exports, and returns its result or its refusal. */
+  private static final String CALL =
+      """
+      async (values) => {
+        const names = ['ed25519', 'messages', 'pins', 'chain', 'upgrades'];
+        const modules = await Promise.all(names.map((name) => import(link(`verifier/${name}.js`))));
+        try {
+          return String((FUNCTION)(Object.assign({}, ...modules), ...values));
+        } catch (error) {
+          if (!error.code) throw error;
+          return error.code;
+        }
+      }""";
+
+  private final List<Chromium> browser = new ArrayList<>();
+
+  @BeforeAll
+  void openSavedFile(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("saved.html"), VerifierFiles.savedPage());
+    browser.add(new Chromium());
+    browser.getFirst().sharedTab().page().navigate(file.toUri().toString());
+  }
+
+  @AfterAll
+  void closeBrowser() {
+    browser.forEach(Chromium::close);
+  }
+
+  private String call(String function, Object... values) {
+    String script = CALL.replace("FUNCTION", function);
+    return (String) browser.getFirst().sharedTab().page().evaluate(script, List.of(values));
+  }
+
+  @Test
+  void onPublishedSignatures() {
+    List<List<String>> cases = new ArrayList<>();
+    for (JsonNode group : Vectors.json("wycheproof/ed25519_test.json").path("testGroups")) {
+      String key = group.at("/publicKey/pk").asText();
+      group.path("tests").forEach(t -> cases.add(List.of(key, text(t, "msg"), text(t, "sig"))));
+    }
+    for (JsonNode t : Vectors.json("ed25519-speccheck/cases.json")) {
+      cases.add(List.of(text(t, "pub_key"), text(t, "message"), text(t, "signature")));
+    }
+    for (JsonNode t : Vectors.json("cctv-ed25519/VALIDATIONVECTORS.json.gz")) {
+      cases.add(List.of(text(t, "key"), Bytes.utf8(text(t, "msg")).hex(), text(t, "sig")));
+    }
+    List<String> keys = cases.stream().map(List::getFirst).distinct().toList();
+
+    assertThat(cases).hasSizeGreaterThan(1000);
+    assertThat(call("(v, cases) => cases.map((one) => v.isSigned(...one))", cases).split(","))
+        .containsExactlyElementsOf(cases.stream().map(one -> "" + isSigned(one)).toList());
+    assertThat(call("(v, keys) => keys.map(v.isValidKey)", keys).split(","))
+        .containsExactlyElementsOf(
+            keys.stream().map(key -> "" + Ed25519.isValid(PublicKey.ofHex(key))).toList());
+  }
+
+  private static String text(JsonNode json, String field) {
+    return json.path(field).asText();
+  }
+
+  private static boolean isSigned(List<String> vector) {
+    Bytes signature = Bytes.ofHex(vector.get(2));
+    return signature.length() == 64
+        && Ed25519.verifier()
+            .verify(
+                PublicKey.ofHex(vector.get(0)),
+                Bytes.ofHex(vector.get(1)),
+                Signature.of(signature.toArray()));
+  }
+
+  @Test
+  void onUpgradeCertificates() {
+    List<UpgradeCertificate> samples = CertificateSamples.all();
+    for (int i = 0; i < samples.size(); i++) {
+      UpgradeVerdict verdict =
+          UpgradeCertificates.verify(samples.get(i), PINS, TestChains.VERIFIER);
+      assertThat(upgrades(samples.get(i).canonical().hex()).equals("1"))
+          .as("sample %d: %s", i, verdict)
+          .isEqualTo(verdict instanceof UpgradeVerdict.Verified);
+    }
+    String good = GOOD.canonical().hex();
+    assertThat(upgrades(good, good)).isEqualTo("1");
+    assertThat(upgrades(good, CertificateSamples.rival().canonical().hex()))
+        .isEqualTo("contradiction");
+    assertThat(upgrades(good + "6001")).as("an unknown field").isEqualTo("malformed");
+    assertThat(upgrades(good + good)).as("repeated fields").isEqualTo("malformed");
+    UpgradeCertificate two = with(GOOD, "attestations", GOOD.attestations().subList(0, 2));
+    assertThat(upgrades(two.canonical().hex())).isEqualTo("bad-certificate");
+  }
+
+  /** Returns how many upgrades the certificates prove, or a refusal. */
+  private String upgrades(String... certificates) {
+    return call(
+        "(v, pins, all) =>"
+            + " [...v.succession(v.parsePins(pins), all.map(v.UpgradeCertificate.decode))].length",
+        PinFile.text(PINS),
+        List.of(certificates));
+  }
+
+  @Test
+  void onPinFiles() {
+    String good = PinFile.text(PINS);
+    String first = good.split("\"")[9];
+    String parse = "(v, text) => v.parsePins(text).governors";
+    assertThat(call(parse, good).split(","))
+        .containsExactlyElementsOf(PINS.governors().stream().map(k -> k.bytes().hex()).toList());
+    for (String bad :
+        List.of(
+            "null",
+            good + "}",
+            good.replace("testnet", "devnet"),
+            good.replace(" : 0", " : -1"),
+            good.replace("{", "{\"generation\": 1,"),
+            good.replace("[", "[\"" + first + "\","),
+            good.replace(first, first.substring(0, first.length() - 1) + "b"))) {
+      assertThat(call(parse, bad)).as(bad).isEqualTo("bad-pins");
+    }
+  }
+
+  @Test
+  void onBlocksAroundASplit() {
+    Committee founders = PAIR.committee();
+    Committee stayers = ALPHA_SPLIT.stayers();
+    List<Hash> trees = prove(Actors.v(1)).mappings();
+    List<Hash> deltaTrees =
+        CHAINS
+            .delta
+            .state()
+            .prove(TestChains.accountKey(ChainKind.DELTA, Actors.v(1)))
+            .orElseThrow()
+            .mappings();
+    Header late = CHAINS.alphaBlocks.getLast().block().header();
+    Header lateDelta = CHAINS.deltaBlocks.getLast().block().header();
+    Header early = with(late, "height", 3L);
+    Header reanchored = with(lateDelta, "anchor", Optional.of(new Anchor(1, hash("early"))));
+    List<Hash> rewritten = new ArrayList<>(trees);
+    rewritten.set(1, hash("forged"));
+    Header rewriting = with(late, "stateRoot", stateRoot(rewritten));
+    var ownCommit = certify(ALPHA_SPLIT.header(), stayers).certificate();
+
+    assertThat(
+            List.of(
+                judge(late, stayers, trees, ALPHA_SPLIT),
+                judge(ALPHA_SPLIT.header(), founders, ALPHA_SPLIT.trees(), ALPHA_SPLIT),
+                judge(lateDelta, stayers, deltaTrees, DELTA_SPLIT)))
+        .containsOnly(OK);
+    assertThat(
+            List.of(
+                judge(early, stayers, trees, ALPHA_SPLIT),
+                judge(with(late, "upgrade", Optional.of(hash("x"))), stayers, trees, ALPHA_SPLIT),
+                judge(reanchored, stayers, deltaTrees, DELTA_SPLIT),
+                judge(late, founders, trees, ALPHA_SPLIT),
+                judge(late, stayers, rewritten, ALPHA_SPLIT),
+                judge(rewriting, stayers, rewritten, ALPHA_SPLIT),
+                judge(rewriting, stayers, rewritten, with(ALPHA_SPLIT, "trees", rewritten)),
+                judge(late, stayers, trees, with(ALPHA_SPLIT, "certificate", ownCommit)),
+                judge(late, founders, trees, with(ALPHA_SPLIT, "stayers", founders)),
+                judge(lateDelta, stayers, deltaTrees, with(DELTA_SPLIT, "trees", deltaTrees))))
+        .doesNotContain(OK)
+        .contains("split-contradicted", "governance-rewritten", "other-state", "split-wrong");
+  }
+
+  private static Hash stateRoot(List<Hash> trees) {
+    List<String> names = Mappings.of(ChainKind.ALPHA);
+    return MerkleTree.root(
+        IntStream.range(0, names.size())
+            .mapToObj(i -> Bytes.join(List.of(Bytes.utf8(names.get(i)), trees.get(i).bytes())))
+            .map(MerkleTree::leaf)
+            .toList());
+  }
+
+  /** Signs a header, which is given the transactions that it commits to. */
+  private static CertifiedBlock certify(Header header, Committee signers) {
+    Block block =
+        Stream.concat(CHAINS.alphaBlocks.stream(), CHAINS.deltaBlocks.stream())
+            .map(CertifiedBlock::block)
+            .filter(one -> one.header().transactionRoot().equals(header.transactionRoot()))
+            .findFirst()
+            .orElseThrow();
+    return TestChains.certify(header.chain(), with(block, "header", header), signers.keys());
+  }
+
+  /** Returns the code on which the browser and {@link ChainTrust} agree. */
+  private String judge(Header header, Committee signers, List<Hash> trees, SplitProof split) {
+    CertifiedBlock block = certify(header, signers);
+    ChainId chain = header.chain();
+    String expected =
+        new ChainTrust(chain, PAIR.committee(), TestChains.VERIFIER)
+            .checkState(header, block.certificate(), trees, Optional.of(split))
+            .map(Rejection::code)
+            .orElse(OK);
+    String found =
+        call(
+            """
+            (v, chain, founders, block, trees, split) => v.verifyBlock(
+              { chain: v.ChainId.decode(chain), founders: v.Committee.decode(founders) },
+              v.CertifiedBlock.decode(block), trees, v.SplitProof.decode(split)) && 'ok'""",
+            chain.canonical().hex(),
+            PAIR.committee().canonical().hex(),
+            block.canonical().hex(),
+            trees.stream().map(Hash::hex).toList(),
+            split.canonical().hex());
+    assertThat(found).isEqualTo(expected);
+    return found;
+  }
+
+  @Test
+  void onAccountsAndTheirAbsence() {
+    PublicKey owner = Actors.v(1);
+    StateProof proof = prove(owner);
+    var ownLeaf =
+        new StateProof.Other(
+            Sha256.plain(owner.bytes()), Sha256.plain(proof.value().orElseThrow()));
+    long balance = Account.CODEC.decode(proof.value().orElseThrow()).orThrow().balance();
+
+    assertThat(balance(owner, proof)).isEqualTo(Long.toString(balance));
+    assertThat(balance(Actors.v(15), prove(Actors.v(15)))).isEqualTo("absent");
+    assertThat(balance(owner, with(proof, "end", ownLeaf))).isEqualTo("bad-proof");
+    assertThat(balance(owner, prove(Actors.v(2)))).isEqualTo("bad-proof");
+  }
+
+  private static StateProof prove(PublicKey owner) {
+    return CHAINS.alpha.state().prove(TestChains.accountKey(ChainKind.ALPHA, owner)).orElseThrow();
+  }
+
+  private String balance(PublicKey owner, StateProof proof) {
+    return call(
+        "(v, owner, proof) => v.verifyAccount(owner, v.StateProof.decode(proof))?.balance ?? 'absent'",
+        owner.bytes().hex(),
+        proof.canonical().hex());
+  }
+}
