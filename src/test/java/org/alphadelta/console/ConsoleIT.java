@@ -27,7 +27,8 @@ class ConsoleIT {
           new OverviewChecks(),
           new ProposalsChecks(),
           new TimelineChecks(),
-          new ChainChecks());
+          new ChainChecks(),
+          new VerifyChecks());
 
   /** A failed check does not end the test, so that one run shows what is wrong on every page. */
   private final List<Throwable> failures = new ArrayList<>();
