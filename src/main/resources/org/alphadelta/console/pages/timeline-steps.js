@@ -89,7 +89,8 @@ function ready(upgrade) {
 
 function votingEnds(upgrade) {
   const height = upgrade.proposal?.voting_ends_height;
-  const hasEnded = height !== undefined && upgrade.height >= BigInt(height);
+  const reached = BigInt(upgrade.decision?.height ?? upgrade.height);
+  const hasEnded = height !== undefined && reached >= BigInt(height);
   return {
     name: 'voting-ends', title: 'Deadline',
     state: stateOf(upgrade, hasEnded), note: atHeight(height),
@@ -150,7 +151,8 @@ function swapSteps(upgrade) {
     text: 'The last block of the old Alpha that the departing validators sign.',
     events: upgrade.all(upgrade.last('activated') ? 'activated' : 'proposal-approved'),
   };
-  const missing = ['stayed', 'joined'].includes(upgrade.stage) ? 'unseen' : 'pending';
+  const missing = ['stayed', 'joined', 'handed-over'].includes(upgrade.stage)
+    ? 'unseen' : 'pending';
   const steps = (upgrade.isToMainnet ? HANDOVER : SWAP).map((step) => ({
     ...step,
     state: upgrade.last(step.name) ? 'done' : missing,
