@@ -111,11 +111,19 @@ final class BlockSummaries {
       return work >= WORK_PER_REQUEST;
     }
 
-    /** Returns the summary of a block, or empty if the node does not store the block. */
+    /**
+     * Returns the summary of a block, or empty if the node does not store the block. The block is
+     * read outside the cache's lock, because threads of the actors call {@link #lastSeen}.
+     */
     Optional<Summary> summary(long height) {
       At at = new At(view.chain(), height);
-      return Optional.ofNullable(
-          cache.asMap().computeIfAbsent(at, key -> read(height).map(Summary::of).orElse(null)));
+      Summary known = cache.getIfPresent(at);
+      if (known != null) {
+        return Optional.of(known);
+      }
+      Optional<Summary> found = read(height).map(Summary::of);
+      found.ifPresent(summary -> cache.put(at, summary));
+      return found;
     }
 
     /** Returns all transactions of a block, or empty if it has been pruned in the meantime. */

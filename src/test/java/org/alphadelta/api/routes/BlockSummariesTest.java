@@ -3,9 +3,11 @@ package org.alphadelta.api.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -17,6 +19,10 @@ class BlockSummariesTest {
   private final List<Long> read = new ArrayList<>();
 
   private LedgerView view() {
+    return view(() -> {});
+  }
+
+  private LedgerView view(Runnable whileReading) {
     return (LedgerView)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
@@ -25,7 +31,10 @@ class BlockSummariesTest {
                 switch (method.getName()) {
                   case "chain" -> chains.alpha.chain();
                   case "height" -> chains.alpha.height();
-                  case "block" -> block((Long) arguments[0]);
+                  case "block" -> {
+                    whileReading.run();
+                    yield block((Long) arguments[0]);
+                  }
                   default -> throw new AssertionError(method);
                 });
   }
@@ -45,5 +54,17 @@ class BlockSummariesTest {
       }
     }
     assertThat(read).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void noThreadWaitsForTheBlockThatAnotherReads() {
+    BlockSummaries summaries = new BlockSummaries();
+    chains.alphaBlock();
+    Runnable otherRequest =
+        () ->
+            assertThat(CompletableFuture.supplyAsync(() -> summaries.lastSeen(view())))
+                .succeedsWithin(Duration.ofSeconds(30));
+
+    assertThat(summaries.reader(view(otherRequest)).summary(1)).isPresent();
   }
 }
