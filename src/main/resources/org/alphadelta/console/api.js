@@ -7,6 +7,10 @@ const REFRESH_MILLIS = 1000;
 const IDLE_REFRESH_MILLIS = 10_000;
 const MAX_RECONNECT_MILLIS = 5000;
 
+/** All tabs of a browser share six connections to a node. Tabs beyond this number poll. */
+const MAX_STREAMS = 3;
+const POLL_MILLIS = 2000;
+
 /** A failed request. Its message is a sentence. `status` is 0 if the node did not answer. */
 export class ApiError extends Error {
   constructor(status, problem) {
@@ -71,7 +75,7 @@ function announce(topic, detail) {
 /**
  * Calls `listener(data, topic)` for each event until `signal` aborts. Besides the topics of
  * /v1/events (except 'transaction'), there are 'status' (`node` has changed) and 'position' (the
- * stream has started afresh, so events may have been missed).
+ * stream has started afresh or the tab has none, so events may have been missed).
  */
 export function on(topics, listener, signal) {
   for (const topic of topics) {
@@ -99,7 +103,7 @@ export function keepFresh(topics, task, signal) {
     }
   }
   const requestIfSeen = () => document.hidden || request();
-  on([...topics, 'position'], requestIfSeen, signal);
+  on([...topics, 'position', 'visibility'], requestIfSeen, signal);
   request();
   return request;
 }
@@ -108,11 +112,20 @@ let stream;
 let reconnectTimer;
 let failures = 0;
 
-/** Opens the event stream afresh. A hidden tab has none: browsers allow few connections. */
+/** The visible tabs of this node that became visible after this one. */
+const newerTabs = new Set();
+const mayStream = () => newerTabs.size < MAX_STREAMS;
+
+/** Opens the event stream afresh. Only the newest visible tabs have one. */
 function connect() {
   stream?.close();
   clearTimeout(reconnectTimer);
   if (document.hidden) return;
+  if (!mayStream()) {
+    reconnectTimer = setTimeout(connect, POLL_MILLIS);
+    announce('position');
+    return;
+  }
   stream = new EventSource(url('/v1/events', { topics: TOPICS.join(',') }));
   for (const topic of TOPICS) {
     stream.addEventListener(topic, (event) => announce(topic, JSON.parse(event.data)));
@@ -131,6 +144,27 @@ function reconnectLater() {
   announce('interrupted');
 }
 
+/** Follows the node while this tab is visible, and tells the other tabs when that is. */
+function followWhileVisible() {
+  const tabs = new BroadcastChannel('visibility');
+  let shownAt = 0; // Also names this tab.
+  tabs.addEventListener('message', ({ data: other }) => {
+    const couldStream = mayStream();
+    if (other.isVisible && other.shownAt > shownAt) newerTabs.add(other.shownAt);
+    else newerTabs.delete(other.shownAt);
+    if (mayStream() !== couldStream) connect();
+  });
+  function update() {
+    if (!document.hidden) shownAt = Date.now() + Math.random();
+    tabs.postMessage({ shownAt, isVisible: !document.hidden });
+    newerTabs.clear();
+    connect();
+    announce('visibility'); // Pages resume even if the stream cannot be opened.
+  }
+  document.addEventListener('visibilitychange', update);
+  update();
+}
+
 async function readStatus() {
   try {
     const status = await get('/v1/node/status');
@@ -147,8 +181,7 @@ async function readStatus() {
 export async function start() {
   node.mode = (await get('/console/mode.json').catch(() => node)).mode;
   if (node.mode !== 'node') return;
-  document.addEventListener('visibilitychange', connect);
-  connect();
+  followWhileVisible();
   const first = new Promise((resolve) => on(['status'], resolve));
   keepFresh(['head', 'proposal', 'upgrade', 'peer', 'condition', 'interrupted'], readStatus);
   await first;

@@ -39,6 +39,20 @@ final class ShellChecks implements PageChecks {
     assertThat(page.locator("h1")).hasText("No such page");
   }
 
+  /** A browser has six connections to a node, so the event streams of six tabs would take all. */
+  @Override
+  public void duringVoting(Scene scene) {
+    List<Tab> tabs = new ArrayList<>();
+    try {
+      while (tabs.size() < 7) {
+        tabs.add(scene.watch(scene.node(), "#/nothing"));
+        assertThat(tabs.getLast().page().locator("#connection")).hasText("Live");
+      }
+    } finally {
+      tabs.forEach(Tab::close);
+    }
+  }
+
   private static void tabTo(Page page, Locator target) {
     Keyboard keyboard = page.keyboard();
     for (int i = 0; i < 20 && !(boolean) target.evaluate("it => it.matches(':focus')"); i++) {
