@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -36,6 +38,7 @@ class ConsoleIT {
   @TempDir private Path directory;
 
   @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void everyPageFollowsAnUpgrade() {
     Chromium browser = new Chromium();
     try (browser;
