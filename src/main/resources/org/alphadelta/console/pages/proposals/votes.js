@@ -27,17 +27,19 @@ export function tallyCard({ tally }) {
   </div>`);
 }
 
+/** Only Yes fills the bar from the left, so that other votes cannot seem to reach the mark. */
 function electorate(name, votes, threshold, demand) {
-  const parts = Object.entries(TONES).map(([ballot, tone]) =>
+  const [yes, no, abstain] = Object.entries(TONES).map(([ballot, tone]) =>
     ({ value: votes[ballot], tone, text: `${format.label(ballot)} ${votes[ballot]}` }));
-  const legend = [...parts, { tone: 'silent', text: `Not voted ${votes.silent}` }];
+  const silent = { value: votes.silent, tone: 'silent', text: `Not voted ${votes.silent}` };
+  const legend = [yes, no, abstain, silent];
   const description = `${name}: ${legend.map((part) => part.text).join(', ')}. ${demand}.`;
   return html`<div class="electorate">
     <div class="row">
       <h3>${name} <span class="muted">(${votes.total})</span></h3>
       <span class="muted small">${demand}</span>
     </div>
-    ${bar(description, parts, votes.total, threshold || undefined)}
+    ${bar(description, [yes, silent, abstain, no], votes.total, threshold || undefined)}
     <ul class="legend small">
       ${legend.map(({ tone, text }) => html`<li class=${tone}>${text}</li>`)}
     </ul>
