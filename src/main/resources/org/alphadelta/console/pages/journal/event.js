@@ -26,7 +26,7 @@ function details(record) {
   const { event } = record;
   const title = event.type ? format.label(event.type) : 'Unreadable event';
   return html`${card(title, summary(event), neighbours(record))} ${history(record)}
-    <div class="columns journal-columns">
+    <div class="stack journal-record">
       ${event.fields ? card('Fields', fields(event.fields)) : nothing}
       ${card('Hash chain', hashes(record), intactBadge(record))}
     </div>`;

@@ -2,11 +2,9 @@
 import { html, nothing } from '../../lit.js';
 import { ApiError, get, node } from '../../api.js';
 import * as format from '../../format.js';
-import { card, empty, failure, foreign, href, notice } from '../../ui.js';
+import { card, empty, failure, href } from '../../ui.js';
 import { Feed } from './feed.js';
-import { entryList, frame, resetForm, submitTo } from './parts.js';
-
-const MAX_PROBLEMS = 3;
+import { entryList, frame, problems, resetForm, submitTo } from './parts.js';
 
 /** Shows the events that match `query`. Its `order` and `cursor` select the page. */
 export function openList(view, query) {
@@ -156,15 +154,6 @@ function millis(text, extraMillis) {
   const time = Date.parse(`${text}Z`);
   // Anything else goes to the node as it is, which says what is wrong with it.
   return Number.isNaN(time) ? text : Math.max(0, time + extraMillis);
-}
-
-function problems(journal) {
-  if (journal.problems.length === 0) return nothing;
-  const shown = journal.problems.slice(0, MAX_PROBLEMS);
-  return notice('bad', html`<strong>
-      Opening this journal revealed ${format.count(journal.problems.length, 'problem')}.</strong>
-    <a href=${href(['journal', 'verify'])}>See all findings</a>
-    <ul class="journal-problems">${shown.map((text) => html`<li>${foreign(text)}</li>`)}</ul>`);
 }
 
 function filterForm(filter, journal, isFiltered) {

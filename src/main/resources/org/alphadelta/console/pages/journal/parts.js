@@ -2,8 +2,9 @@
 import { html, nothing, repeat } from '../../lit.js';
 import { node } from '../../api.js';
 import * as format from '../../format.js';
-import { badge, foreign, heading, href } from '../../ui.js';
+import { badge, foreign, heading, href, notice } from '../../ui.js';
 
+const MAX_PROBLEMS = 3;
 const SECTIONS = { Events: [], Explain: ['explain'], Integrity: ['verify'] };
 const STREAM_TONES = new Map([
   ['governor', 'governance'], ['ratifier', 'governance'], ['succession', 'info'],
@@ -22,6 +23,16 @@ export function frame(section, content, title = 'Journal') {
       <nav class="journal-tabs" aria-label="Journal">${Object.entries(SECTIONS).map(link)}</nav>
     </div>
     ${content}`;
+}
+
+/** A warning about what was wrong when `adn journal serve` opened the journal, if anything. */
+export function problems(journal) {
+  if (journal.problems.length === 0) return nothing;
+  const shown = journal.problems.slice(0, MAX_PROBLEMS);
+  return notice('bad', html`<strong>
+      Opening this journal revealed ${format.count(journal.problems.length, 'problem')}.</strong>
+    <a href=${href(['journal', 'verify'])}>See all findings</a>
+    <ul class="journal-problems">${shown.map((text) => html`<li>${foreign(text)}</li>`)}</ul>`);
 }
 
 /** Returns the address of the event with an id such as 'governor 7'. */

@@ -1,12 +1,12 @@
 // The results of `adn journal explain` and `adn journal verify`. The node works them out in the
 // background, so these views ask again while it answers 'running'.
 import { html, nothing } from '../../lit.js';
-import { get, route } from '../../api.js';
+import { get, node, route } from '../../api.js';
 import * as format from '../../format.js';
 import {
   badge, card, empty, failure, foreign, href, id as shortId, loading, notice,
 } from '../../ui.js';
-import { eventLink, frame, resetForm, sentence, submitTo } from './parts.js';
+import { eventLink, frame, problems, resetForm, sentence, submitTo } from './parts.js';
 
 /** For each topic: its question, what its id means, and what to say if there are no sentences. */
 const TOPICS = new Map(Object.entries({
@@ -43,7 +43,8 @@ export function openExplanation(view, topic) {
       const answer = await get(route`/v1/journal/explain/${topic}`, { id });
       if (answer.state === 'running') askAgain();
       recorded ??= (await get('/v1/journal/events', RECENT_PROPOSALS)).events;
-      return page(html`${otherProposals(topic, recorded)} ${story(topic, answer)}`);
+      const damage = node.mode === 'journal' ? problems(await get('/v1/journal')) : nothing;
+      return page(html`${damage} ${otherProposals(topic, recorded)} ${story(topic, answer)}`);
     } catch (error) {
       if (error.status !== 400 && error.status !== 404) throw error;
       return page(failure(error));
@@ -59,7 +60,7 @@ function explanationPage(topic, id, content) {
   const form = html`<form class="row small journal-form"
       @submit=${submitTo(['journal', 'explain', topic])}>
     <label for="journal-subject" class="muted">${idName}</label>
-    <input id="journal-subject" name="id" size="14" spellcheck="false" placeholder=${usual}
+    <input id="journal-subject" name="id" size="10" spellcheck="false" placeholder=${usual}
       value=${id ?? ''}>
     <button>Explain</button>
   </form>`;
@@ -139,7 +140,8 @@ function verdict(result) {
 function findings(list) {
   const line = ({ kind, sentence: text, event }) => html`<li>
     ${badge(format.label(kind), kind === 'unknown' ? 'warning' : 'bad')}
-    ${foreign(text.replace(`${kind} `, ''))} ${event ? eventLink(event) : nothing}</li>`;
+    ${event ? eventLink(event) : nothing}
+    ${foreign(text.replace(event ? `${kind} ${event}: ` : `${kind} `, ''))}</li>`;
   return html`<ol class="journal-story">${list.map(line)}</ol>
     <p class="muted">Copy the home directory before you change anything in it.
       <code>docs/damage.md</code> says how to recover from each kind of finding.</p>`;

@@ -1,0 +1,159 @@
+package org.alphadelta.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.alphadelta.cli.JournalHome;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+import org.jspecify.annotations.Nullable;
+
+/** The journal page: on a node, on that node's home, and on a long journal with a gap. */
+final class JournalChecks implements PageChecks {
+  /** More events than one request reads, so that the page has to continue its search. */
+  private static final int EVENTS = 5_000;
+
+  private static final int MISSING = 4_990;
+
+  private @Nullable Tab following;
+
+  @Override
+  public void beforeProposal(Scene scene) {
+    following = scene.watch(scene.node(), "#/journal?type=vote-cast");
+    assertThat(following.main()).containsText("No event matches");
+    textField(following).fill("half a word");
+  }
+
+  /** The node's vote appears in the open tab, which keeps what the visitor was typing. */
+  @Override
+  public void duringVoting(Scene scene) {
+    try (Tab tab = Objects.requireNonNull(following)) {
+      assertThat(rows(tab)).hasCount(1);
+      assertThat(rows(tab)).containsText(proposalDigits(scene));
+      assertThat(textField(tab)).hasValue("half a word");
+      assertThat(textField(tab)).isFocused();
+    }
+  }
+
+  @Override
+  public void afterUpgrade(Scene scene) throws Exception {
+    Tab tab = scene.open(scene.node(), "#/journal");
+    assertThat(rows(tab).nth(20)).isVisible();
+    tab.inspect("journal");
+    openTheActivation(tab);
+    tab.inspect("journal-event");
+    explainTheUpgrade(scene, tab);
+    tab.inspect("journal-explanation");
+    assertVerdict(tab, "ok");
+  }
+
+  @Override
+  public void withoutNode(Scene scene, Tab tab) throws Exception {
+    String address = URI.create(tab.page().url()).resolve("/#/journal").toString();
+    openTheActivation(tab.open(address));
+    explainTheUpgrade(scene, tab);
+    assertVerdict(tab, "ok");
+
+    readALongDamagedJournal(scene.network().directory(), tab);
+    tab.open(address);
+    assertThat(rows(tab).nth(20)).isVisible();
+  }
+
+  /** Filters the list, and opens the only event that is left. */
+  private static void openTheActivation(Tab tab) {
+    tab.main().locator("select[name=type]").selectOption("activated");
+    textField(tab).press("Enter");
+    assertThat(tab.page()).hasURL(Pattern.compile("#/journal\\?type=activated$"));
+    assertThat(rows(tab)).hasCount(1);
+    rows(tab).locator("a").press("Enter");
+
+    assertThat(tab.main().locator("h2").first()).hasText("Activated");
+    assertThat(tab.main().locator("dd a[href='#/journal/ratifier/1']")).isVisible();
+    assertThat(tab.main().locator(".card-head .badge")).hasText("Intact");
+  }
+
+  /** Follows the link of the open event. The explanation must cite that event. */
+  private static void explainTheUpgrade(Scene scene, Tab tab) {
+    String event = "#" + URI.create(tab.page().url()).getFragment();
+    tab.main().locator("dd a[href^='#/journal/explain/']").click();
+    Locator story = tab.main().locator(".journal-story");
+    assertThat(story).containsText(proposalDigits(scene));
+    assertThat(story.locator("a[href='" + event + "']").first()).isAttached();
+  }
+
+  private static void assertVerdict(Tab tab, String verdict) {
+    link(tab, "Integrity").click();
+    assertThat(tab.main().locator("[data-verdict]")).hasAttribute("data-verdict", verdict);
+  }
+
+  private static void readALongDamagedJournal(Path directory, Tab tab) throws Exception {
+    Path home = writeLongJournal(directory.resolve("long-journal"));
+    try (ServedHome served = new ServedHome(home, directory.resolve("long-journal.log"))) {
+      tab.open(served.url());
+      assertPage(tab, EVENTS, EVENTS - 49);
+      link(tab, "Older →").click();
+      assertPage(tab, EVENTS - 50, EVENTS - 99);
+      link(tab, "Oldest").click();
+      assertPage(tab, 50, 1);
+      link(tab, "← Newer").click();
+      assertPage(tab, 100, 51);
+
+      // The missing event may have matched, so it is listed too.
+      textField(tab).fill("onerror");
+      textField(tab).press("Enter");
+      assertPage(tab, MISSING, 1);
+      assertThat(rows(tab).first().locator(".badge.bad")).isVisible();
+      assertThat(rows(tab).last()).containsText("<script>alert(2)</script>");
+      assertThat(rows(tab).last()).not().containsText("\u202E");
+      tab.inspect("journal-hostile");
+
+      assertVerdict(tab, "wrong");
+      assertThat(tab.main().locator(".journal-story")).containsText("node " + (MISSING + 1));
+      tab.inspect("journal-damaged");
+    }
+  }
+
+  /** The first event holds hostile text. */
+  private static Path writeLongJournal(Path home) throws IOException {
+    List<NodeEvent> events = new ArrayList<>();
+    events.add(new NodeEvent.NodeStopped(1, Scene.HOSTILE_MEMO));
+    while (events.size() < EVENTS) {
+      events.add(new NodeEvent.NodeStopped(0, "told to stop"));
+    }
+    List<JournalRecord> records = new ArrayList<>(Histories.stream(Streams.NODE, events));
+    records.removeIf(record -> record.sequence() == MISSING);
+    return JournalHome.of(home, records);
+  }
+
+  private static void assertPage(Tab tab, int newest, int oldest) {
+    assertThat(rows(tab).first().locator("a")).hasText("node " + newest);
+    assertThat(rows(tab).last().locator("a")).hasText("node " + oldest);
+  }
+
+  private static Locator rows(Tab tab) {
+    return tab.main().locator("#journal-list li");
+  }
+
+  private static Locator textField(Tab tab) {
+    return tab.main().locator("input[name=text]");
+  }
+
+  private static Locator link(Tab tab, String name) {
+    return tab.main()
+        .getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName(name).setExact(true));
+  }
+
+  private static String proposalDigits(Scene scene) {
+    return String.valueOf(scene.proposal().id()).substring(0, 8);
+  }
+}
