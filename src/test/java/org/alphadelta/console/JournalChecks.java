@@ -111,7 +111,7 @@ final class JournalChecks implements PageChecks {
       // The missing event may have matched, so it is listed too.
       textField(tab).fill("onerror");
       textField(tab).press("Enter");
-      assertPage(tab, MISSING, 1);
+      assertPage(tab, MISSING, 3);
       assertThat(rows(tab).first().locator(".badge.bad")).isVisible();
       assertThat(rows(tab).last()).containsText("<script>alert(2)</script>");
       assertThat(rows(tab).last()).not().containsText("\u202E");
@@ -123,12 +123,15 @@ final class JournalChecks implements PageChecks {
     }
   }
 
-  /** The first event holds hostile text. */
+  /** The third event holds hostile text. */
   private static Path writeLongJournal(Path home) throws IOException {
     List<NodeEvent> events = new ArrayList<>();
+    NodeEvent start = new NodeEvent.NodeStarted("dev", "1", Histories.CHAIN, "", List.of());
+    events.add(new NodeEvent.JournalBegan(List.of()));
+    events.add(start);
     events.add(new NodeEvent.NodeStopped(1, Scene.HOSTILE_MEMO));
     while (events.size() < EVENTS) {
-      events.add(new NodeEvent.NodeStopped(0, "told to stop"));
+      events.add(start);
     }
     List<JournalRecord> records = new ArrayList<>(Histories.stream(Streams.NODE, events));
     records.removeIf(record -> record.sequence() == MISSING);
