@@ -30,6 +30,7 @@ class ConsoleIT {
           new ProposalsChecks(),
           new TimelineChecks(),
           new ChainChecks(),
+          new JournalChecks(),
           new VerifyChecks());
 
   /** A failed check does not end the test, so that one run shows what is wrong on every page. */
