@@ -59,6 +59,7 @@ class ConsoleFilesTest {
         "/console/pages%2f..%2fapi.js",
         "/console/pages",
         "/console/missing.js",
+        "/console/index.html",
         "/console/webjars/lit-html/3.3.2/package.json"
       })
   void servesNoOtherPathOrKindOfFile(String target) {

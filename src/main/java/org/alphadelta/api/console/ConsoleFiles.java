@@ -33,6 +33,7 @@ public final class ConsoleFiles {
 
   private static final String OWN_FILES = "/org/alphadelta/console/";
   private static final String LIBRARIES = "/META-INF/resources/";
+  private static final String PAGE = "index.html";
   private static final String SAVED_VERIFIER = "adn-verifier.html";
   private static final int MAX_DEPTH = 6;
 
@@ -78,12 +79,13 @@ public final class ConsoleFiles {
   }
 
   private Answer page() {
-    return cached("index.html").orElseGet(ConsoleFiles::notFound);
+    return cached(PAGE).orElseGet(ConsoleFiles::notFound);
   }
 
   private Answer file(Call call) {
     List<String> names = call.segments().subList(1, call.segments().size());
-    if (!names.stream().allMatch(NAME.asMatchPredicate())) {
+    // The page's relative links work only at the root.
+    if (names.contains(PAGE) || !names.stream().allMatch(NAME.asMatchPredicate())) {
       return notFound();
     }
     return cached(String.join("/", names)).orElseGet(ConsoleFiles::notFound);
