@@ -136,8 +136,17 @@ final class GovernorCheck implements SemanticCheck {
         e.governors().equals(governors) && e.publics().equals(publics),
         wrong,
         lenientFormat(
-            "the tally is %s and %s, but the preceding votes add up to %s and %s",
-            e.governors(), e.publics(), governors, publics));
+            "the tally is %s, but the preceding votes add up to %s",
+            describe(e.governors(), e.publics()), describe(governors, publics)));
+  }
+
+  private static String describe(BallotCount governors, BallotCount publics) {
+    return lenientFormat(
+        "governors (%s) and public validators (%s)", describe(governors), describe(publics));
+  }
+
+  private static String describe(BallotCount count) {
+    return lenientFormat("%s yes, %s no, %s abstain", count.yes(), count.no(), count.abstain());
   }
 
   private void status(StatusRecorded e, Consumer<String> wrong) {
