@@ -74,7 +74,7 @@ class ConsoleIT {
     Tab shared = browser.sharedTab();
     shared.leave();
     Tab tab = scene.watch(node, "#/blocks");
-    assertThat(tab.page().locator("#connection")).hasText("Live");
+    assertThat(tab.main().locator("tbody tr").first()).isVisible();
     tab.expectFailuresOf(Scene.url(node));
 
     scene.network().stop(List.of(node));
