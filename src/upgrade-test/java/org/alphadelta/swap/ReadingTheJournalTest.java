@@ -35,7 +35,7 @@ class ReadingTheJournalTest {
       Pattern.compile("```console\\n\\$ adn ([^\\n]*)\\n(.*?)```", Pattern.DOTALL);
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
-  private static final int QUESTIONS = 18;
+  private static final int QUESTIONS = 19;
 
   @TempDir private Path directory;
 
