@@ -56,6 +56,7 @@ function search() {
     event.preventDefault();
     const text = event.target.elements.q.value.trim();
     if (text) location.hash = href(['search'], { q: text });
+    event.target.reset();
   };
   return html`<form role="search" @submit=${submit}>
     <input name="q" type="search" aria-label="Search" autocomplete="off" spellcheck="false"

@@ -39,6 +39,7 @@ final class ProposalsChecks implements PageChecks {
     assertThat(silent.locator("code"))
         .hasAttribute("title", scene.movers().getLast().address().toString());
     assertThat(tab.main()).containsText("3 of 4 voted, 2 ready");
+    assertThat(tab.main().locator("#outlook")).containsText(MEASURED_WAIT);
     assertSplit(tab, "3 members, 2 of them committed", "2 members");
     assertChangesAreThoseOfTheCommand(scene, tab);
     tab.main().locator("summary").click();
@@ -54,8 +55,6 @@ final class ProposalsChecks implements PageChecks {
     assertThat(tab.main().locator(".proposal-head .badge")).hasText("Voting ended");
     assertSplit(tab, "3 members, 3 of them committed", "1 member");
     assertThat(rows(tab, "Unchanged").first()).isVisible();
-    // A request can arrive while the node reopens the old chains as an archive.
-    tab.expectFailuresOf("generation=0");
   }
 
   @Override

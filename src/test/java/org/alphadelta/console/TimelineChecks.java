@@ -29,6 +29,7 @@ final class TimelineChecks implements PageChecks {
     assertSteps(tab, "active", List.of("votes"));
     assertSteps(tab, "pending", SWAP);
     assertThat(step(tab, "votes")).containsText("2 yes, 1 no");
+    assertThat(tab.main().locator(".timeline-summary")).containsText(MEASURED_WAIT);
     step(tab, "votes").locator("summary").press("Enter");
     tab.inspect("timeline-voting");
   }

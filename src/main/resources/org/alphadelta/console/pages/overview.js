@@ -6,10 +6,10 @@ import {
   age, account, badge, card, empty, facts, failure, foreign, heading, href, id, stylesheet, table,
 } from '../ui.js';
 import { within } from './chain/chains.js';
+import { INTERVALS, readPace } from './chain/pace.js';
 import { nextEvent } from './overview/next-event.js';
 
 const KINDS = ['alpha', 'delta'];
-const INTERVALS = 30;
 const SEVERITY_TONES = { critical: 'bad', warning: 'warning', info: 'info' };
 const ROLES = { governor: 'Governor', public: 'Public validator', observer: 'Observer' };
 const ACTIVITIES = {
@@ -32,9 +32,7 @@ export default function open(view) {
     const { status } = node;
     if (!status) return html`${heading('Overview')} ${failure(node.error)}`;
     await Promise.all(KINDS.map(async (kind) => {
-      // The conditions matter most when blocks cannot be read, so such a failure is not fatal.
-      const known = histories[kind];
-      histories[kind] = await readHistory(currentChain(kind, status), known).catch(() => known);
+      histories[kind] = await readPace(currentChain(kind, status), histories[kind]);
     }));
     return page(status, histories, tally);
   });
@@ -42,19 +40,6 @@ export default function open(view) {
     tally = await readTally(currentChain('alpha')).catch(() => tally);
     redraw();
   }, view.signal);
-}
-
-/** Returns a chain's newest blocks. It asks the node only if the chain has a new block. */
-async function readHistory(chain, known) {
-  if (!chain || chain.height === '0') return null;
-  if (known?.head === chain.head_hash || node.connection === 'lost') return known;
-  const query = { generation: chain.generation, limit: INTERVALS + 1 };
-  const { blocks } = await get(route`/${chain.network}/${chain.chain}/blocks`, query);
-  const times = blocks.map((block) => block.time_millis).reverse();
-  const intervals = times.slice(1).map((time, index) => time - times[index]);
-  // The median ignores a pause, such as a restart.
-  const paceMillis = intervals.toSorted((a, b) => a - b)[intervals.length >> 1] ?? null;
-  return { head: chain.head_hash, newestMillis: times.at(-1), intervals, paceMillis };
 }
 
 /** Returns the tally of the open proposal with the lowest activation height, or null. */

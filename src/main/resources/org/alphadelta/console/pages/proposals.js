@@ -5,7 +5,8 @@ import * as format from '../format.js';
 import { card, empty, facts, heading, href, id, notice, stylesheet, table } from '../ui.js';
 import { node } from '../api.js';
 import { accountLink, blockLink, pairName, whole, within } from './chain/chains.js';
-import { changesCard, distance } from './proposals/changes.js';
+import { distance } from './chain/pace.js';
+import { changesCard } from './proposals/changes.js';
 import { ProposalReader } from './proposals/reader.js';
 import { rulesCard, splitCard, tallyCard, votersCard } from './proposals/votes.js';
 import { balancesBadge, dropsBalances, statusBadge, targetName } from './proposals/terms.js';
@@ -161,10 +162,10 @@ function openOutlook(review) {
 }
 
 /** Says how far away a height of an open proposal is, or returns null if it is not ahead. */
-function ahead({ tally, changes }, height) {
+function ahead({ tally, pace }, height) {
   const blocks = BigInt(height) - BigInt(tally.height);
   if (tally.status !== 'open' || blocks <= 0n) return null;
-  return distance(blocks, changes.alpha.old.block_interval_millis);
+  return distance(blocks, pace?.paceMillis);
 }
 
 function termsCard(review) {

@@ -1,9 +1,10 @@
 // The upgrade timeline: #/timeline shows the upgrade that matters now, #/timeline/ID any other.
 // It is built from the journal, which outlasts the swap and can be read without a node.
 import { html, nothing, repeat } from '../lit.js';
-import { get, keepFresh, node, on } from '../api.js';
+import { currentChain, get, keepFresh, node, on } from '../api.js';
 import * as format from '../format.js';
 import * as ui from '../ui.js';
+import { distance, readSteadyPace } from './chain/pace.js';
 import { diagram, list } from './timeline-diagram.js';
 import { OUTLINE_TYPES, Selection, byProposal } from './timeline-journal.js';
 import { lanesOf, stepsOf } from './timeline-steps.js';
@@ -13,7 +14,6 @@ await ui.stylesheet(new URL('timeline.css', import.meta.url));
 
 const TITLE = 'Upgrade timeline';
 const MAX_LISTED_FAILURES = 3;
-const MIN_BLOCKS_FOR_PACE = 3n;
 
 /** Each stage of an Upgrade. Without an id, the page shows the newest of the lowest `rank`. */
 const STAGES = {
@@ -29,17 +29,21 @@ const STAGES = {
   lapsed: { label: 'Lapsed', tone: 'neutral', rank: 3 },
 };
 
-/** Opens the page. It asks the node only when the journal grows; heights come with the status. */
+/** Opens the page. It reads the journal only when that grows; heights come with the status. */
 export default function open(view) {
   const wanted = view.params[0]?.toLowerCase();
-  const pace = new Pace();
+  let pace;
   let history = new History(wanted);
   let shown;
   let hasFailed = false;
   const show = () => view.show(page(shown, wanted, pace));
   // After a restart, the node may have another journal.
   on(['position'], () => (history = new History(wanted)), view.signal);
-  on(['status'], () => shown && !hasFailed && show(), view.signal);
+  const follow = keepFresh(['status'], async () => {
+    const isWaiting = shown?.upgrades?.some((upgrade) => upgrade.stage === 'open');
+    pace = isWaiting ? await readSteadyPace(currentChain('alpha'), pace) : null;
+    if (shown && !hasFailed) show();
+  }, view.signal);
   const refresh = keepFresh(['journal', 'upgrade'], async () => {
     try {
       const read = await history.read();
@@ -47,6 +51,7 @@ export default function open(view) {
       if (read.isWhole || !shown?.isWhole) shown = read;
       hasFailed = false;
       show();
+      follow();
     } catch (error) {
       hasFailed = true;
       view.fail(error);
@@ -98,26 +103,6 @@ class History {
 function choose(upgrades, wanted) {
   if (wanted) return upgrades.find((upgrade) => upgrade.id.startsWith(wanted));
   return upgrades.toSorted((a, b) => STAGES[a.stage].rank - STAGES[b.stage].rank)[0];
-}
-
-/** Estimates waiting times from the blocks that have come since the page was opened. */
-class Pace {
-  #first;
-
-  /** Returns ', about 7 minutes' for `blocks` more blocks of `chain`, or '' if that is unknown. */
-  estimate(chain, blocks) {
-    if (chain?.activity !== 'agreeing' || chain.liveness.stalled || node.connection !== 'live') {
-      this.#first = undefined;
-      return '';
-    }
-    if (this.#first?.genesis_hash !== chain.genesis_hash) {
-      this.#first = { ...chain, millis: node.statusMillis };
-    }
-    const seen = BigInt(chain.height) - BigInt(this.#first.height);
-    if (seen < MIN_BLOCKS_FOR_PACE) return '';
-    const millisPerBlock = (node.statusMillis - this.#first.millis) / Number(seen);
-    return `, about ${format.duration(millisPerBlock * Number(blocks))}`;
-  }
 }
 
 function page({ isWhole, unreadable, upgrades, chosen }, wanted, pace) {
@@ -190,7 +175,7 @@ function countdown(upgrade, pace) {
   const chain = upgrade.chain('source', 'alpha');
   if (!chain || !upgrade.proposal) return 'The journal has no decision on this proposal.';
   const left = (height) => BigInt(height) - upgrade.height;
-  const wait = (blocks) => `${format.count(blocks, 'block')}${pace.estimate(chain, blocks)}`;
+  const wait = (blocks) => distance(blocks, pace?.paceMillis);
   const toVotingEnd = left(upgrade.proposal.voting_ends_height);
   const toActivation = left(upgrade.activationHeight);
   if (toActivation <= 0n) return 'The chain is deciding.';

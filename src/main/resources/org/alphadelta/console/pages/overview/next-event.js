@@ -1,6 +1,7 @@
 // Says in one sentence what will happen next. It makes no requests.
 import { currentChain } from '../../api.js';
 import * as format from '../../format.js';
+import { distance } from '../chain/pace.js';
 
 const BEFORE_THE_CHAINS = {
   unknown: ({ genesis }) =>
@@ -28,7 +29,8 @@ const AFTER_STEP = {
 export function nextEvent(status, tally, paceMillis) {
   const alpha = currentChain('alpha', status);
   const blocksUntil = (height) => BigInt(height) - BigInt(alpha.height);
-  const when = (height) => blocksUntil(height) > 0n && distance(blocksUntil(height), paceMillis);
+  const when = (height) =>
+    blocksUntil(height) > 0n && `in ${distance(blocksUntil(height), paceMillis)}`;
   if (status.phase in BEFORE_THE_CHAINS) return event(BEFORE_THE_CHAINS[status.phase](status));
   return swap(status)
     ?? trouble(status)
@@ -38,11 +40,6 @@ export function nextEvent(status, tally, paceMillis) {
 
 function event(sentence, tone = 'info', page = null) {
   return { sentence, tone, page };
-}
-
-function distance(blocks, paceMillis) {
-  const time = paceMillis ? `, about ${format.duration(Number(blocks) * paceMillis)}` : '';
-  return `in ${format.count(blocks, 'block')}${time}`;
 }
 
 function swap({ phase, upgrade }) {

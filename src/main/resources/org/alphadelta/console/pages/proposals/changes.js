@@ -138,7 +138,7 @@ function period(blocks, intervalMillis) {
 }
 
 /** Returns, for example, '43,200 blocks, about 24 h'. */
-export function distance(blocks, intervalMillis) {
+function distance(blocks, intervalMillis) {
   const seconds = (Number(blocks) / 1000) * intervalMillis;
   const [, unit, name] = [[2 * MINUTE, 1, 's'], [2 * HOUR, MINUTE, 'min'], [4 * DAY, HOUR, 'h']]
     .find(([limit]) => seconds < limit) ?? [Infinity, DAY, 'days'];

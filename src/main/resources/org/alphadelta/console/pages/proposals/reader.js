@@ -1,7 +1,8 @@
 // Reads proposals for one visit, and asks again only for what may have changed. Between votes,
-// an open proposal costs one request per refresh, and a closed one none.
+// an open proposal costs two requests per refresh, and a closed one none.
 import { find, get, node, on, route } from '../../api.js';
 import { KINDS, ask, requireChain, selectPair } from '../chain/chains.js';
+import { readSteadyPace } from '../chain/pace.js';
 
 const RETRY_MILLIS = 10_000;
 
@@ -19,6 +20,7 @@ export class ProposalReader {
   #answers = new Map();
   #events = 0;
   #found;
+  #pace;
 
   constructor(view) {
     this.#query = view.query;
@@ -45,8 +47,8 @@ export class ProposalReader {
   }
 
   /**
-   * Returns {chain, proposal, tally, votes, changes, supply}, or null if no chain has the proposal.
-   * `supply.alpha` and `supply.delta` are the node's count, {isCounting: true} or {}.
+   * Returns {chain, proposal, tally, votes, changes, supply, pace}, or null if no chain has the
+   * proposal. `supply.alpha` and `supply.delta` are the node's count, {isCounting: true} or {}.
    */
   async review(id) {
     this.#found ??= await this.#search(id);
@@ -62,7 +64,8 @@ export class ProposalReader {
     ]);
     const count = JSON.stringify([tally.governors, tally.public, tally.committed, tally.divergent]);
     const { votes } = await this.#remember('votes', [count, this.#events], read('votes'));
-    return { ...this.#found, tally, votes, changes, supply: { alpha, delta } };
+    this.#pace = isClosed(tally) ? null : await readSteadyPace(pair.alpha, this.#pace);
+    return { ...this.#found, tally, votes, changes, supply: { alpha, delta }, pace: this.#pace };
   }
 
   #chains() {
