@@ -76,7 +76,8 @@ function stall({ idle_seconds: idleSeconds, missing }) {
 }
 
 function cluster(seat) {
-  const isInOrder = seat.held || (seat.holder && seat.holder !== seat.machine && seat.members.length);
+  const isInOrder = seat.held
+    || (seat.holder && seat.holder !== seat.machine && seat.members.length);
   const signed = seat.signed_millis_ago;
   const unknown = seat.members.length ? 'None yet' : 'Unknown without the database';
   const state = ({ name, running, ready }) => {
