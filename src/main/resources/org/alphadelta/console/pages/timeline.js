@@ -159,7 +159,7 @@ function summary(upgrade, pace) {
     case 'completed': return `This node moved to ${targetName}.${swapTime(upgrade)}`;
     case 'handed-over': return 'This node handed its home over to the mainnet build.';
     case 'stayed': return `The upgrade was approved, and this node stayed on ${sourceName}.`;
-    case 'joined': return `This node joined ${targetName} without taking part in the swap.`;
+    case 'joined': return `This journal begins on ${targetName}, so it has no events of the swap.`;
     default: return `The proposal closed without an upgrade, so nobody moved to ${targetName}.`;
   }
 }
