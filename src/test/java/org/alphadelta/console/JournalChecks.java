@@ -78,7 +78,9 @@ final class JournalChecks implements PageChecks {
     rows(tab).locator("a").press("Enter");
 
     assertThat(tab.main().locator("h2").first()).hasText("Activated");
-    assertThat(tab.main().locator("dd a[href='#/journal/ratifier/1']")).isVisible();
+    // The cause depends on which actor has journaled the approval by then.
+    assertThat(tab.main().locator("dd a").first())
+        .hasAttribute("href", Pattern.compile("^#/journal/[a-z-]+/\\d+$"));
     assertThat(tab.main().locator(".card-head .badge")).hasText("Intact");
   }
 
