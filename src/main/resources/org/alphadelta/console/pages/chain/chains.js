@@ -65,7 +65,7 @@ export function rememberLast() {
   };
 }
 
-/** Like view.live, but a list stands still while the keyboard is in it, to keep the focused row. */
+/** Like view.live, but a list pauses while it has the keyboard focus, to keep the focused row. */
 export function liveList(view, load) {
   let content;
   view.live(['status'], async () => {
