@@ -76,6 +76,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <protoc.version>4.36.2</protoc.version>
     <bouncycastle.version>1.86</bouncycastle.version>
+    <corretto.version>2.5.0</corretto.version>
     <jetty.version>12.1.15</jetty.version>
     <picocli.version>4.7.7</picocli.version>
     <config.version>1.4.9</config.version>
@@ -390,6 +391,13 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcutil-jdk18on</artifactId>
       <version>${bouncycastle.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Native Ed25519 (ADR 116). Every build machine packs this one platform, so that all builds are equal. -->
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <version>${corretto.version}</version>
+      <classifier>linux-x86_64</classifier>
     </dependency>
 
     <!-- Commands, configuration, metrics, logs. -->

@@ -48,6 +48,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PemTls;
@@ -259,6 +260,7 @@ final class NodeProcess {
   private LevelEngine chooseEngine() {
     NativeLibrary.prefer(home.temporary());
     System.setProperty("java.io.tmpdir", home.temporary().toString());
+    NativeLibrary.unpack(Ed25519::loadNative);
     if (!config.journalNative()) {
       System.setProperty(LevelEngine.PROPERTY, "off");
     } else if (LevelEngine.current() == LevelEngine.JAVA) {

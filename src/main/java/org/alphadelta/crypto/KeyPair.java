@@ -1,5 +1,6 @@
 package org.alphadelta.crypto;
 
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import org.alphadelta.core.Bytes;
@@ -16,10 +17,12 @@ public final class KeyPair implements Signer {
   public static final int SEED_LENGTH = 32;
 
   private final byte[] seed;
+  private final PrivateKey privateKey;
   private final PublicKey publicKey;
 
   private KeyPair(byte[] seed) {
     this.seed = seed;
+    this.privateKey = NativeEd25519.privateKey(seed);
     byte[] point = new byte[PublicKey.LENGTH];
     org.bouncycastle.math.ec.rfc8032.Ed25519.generatePublicKey(seed, 0, point, 0);
     this.publicKey = PublicKey.of(point);
@@ -52,6 +55,27 @@ public final class KeyPair implements Signer {
   @Override
   public Signature sign(Bytes message) {
     byte[] content = message.toArray();
+    return NativeEd25519.sign(privateKey, content)
+        .map(Signature::of)
+        .orElseGet(() -> signInJava(content));
+  }
+
+  /** Returns a signer that uses only BouncyCastle. It makes the same signatures as this one. */
+  public Signer javaSigner() {
+    return new Signer() {
+      @Override
+      public PublicKey publicKey() {
+        return publicKey;
+      }
+
+      @Override
+      public Signature sign(Bytes message) {
+        return signInJava(message.toArray());
+      }
+    };
+  }
+
+  private Signature signInJava(byte[] content) {
     byte[] signature = new byte[Signature.LENGTH];
     org.bouncycastle.math.ec.rfc8032.Ed25519.sign(
         seed, 0, publicKey.bytes().toArray(), 0, content, 0, content.length, signature, 0);

@@ -12,6 +12,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Vectors;
+import org.alphadelta.store.leveldb.NativeLibrary;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +22,11 @@ import org.junit.jupiter.api.Test;
  */
 class Ed25519VectorsTest {
   private static final String VERDICTS = "/ed25519-verdicts.properties";
+
+  @BeforeAll
+  static void loadNativeCode() {
+    NativeLibrary.unpack(Ed25519::loadNative); // NativeEd25519Test checks that this succeeds.
+  }
 
   @Test
   void agreesWithEveryCaseOfWycheproof() {
@@ -116,6 +123,7 @@ class Ed25519VectorsTest {
       KeyPair pair = KeyPair.ofSeed(Bytes.ofHex(columns[0].substring(0, 64)));
       Bytes message = Bytes.ofHex(columns[2]);
       Signature signature = pair.sign(message);
+      assertThat(pair.javaSigner().sign(message)).isEqualTo(signature);
       assertThat(pair.publicKey().hex()).isEqualTo(columns[1]);
       assertThat(signature.bytes().hex() + message.hex()).isEqualTo(columns[3]);
       assertThat(Ed25519.verifier().verify(pair.publicKey(), message, signature)).isTrue();
@@ -130,8 +138,15 @@ class Ed25519VectorsTest {
 
   /** A signature that is not 64 bytes long cannot be constructed, so it counts as rejected. */
   private static boolean accepts(String key, Bytes message, Bytes signature) {
-    return signature.length() == Signature.LENGTH
-        && Ed25519.verifier().verify(PublicKey.ofHex(key), message, new Signature(signature));
+    if (signature.length() != Signature.LENGTH) {
+      return false;
+    }
+    PublicKey signer = PublicKey.ofHex(key);
+    boolean verdict = Ed25519.javaVerifier().verify(signer, message, new Signature(signature));
+    assertThat(Ed25519.verifier().verify(signer, message, new Signature(signature)))
+        .as("the verdict with native code, for key %s and signature %s", key, signature.hex())
+        .isEqualTo(verdict);
+    return verdict;
   }
 
   private static String frozen(String name) throws IOException {

@@ -14,6 +14,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.Signer;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.store.disk.DiskFile;
@@ -24,7 +25,8 @@ import org.alphadelta.store.disk.DiskFile;
  *
  * <p>Each vote is signed and synced before it is sent. Votes are verified until there is a quorum,
  * and each transaction is verified once. There are no timeouts, no ledger state and no mempool. If
- * one validator fails, all validators stall.
+ * one validator fails, all validators stall. Signatures use BouncyCastle alone, so that results
+ * stay comparable between versions of adn.
  */
 final class FloorRound {
   private static final int VOTE_BYTES = 64;
@@ -32,12 +34,13 @@ final class FloorRound {
 
   private final int self;
   private final List<KeyPair> validators;
+  private final Signer signer;
   private final Bytes block;
   private final int transactionBytes;
   private final DiskFile votes;
   private final DiskFile blocks;
   private final Consumer<FloorMessage> broadcast;
-  private final SignatureVerifier verifier = Ed25519.verifier();
+  private final SignatureVerifier verifier = Ed25519.javaVerifier();
   private final MonotonicClock clock = MonotonicClock.system();
   private final Map<Step, Set<Integer>> voters = new EnumMap<>(Step.class);
   private final Latencies latencies = new Latencies();
@@ -70,6 +73,7 @@ final class FloorRound {
       Consumer<FloorMessage> broadcast) {
     this.self = self;
     this.validators = List.copyOf(validators);
+    this.signer = validators.get(self).javaSigner();
     this.block = load.block();
     this.transactionBytes = load.transactionBytes();
     this.votes = files.votes();
@@ -150,8 +154,7 @@ final class FloorRound {
   }
 
   private void vote(Step step, Hash value) {
-    FloorMessage own =
-        FloorMessage.signed(step, height, self, value, Bytes.EMPTY, validators.get(self));
+    FloorMessage own = FloorMessage.signed(step, height, self, value, Bytes.EMPTY, signer);
     votes.write((long) step.ordinal() * VOTE_BYTES, own.signature().bytes());
     sync(votes);
     votersOf(step).add(self);
@@ -179,8 +182,7 @@ final class FloorRound {
     voters.clear();
     if (height % validators.size() == self) {
       Hash value = Sha256.tagged("adn/floor/" + height, block);
-      broadcast.accept(
-          FloorMessage.signed(Step.PROPOSE, height, self, value, block, validators.get(self)));
+      broadcast.accept(FloorMessage.signed(Step.PROPOSE, height, self, value, block, signer));
     }
     List<FloorMessage> kept = List.copyOf(early);
     early.clear();

@@ -22,6 +22,7 @@ import org.alphadelta.ledger.Execution;
 import org.alphadelta.ledger.ExecutionResult;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionPool;
+import org.alphadelta.store.leveldb.NativeLibrary;
 
 /** The operations that {@code adn bench micro} times. */
 enum MicroPart {
@@ -137,6 +138,7 @@ enum MicroPart {
             .next(FloorBench.TRANSACTION_BYTES)
             .orElseThrow()
             .signed();
+    NativeLibrary.unpack(Ed25519::loadNative);
     SignatureVerifier verifier = Ed25519.verifier();
     return new Work(1, () -> signed.verify(verifier));
   }

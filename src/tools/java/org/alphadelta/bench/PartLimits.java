@@ -16,6 +16,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.Signer;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -26,6 +27,7 @@ import org.iq80.leveldb.WriteOptions;
 /**
  * Measures how often per second one thread can sign, verify, hash, sync to disk and complete a TLS
  * round trip. Each operation is warmed up for {@code time} and then measured for the same time.
+ * Signatures use BouncyCastle alone, as in {@link FloorRound}.
  */
 record PartLimits(Duration time) {
   private static final Bytes MESSAGE = Bytes.of(new byte[FloorBench.TRANSACTION_BYTES]);
@@ -45,8 +47,9 @@ record PartLimits(Duration time) {
 
   Report measure() throws IOException {
     KeyPair key = Senders.accounts(1).getFirst();
-    Signature signature = key.sign(MESSAGE);
-    SignatureVerifier verifier = Ed25519.verifier();
+    Signer signer = key.javaSigner();
+    Signature signature = signer.sign(MESSAGE);
+    SignatureVerifier verifier = Ed25519.javaVerifier();
     Bytes hashed = Bytes.of(new byte[HASHED_BYTES]);
 
     try (TemporaryFolder folder = TemporaryFolder.create();
@@ -55,7 +58,7 @@ record PartLimits(Duration time) {
                 folder.path().resolve("log"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         DB db = LevelEngine.current().open(folder.path().resolve("db"))) {
       return new Report(
-          rate(1, () -> key.sign(MESSAGE)),
+          rate(1, () -> signer.sign(MESSAGE)),
           rate(1, () -> verifier.verify(key.publicKey(), MESSAGE, signature)),
           rate(HASHED_BYTES / 1e6, () -> Sha256.plain(hashed)),
           rate(

@@ -12,10 +12,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.store.leveldb.NativeLibrary;
 
 /**
  * The sending accounts of a benchmark. Each account has at most one transfer in flight. An account
@@ -48,6 +50,7 @@ final class Senders {
   record Transfer(int account, int node, SignedTransaction signed) {}
 
   Senders(ChainId chain, List<KeyPair> accounts, int nodes) {
+    NativeLibrary.unpack(Ed25519::loadNative); // Signing competes with the nodes for the CPU.
     this.chain = chain;
     this.accounts = List.copyOf(accounts);
     this.sequences = new long[accounts.size()];

@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
@@ -26,13 +27,7 @@ public final class NativeLibrary {
       new ArrayList<>(List.of(Path.of(System.getProperty("java.io.tmpdir"))));
 
   private static final Supplier<Boolean> LOADED =
-      Suppliers.memoize(
-          () ->
-              PLACES.stream()
-                  .flatMap(place -> executableFolderIn(place).stream())
-                  .findFirst()
-                  .map(NativeLibrary::loadFrom)
-                  .orElse(false));
+      Suppliers.memoize(() -> unpack(NativeLibrary::loadFrom));
 
   private NativeLibrary() {}
 
@@ -56,6 +51,32 @@ public final class NativeLibrary {
    */
   static synchronized boolean load() {
     return LOADED.get();
+  }
+
+  /**
+   * Runs {@code loader} with a new directory into which it can unpack a library, and then deletes
+   * the directory. Returns false if there is no such directory, and else the loader's result.
+   */
+  public static synchronized boolean unpack(Predicate<Path> loader) {
+    for (Path place : PLACES) {
+      Optional<Path> folder = executableFolderIn(place);
+      if (folder.isPresent()) {
+        try {
+          return loader.test(folder.get());
+        } finally {
+          delete(folder.get());
+        }
+      }
+    }
+    return false;
+  }
+
+  private static void delete(Path folder) {
+    try {
+      new FileTree(new FileDisk(), folder).delete();
+    } catch (DiskFailure stillMapped) {
+      // NFS keeps a loaded file under another name, so its directory cannot be deleted yet.
+    }
   }
 
   /** Creates a private directory, because other users could replace a file in a shared one. */
@@ -83,12 +104,6 @@ public final class NativeLibrary {
       return true;
     } catch (LinkageError unavailable) {
       return false;
-    } finally {
-      try {
-        new FileTree(new FileDisk(), folder).delete();
-      } catch (DiskFailure stillMapped) {
-        // NFS keeps a loaded file under another name, so its directory cannot be deleted yet.
-      }
     }
   }
 }
