@@ -8,9 +8,15 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
+import org.jspecify.annotations.Nullable;
 
-/** A block: a header and its transactions. */
-public record Block(Header header, List<SignedTransaction> transactions) implements Canonical {
+/**
+ * A block: a header and its transactions.
+ *
+ * <p>This is an immutable value and is thread-safe. It is not a record, because it keeps its hashes
+ * once they are known. Threads that race to compute them store equal values.
+ */
+public final class Block implements Canonical {
   /**
    * The size limit for decoding a block, in bytes. {@link BlockLimits} has the stricter limits for
    * a valid block.
@@ -30,16 +36,46 @@ public record Block(Header header, List<SignedTransaction> transactions) impleme
               Block::transactions),
           Block::new);
 
-  public Block {
-    transactions = List.copyOf(transactions);
+  private final Header header;
+  private final List<SignedTransaction> transactions;
+  private @Nullable Hash hash;
+  private @Nullable Hash transactionRoot;
+
+  public Block(Header header, List<SignedTransaction> transactions) {
+    this.header = header;
+    this.transactions = List.copyOf(transactions);
   }
 
+  public Header header() {
+    return header;
+  }
+
+  public List<SignedTransaction> transactions() {
+    return transactions;
+  }
+
+  /** Returns the hash of the header. */
   public Hash hash() {
-    return header.hash();
+    Hash known = hash;
+    if (known == null) {
+      known = header.hash();
+      hash = known;
+    }
+    return known;
   }
 
   public long height() {
     return header.height();
+  }
+
+  /** Returns the Merkle root of this block's transactions. A valid header names the same root. */
+  public Hash transactionRoot() {
+    Hash known = transactionRoot;
+    if (known == null) {
+      known = transactionRoot(transactions);
+      transactionRoot = known;
+    }
+    return known;
   }
 
   /** Returns the Merkle root (RFC 6962) over the canonical bytes of the signed transactions. */
@@ -56,13 +92,29 @@ public record Block(Header header, List<SignedTransaction> transactions) impleme
         .decode(body)
         .toOptional()
         .filter(block -> block.hash().equals(value))
-        .filter(
-            block -> transactionRoot(block.transactions()).equals(block.header().transactionRoot()))
+        .filter(block -> block.transactionRoot().equals(block.header().transactionRoot()))
         .isPresent();
   }
 
   @Override
   public Bytes canonical() {
     return CODEC.encode(this);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Block that
+        && header.equals(that.header)
+        && transactions.equals(that.transactions);
+  }
+
+  @Override
+  public int hashCode() {
+    return header.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "Block[header=" + header + ", transactions=" + transactions + "]";
   }
 }

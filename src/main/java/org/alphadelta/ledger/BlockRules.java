@@ -86,10 +86,7 @@ public final class BlockRules {
     return count > BlockLimits.MAX_TRANSACTIONS
         ? Optional.of(
             LedgerRejections.blockTooLarge("transactions", count, BlockLimits.MAX_TRANSACTIONS))
-        : same(
-            "transaction-root",
-            block.header().transactionRoot(),
-            Block.transactionRoot(block.transactions()));
+        : same("transaction-root", block.header().transactionRoot(), block.transactionRoot());
   }
 
   private static Optional<Rejection> checkOutcome(Header header, Executed executed) {

@@ -29,7 +29,7 @@ public final class Execution {
     WorkingState working = new WorkingState(before, context, verifier);
     for (int i = 0; i < transactions.size(); i++) {
       SignedTransaction next = transactions.get(i);
-      int size = next.canonical().length();
+      int size = next.size();
       bytes += size;
       if (bytes > BlockLimits.MAX_TRANSACTION_BYTES_TOTAL) {
         return refused("transaction bytes", bytes, BlockLimits.MAX_TRANSACTION_BYTES_TOTAL);
@@ -57,7 +57,7 @@ public final class Execution {
     SortedMap<Hash, Rejection> refused = new TreeMap<>();
     long bytes = 0;
     for (SignedTransaction candidate : candidates) {
-      int size = candidate.canonical().length();
+      int size = candidate.size();
       if (taken.size() == BlockLimits.MAX_TRANSACTIONS) {
         break;
       }

@@ -9,11 +9,16 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction with its sender's signature. Creating this record does not verify the signature.
+ * A transaction with its sender's signature. Creating it does not verify the signature.
+ *
+ * <p>This is an immutable value and is thread-safe. It is not a record, because it keeps its size
+ * and remembers that its signature is valid. It does not keep a second copy of the transaction's
+ * bytes.
  */
-public record SignedTransaction(Transaction transaction, Signature signature) implements Canonical {
+public final class SignedTransaction implements Canonical {
   public static final Codec<SignedTransaction> CODEC =
       Codec.of(
           "signed transaction",
@@ -22,20 +27,81 @@ public record SignedTransaction(Transaction transaction, Signature signature) im
           Field.of(2, "signature", FieldType.SIGNATURE, SignedTransaction::signature),
           SignedTransaction::new);
 
+  private final Transaction transaction;
+  private final Signature signature;
+
+  /** The size of the encoding in bytes, or 0 until it is known. */
+  private int size;
+
+  /** The verifier that last accepted the signature. */
+  private @Nullable SignatureVerifier acceptedBy;
+
+  public SignedTransaction(Transaction transaction, Signature signature) {
+    this.transaction = transaction;
+    this.signature = signature;
+  }
+
   public static SignedTransaction sign(Transaction transaction, Signer signer) {
     return new SignedTransaction(transaction, signer.sign(transaction.signingBytes()));
+  }
+
+  public Transaction transaction() {
+    return transaction;
+  }
+
+  public Signature signature() {
+    return signature;
   }
 
   public Hash id() {
     return transaction.id();
   }
 
+  /** Returns the length of {@link #canonical} in bytes. */
+  public int size() {
+    int known = size;
+    if (known == 0) {
+      known = canonical().length();
+      size = known;
+    }
+    return known;
+  }
+
+  /**
+   * Returns whether the signature is the sender's. A verifier that has accepted this object is not
+   * asked again, because it would give the same answer. Any other verifier is asked.
+   */
+  @SuppressWarnings("ReferenceEquality")
   public boolean verify(SignatureVerifier verifier) {
-    return verifier.verify(transaction.sender(), transaction.signingBytes(), signature);
+    if (acceptedBy == verifier) {
+      return true;
+    }
+    boolean valid = verifier.verify(transaction.sender(), transaction.signingBytes(), signature);
+    if (valid) {
+      acceptedBy = verifier;
+    }
+    return valid;
   }
 
   @Override
   public Bytes canonical() {
     return CODEC.encode(this);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof SignedTransaction that
+        && signature.equals(that.signature)
+        && transaction.equals(that.transaction);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * transaction.hashCode() + signature.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "SignedTransaction[transaction=" + transaction + ", signature=" + signature + "]";
   }
 }

@@ -57,7 +57,7 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
     Header header = header();
     Committee next = split.map(SplitProof::stayers).orElse(founders);
     if (!header.nextCommittee().equals(next.hash())
-        || !Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot())) {
+        || !block.block().transactionRoot().equals(header.transactionRoot())) {
       return Optional.of(
           wrong("Block " + header.height() + " has the wrong next committee or transactions."));
     }

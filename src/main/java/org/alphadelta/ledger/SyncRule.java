@@ -42,7 +42,7 @@ public final class SyncRule {
     if (bad.isPresent()) {
       return bad;
     }
-    Hash root = Block.transactionRoot(block.transactions());
+    Hash root = block.transactionRoot();
     return root.equals(block.header().transactionRoot())
         ? Optional.empty()
         : Optional.of(LedgerRejections.foreignTransactions(root, block.header().transactionRoot()));

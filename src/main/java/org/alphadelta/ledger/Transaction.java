@@ -1,6 +1,7 @@
 package org.alphadelta.ledger;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Strings.lenientFormat;
 
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -12,14 +13,17 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An unsigned transaction. It is valid only on one chain, and only at the sender's next sequence
  * number there, which starts at 0.
+ *
+ * <p>This is an immutable value and is thread-safe. It is not a record, because it keeps its bytes
+ * and its id once they are known. Threads that race to compute them store equal values.
  */
-public record Transaction(ChainId chain, PublicKey sender, long sequence, Payload payload)
-    implements Canonical {
-  public static final Codec<Transaction> CODEC =
+public final class Transaction implements Canonical {
+  private static final Codec<Transaction> FIELDS =
       Codec.of(
           "transaction",
           BlockLimits.MAX_TRANSACTION_BYTES,
@@ -29,8 +33,38 @@ public record Transaction(ChainId chain, PublicKey sender, long sequence, Payloa
           Field.oneOf(Payload.FAMILY, Transaction::payload),
           Transaction::new);
 
-  public Transaction {
+  public static final Codec<Transaction> CODEC =
+      FIELDS.keeping((decoded, bytes) -> decoded.canonical = bytes, Transaction::canonical);
+
+  private final ChainId chain;
+  private final PublicKey sender;
+  private final long sequence;
+  private final Payload payload;
+  private @Nullable Bytes canonical;
+  private @Nullable Hash id;
+
+  public Transaction(ChainId chain, PublicKey sender, long sequence, Payload payload) {
     checkArgument(sequence >= 0, "a sequence number must not be negative, found %s", sequence);
+    this.chain = chain;
+    this.sender = sender;
+    this.sequence = sequence;
+    this.payload = payload;
+  }
+
+  public ChainId chain() {
+    return chain;
+  }
+
+  public PublicKey sender() {
+    return sender;
+  }
+
+  public long sequence() {
+    return sequence;
+  }
+
+  public Payload payload() {
+    return payload;
   }
 
   /**
@@ -38,7 +72,12 @@ public record Transaction(ChainId chain, PublicKey sender, long sequence, Payloa
    * included.
    */
   public Hash id() {
-    return Sha256.tagged("adn/transaction", canonical());
+    Hash known = id;
+    if (known == null) {
+      known = Sha256.tagged("adn/transaction", canonical());
+      id = known;
+    }
+    return known;
   }
 
   public Bytes signingBytes() {
@@ -47,6 +86,28 @@ public record Transaction(ChainId chain, PublicKey sender, long sequence, Payloa
 
   @Override
   public Bytes canonical() {
-    return CODEC.encode(this);
+    Bytes known = canonical;
+    if (known == null) {
+      known = FIELDS.encode(this);
+      canonical = known;
+    }
+    return known;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Transaction that && canonical().equals(that.canonical());
+  }
+
+  @Override
+  public int hashCode() {
+    return id().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return lenientFormat(
+        "Transaction[chain=%s, sender=%s, sequence=%s, payload=%s]",
+        chain, sender, sequence, payload);
   }
 }

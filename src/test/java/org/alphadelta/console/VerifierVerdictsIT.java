@@ -238,7 +238,8 @@ class VerifierVerdictsIT {
             .filter(one -> one.header().transactionRoot().equals(header.transactionRoot()))
             .findFirst()
             .orElseThrow();
-    return TestChains.certify(header.chain(), with(block, "header", header), signers.keys());
+    return TestChains.certify(
+        header.chain(), new Block(header, block.transactions()), signers.keys());
   }
 
   /** Returns the code on which the browser and {@link ChainTrust} agree. */

@@ -210,7 +210,7 @@ class UpgradeCertificatesTest {
         Arguments.of("yes vote", proposed(GOOD, later, GOOD.proposer())),
         Arguments.of("proposer in the committee", proposed(GOOD, GOOD.terms(), v(9))),
         part("stayers", "yesVotes", yes.subList(1, 4)),
-        part("signature of yes voter", "yesVotes", forged(yes, 1, yes.get(1).signature())),
+        part("signature of yes voter", "yesVotes", replaced(yes, 1, forged(yes.get(1)))),
         part("yes vote", "yesVotes", replaced(yes, 0, no)),
         Arguments.of("stayers", votedBy(GOOD, List.of(1, 2, 3, 4, 5))),
         Arguments.of("yes voter", votedBy(GOOD, List.of(1, 2, 3, 5, 9))),
@@ -395,9 +395,17 @@ class UpgradeCertificatesTest {
 
   /** Replaces the signature of one element with a copy in which one bit is flipped. */
   private static <R extends Record> List<R> forged(List<R> signed, int index, Signature signature) {
+    return replaced(signed, index, with(signed.get(index), "signature", flipped(signature)));
+  }
+
+  private static SignedTransaction forged(SignedTransaction signed) {
+    return new SignedTransaction(signed.transaction(), flipped(signed.signature()));
+  }
+
+  private static Signature flipped(Signature signature) {
     byte[] bytes = signature.bytes().toArray();
     bytes[5] ^= 1;
-    return replaced(signed, index, with(signed.get(index), "signature", Signature.of(bytes)));
+    return Signature.of(bytes);
   }
 
   private static <T> List<T> replaced(List<T> list, int index, T element) {

@@ -11,12 +11,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.Manifest;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
 
 /**
  * Generates seeded sample values of any record, enum or sealed type by reflection, so that new
@@ -85,6 +92,13 @@ public final class Samples {
       return parameters();
     } else if (raw == Manifest.class) {
       return manifest();
+    } else if (raw == Transaction.class) {
+      return new Transaction(
+          of(ChainId.class), of(PublicKey.class), of(Long.class), of(Payload.class));
+    } else if (raw == SignedTransaction.class) {
+      return new SignedTransaction(of(Transaction.class), of(Signature.class));
+    } else if (raw == Block.class) {
+      return new Block(of(Header.class), list(SignedTransaction.class));
     } else if (raw.isEnum()) {
       return pick(List.of(raw.getEnumConstants()));
     } else if (raw.isSealed()) {
@@ -103,6 +117,10 @@ public final class Samples {
       list.add(value(element, name));
     }
     return list;
+  }
+
+  private <T> List<T> list(Class<T> element) {
+    return Stream.generate(() -> of(element)).limit(random.nextInt(4)).toList();
   }
 
   private Object record(Class<?> type) {

@@ -115,6 +115,11 @@ public final class CanonicalReader {
     return value;
   }
 
+  /** Returns a copy of the bytes that were read from offset {@code start} on. */
+  Bytes since(int start) {
+    return bytes.slice(start, at);
+  }
+
   /** Reads UTF-8 text up to offset {@code end}. */
   String text(String type, int end) {
     int start = at;

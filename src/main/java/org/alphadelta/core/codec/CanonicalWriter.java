@@ -81,6 +81,13 @@ public final class CanonicalWriter {
     size += length;
   }
 
+  /** Appends bytes that are already encoded. */
+  void append(Bytes encoded) {
+    reserve(encoded.length());
+    encoded.copyTo(buffer, size);
+    size += encoded.length();
+  }
+
   public Bytes toBytes() {
     return Bytes.first(buffer, size);
   }
@@ -96,9 +103,7 @@ public final class CanonicalWriter {
   private void delimited(int field, Bytes value) {
     tag(field, CanonicalReader.LENGTH_DELIMITED);
     varint(value.length());
-    reserve(value.length());
-    value.copyTo(buffer, size);
-    size += value.length();
+    append(value);
   }
 
   private void tag(int field, int wireType) {

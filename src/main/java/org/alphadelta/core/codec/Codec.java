@@ -1,6 +1,7 @@
 package org.alphadelta.core.codec;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 
@@ -88,6 +89,19 @@ public abstract class Codec<T> {
    */
   public final <R> Codec<R> as(Function<T, R> from, Function<R, T> to) {
     return new MappedCodec<>(this, from, to);
+  }
+
+  /**
+   * Returns a codec with the same encoding, for a type whose values keep their bytes. Decoding
+   * accepts only the canonical encoding, so a decoded value never needs to be encoded.
+   *
+   * @param keep receives each decoded value and its bytes. The bytes are a copy, so they do not
+   *     keep the rest of the input in memory.
+   * @param kept returns a value's bytes. If the value has none yet, it encodes the value with this
+   *     codec, not with the returned one.
+   */
+  public final Codec<T> keeping(BiConsumer<T, Bytes> keep, Function<T, Bytes> kept) {
+    return new KeepingCodec<>(this, keep, kept);
   }
 
   /**

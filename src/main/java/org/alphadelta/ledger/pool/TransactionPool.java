@@ -128,7 +128,7 @@ public final class TransactionPool {
           : new Check.Refused(LedgerRejections.sequenceTaken(transaction.sequence()));
     }
     Account account = queue.after(state.account(transaction.sender()));
-    return TransactionRules.checkForm(signed, signed.canonical().length(), next.chain(), account)
+    return TransactionRules.checkForm(signed, signed.size(), next.chain(), account)
         .or(() -> capacity.check(PooledTransaction.governs(transaction), queue, source))
         .or(() -> checkPayload(transaction, account))
         .<Check>map(Check.Refused::new)
@@ -217,7 +217,7 @@ public final class TransactionPool {
         signed.transaction().payload() instanceof Payload.TransferPublic transfer
             ? transfer.amount() + fee(transfer)
             : 0;
-    var one = new PooledTransaction(signed, signed.canonical().length(), cost, source);
+    var one = new PooledTransaction(signed, signed.size(), cost, source);
     queues.computeIfAbsent(signed.transaction().sender(), key -> new SenderQueue()).add(one);
     capacity.added(one);
     if (one.governs()) {

@@ -1,0 +1,43 @@
+package org.alphadelta.core.codec;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.alphadelta.core.Bytes;
+
+/** The codec of a type whose values keep their encoding; see {@link Codec#keeping}. */
+final class KeepingCodec<T> extends Codec<T> {
+  private final Codec<T> inner;
+  private final BiConsumer<T, Bytes> keep;
+  private final Function<T, Bytes> kept;
+
+  KeepingCodec(Codec<T> inner, BiConsumer<T, Bytes> keep, Function<T, Bytes> kept) {
+    super(inner.type(), inner.cap());
+    this.inner = inner;
+    this.keep = keep;
+    this.kept = kept;
+  }
+
+  @Override
+  public List<Field.Line> lines() {
+    return inner.lines();
+  }
+
+  @Override
+  boolean holds(int number) {
+    return inner.holds(number);
+  }
+
+  @Override
+  void write(CanonicalWriter out, T value) {
+    out.append(kept.apply(value));
+  }
+
+  @Override
+  T read(CanonicalReader in, int end) {
+    int start = in.at();
+    T value = inner.read(in, end);
+    keep.accept(value, in.since(start));
+    return value;
+  }
+}
