@@ -1,7 +1,6 @@
 package org.alphadelta.actor;
 
 import java.util.Optional;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.Pins;
@@ -42,7 +41,7 @@ public record NodeEnvironment(
         disk,
         home,
         verifier,
-        new SignatureChecks(verifier, MonotonicClock.system()),
+        new SignatureChecks(verifier),
         validator,
         pins,
         ProposalBudget.STANDARD,

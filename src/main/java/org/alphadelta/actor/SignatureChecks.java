@@ -1,11 +1,14 @@
 package org.alphadelta.actor;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.wire.PeerClass;
@@ -45,11 +48,17 @@ public final class SignatureChecks {
 
   private final SignatureVerifier verifier;
   private final MonotonicClock clock;
+  private final LongSupplier cpuNanos;
   private final FairQueue<Work<?>> queue;
   private boolean running;
 
   /** Creates the service. {@code verifier} must be the node's shared, caching verifier. */
-  public SignatureChecks(SignatureVerifier verifier, MonotonicClock clock) {
+  public SignatureChecks(SignatureVerifier verifier) {
+    this(verifier, MonotonicClock.system(), SignatureChecks::threadCpuNanos);
+  }
+
+  SignatureChecks(SignatureVerifier verifier, MonotonicClock clock, LongSupplier cpuNanos) {
+    this.cpuNanos = cpuNanos;
     this.verifier = verifier;
     this.clock = clock;
     this.queue = new FairQueue<>(PERCENT, clock.nanos());
@@ -75,6 +84,18 @@ public final class SignatureChecks {
     }
   }
 
+  /**
+   * Returns the CPU time that the calling thread has used, or elapsed time on a JVM that cannot
+   * measure it. On a busy machine, elapsed time would also charge a peer for the time in which
+   * other threads ran.
+   */
+  static long threadCpuNanos() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    return threads.isCurrentThreadCpuTimeSupported() && threads.isThreadCpuTimeEnabled()
+        ? threads.getCurrentThreadCpuTime()
+        : MonotonicClock.system().nanos();
+  }
+
   private void start() {
     running = true;
     Thread.ofPlatform().name("adn-signature-checks").daemon().start(this::run);
@@ -84,9 +105,9 @@ public final class SignatureChecks {
     try {
       Optional<FairQueue.Turn<Work<?>>> turn = next();
       while (turn.isPresent()) {
-        long begun = clock.nanos();
+        long begun = cpuNanos.getAsLong();
         boolean more = turn.get().work().step(verifier);
-        done(turn.get(), more, begun);
+        done(turn.get(), more, cpuNanos.getAsLong() - begun);
         turn = next();
       }
     } catch (InterruptedException e) {
@@ -110,9 +131,8 @@ public final class SignatureChecks {
     return next;
   }
 
-  private synchronized void done(FairQueue.Turn<Work<?>> turn, boolean more, long begunNanos) {
-    long now = clock.nanos();
-    queue.spent(turn.from(), now - begunNanos, now);
+  private synchronized void done(FairQueue.Turn<Work<?>> turn, boolean more, long usedNanos) {
+    queue.spent(turn.from(), usedNanos, clock.nanos());
     if (more) {
       queue.again(turn);
     }

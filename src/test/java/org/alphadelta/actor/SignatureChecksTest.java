@@ -2,6 +2,8 @@ package org.alphadelta.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.governance.Actors;
@@ -33,7 +34,7 @@ class SignatureChecksTest {
             checked.incrementAndGet();
             return TestChains.VERIFIER.verify(key, message, signature);
           });
-  private final SignatureChecks checks = new SignatureChecks(verifier, MonotonicClock.system());
+  private final SignatureChecks checks = new SignatureChecks(verifier);
   private final BlockingQueue<SignatureChecks.Checked<SignedTransaction>> told =
       new ArrayBlockingQueue<>(100);
 
@@ -79,7 +80,8 @@ class SignatureChecksTest {
   @Test
   void untrustedPeersStayWithinTheirCpuBudget() throws InterruptedException {
     AtomicLong worked = new AtomicLong();
-    SignatureChecks slow = new SignatureChecks(verifier, () -> System.nanoTime() + worked.get());
+    SignatureChecks slow =
+        new SignatureChecks(verifier, () -> System.nanoTime() + worked.get(), worked::get);
     BiPredicate<Integer, SignatureVerifier> costly =
         (claim, with) -> worked.addAndGet(TimeUnit.MILLISECONDS.toNanos(10)) > 0;
     List<Integer> claims = Collections.nCopies(30, 1);
@@ -88,6 +90,21 @@ class SignatureChecksTest {
     slow.check(PeerClass.STRANGER, "peer", claims, costly, result -> done.countDown());
     assertThat(done.await(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
+  }
+
+  /** The clock stands still, so a peer that is charged more than its burst never runs again. */
+  @Test
+  void aPeerDoesNotPayForTimeInWhichTheThreadDidNotRun() throws InterruptedException {
+    SignatureChecks stopped =
+        new SignatureChecks(verifier, () -> 0, SignatureChecks::threadCpuNanos);
+    BiPredicate<Integer, SignatureVerifier> preempted =
+        (claim, with) -> {
+          Uninterruptibles.sleepUninterruptibly(Duration.ofNanos(FairQueue.BURST_NANOS));
+          return true;
+        };
+    CountDownLatch done = new CountDownLatch(1);
+    stopped.check(PeerClass.MEMBER, "peer", List.of(1, 2), preempted, result -> done.countDown());
+    assertThat(done.await(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

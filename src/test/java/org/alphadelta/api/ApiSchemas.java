@@ -31,7 +31,8 @@ final class ApiSchemas {
 
   private ApiSchemas(List<Operation> operations) {
     this.operations = operations;
-    Call call = new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty());
+    Call call =
+        new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
     Bytes body = operations.getLast().handler().handle(call).toCompletableFuture().join().body();
     this.document = Json.parse(body.utf8());
   }

@@ -59,7 +59,8 @@ class EventTopicsTest {
   }
 
   private Answer batch(Map<String, String> query, String lastId) {
-    Call call = new Call("GET", List.of(), Map.of(), query, "", Bytes.EMPTY, Optional.of(lastId));
+    Call call =
+        new Call("GET", List.of(), Map.of(), query, "", Bytes.EMPTY, Optional.of(lastId), false);
     return route.handler().handle(call).toCompletableFuture().join();
   }
 

@@ -181,8 +181,9 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> broadcast(SignedTransaction transaction) {
-    return verdict("broadcast " + transaction.id(), transaction.id());
+  public CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal) {
+    return verdict(
+        (isLocal ? "broadcast " : "remote broadcast ") + transaction.id(), transaction.id());
   }
 
   @Override

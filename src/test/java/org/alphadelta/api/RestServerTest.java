@@ -321,6 +321,16 @@ class RestServerTest {
   }
 
   @Test
+  void aProxyOnTheSameMachineDoesNotMakeItsClientsLocal() {
+    servers.send(
+        HttpRequest.newBuilder(servers.open.resolve("/network/transaction/broadcast"))
+            .header("Content-Type", "application/octet-stream")
+            .header("X-Forwarded-For", "192.0.2.1")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(world.transfer.canonical().toArray())));
+    assertThat(servers.node.commands).containsExactly("remote broadcast " + world.transfer.id());
+  }
+
+  @Test
   void rejectsAMalformedTransactionBeforeItReachesTheNode() {
     byte[] bytes = world.transfer.canonical().toArray();
     byte[] more = Arrays.copyOf(bytes, bytes.length + 1);

@@ -73,7 +73,7 @@ record OpenChain(
 
   /** Submits an already signed transaction. */
   void broadcast(SignedTransaction transaction, ActorRef<CommandResult> replyTo) {
-    peerSide.relay().tell(new TransactionRelay.Submit(transaction, replyTo));
+    peerSide.relay().tell(new TransactionRelay.Submit(transaction, false, replyTo));
   }
 
   /**
@@ -230,7 +230,11 @@ record OpenChain(
               kind,
               "adn-serving-dispatcher"),
           spawn(
-              TransactionRelay.create(head.chain(), blocks.mempool(), environment.node()),
+              TransactionRelay.create(
+                  head.chain(),
+                  blocks.mempool(),
+                  environment.node(),
+                  TransactionRelay.GOSSIP_TIMER),
               "relay",
               kind,
               "adn-serving-dispatcher"));

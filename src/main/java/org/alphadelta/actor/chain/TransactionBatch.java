@@ -78,7 +78,7 @@ sealed interface TransactionBatch {
   }
 
   /** A transaction submitted through the public HTTP port. */
-  record Submitted(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
+  record Submitted(SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
       implements TransactionBatch {
     @Override
     public List<SignedTransaction> transactions() {
@@ -95,9 +95,13 @@ sealed interface TransactionBatch {
       return Mempool.PORT;
     }
 
+    /**
+     * The operator's own programs share the CPU budget of the peers that the operator configured,
+     * so that untrusted peers and clients cannot delay them.
+     */
     @Override
     public PeerClass from() {
-      return PeerClass.STRANGER;
+      return isLocal ? PeerClass.PINNED : PeerClass.STRANGER;
     }
 
     @Override

@@ -5,7 +5,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
@@ -52,8 +54,13 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
 
   public sealed interface Command extends LocalMessage {}
 
-  /** Submits a signed transaction from the public port. The reply says whether it was accepted. */
-  public record Submit(SignedTransaction transaction, ActorRef<CommandResult> replyTo)
+  /**
+   * Submits a signed transaction from the public port. The reply says whether it was accepted.
+   *
+   * @param isLocal whether the client is a program on this machine that does not relay for others
+   */
+  public record Submit(
+      SignedTransaction transaction, boolean isLocal, ActorRef<CommandResult> replyTo)
       implements Command {}
 
   record Event(PeerConnection.Event event) implements Command {}
@@ -75,13 +82,21 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
    * gossiped immediately if nothing was gossiped recently or the mempool was empty, because a
    * proposer may be waiting for it.
    */
-  static final Duration GOSSIP_INTERVAL = Duration.ofMillis(20);
+  static final Duration GOSSIP_INTERVAL = Duration.ofMillis(4);
+
+  /**
+   * Runs a task after {@link #GOSSIP_INTERVAL}. An Akka timer would fire after 10 to 20 ms, because
+   * its scheduler ticks every 10 ms, and faster ticks would keep an idle node busy.
+   */
+  static final Executor GOSSIP_TIMER =
+      CompletableFuture.delayedExecutor(
+          GOSSIP_INTERVAL.toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
 
   private final ChainId chain;
   private final ActorRef<Mempool.Command> mempool;
   private final SignatureChecks checks;
   private final MempoolMetrics metrics;
-  private final TimerScheduler<Command> timers;
+  private final Executor gossipTimer;
   private final ActorRef<Mempool.Screened> screened;
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
   private final Map<String, Deque<TransactionBatch>> queues = new LinkedHashMap<>();
@@ -104,17 +119,22 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** The peers that have not read their last repeated offer. They get no other until they have. */
   private final Set<PeerConnection> unread = new HashSet<>();
 
+  /** Whether a {@link GossipDue} is on its way. */
+  private boolean collecting;
+
+  /** Creates the actor. {@code gossipTimer} is {@link #GOSSIP_TIMER}, or a test's substitute. */
   static Behavior<Command> create(
-      ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node) {
+      ChainId chain,
+      ActorRef<Mempool.Command> mempool,
+      NodeEnvironment node,
+      Executor gossipTimer) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new TransactionRelay(context, timers, chain, mempool, node)));
+        context -> new TransactionRelay(context, gossipTimer, chain, mempool, node));
   }
 
   private TransactionRelay(
       ActorContext<Command> context,
-      TimerScheduler<Command> timers,
+      Executor gossipTimer,
       ChainId chain,
       ActorRef<Mempool.Command> mempool,
       NodeEnvironment node) {
@@ -123,7 +143,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     this.mempool = mempool;
     this.checks = node.checks();
     this.metrics = node.metrics().mempool();
-    this.timers = timers;
+    this.gossipTimer = gossipTimer;
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
     mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
   }
@@ -131,14 +151,17 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Submit(SignedTransaction transaction, ActorRef<CommandResult> replyTo) ->
-          take(new TransactionBatch.Submitted(transaction, replyTo));
+      case Submit(SignedTransaction transaction, boolean isLocal, var replyTo) ->
+          take(new TransactionBatch.Submitted(transaction, isLocal, replyTo));
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> screened(result.checks());
       case Handled(TransactionBatch batch) -> done(batch);
       case News(Mempool.News news) -> onNews(news);
       case Offered(PeerConnection peer) -> unread.remove(peer);
-      case GossipDue passDue -> gossipFresh();
+      case GossipDue gossipDue -> {
+        collecting = false;
+        gossipFresh();
+      }
     }
     return this;
   }
@@ -346,7 +369,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (!listeners(news.source()).isEmpty()) {
       fresh.computeIfAbsent(news.source(), key -> new ArrayList<>()).addAll(news.transactions());
     }
-    if (news.alone() || !timers.isTimerActive(new GossipDue())) {
+    if (news.alone() || !collecting) {
       gossipFresh();
     }
   }
@@ -362,7 +385,11 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
               .forEach(batch -> PeerConnection.broadcast(others, batch));
         });
     fresh.clear();
-    timers.startSingleTimer(new GossipDue(), GOSSIP_INTERVAL);
+    if (!collecting) {
+      collecting = true;
+      ActorRef<Command> self = getContext().getSelf();
+      gossipTimer.execute(() -> self.tell(new GossipDue()));
+    }
   }
 
   /**

@@ -101,11 +101,11 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> broadcast(SignedTransaction transaction) {
+  public CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal) {
     Optional<ActorRef<TransactionRelay.Command>> relay =
         services.relays().of(transaction.transaction().chain());
     return relay.isPresent()
-        ? ask(relay.get(), replyTo -> new TransactionRelay.Submit(transaction, replyTo))
+        ? ask(relay.get(), replyTo -> new TransactionRelay.Submit(transaction, isLocal, replyTo))
         : ask(replyTo -> new NodeQueries.Broadcast(transaction, replyTo));
   }
 

@@ -58,8 +58,10 @@ public interface NodePort extends ValidatorPort {
   /**
    * Submits a signed transaction from the public port. {@code Accepted} means that it is in the
    * mempool.
+   *
+   * @param isLocal whether the client is a program on this machine that does not relay for others
    */
-  CompletionStage<CommandResult> broadcast(SignedTransaction transaction);
+  CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal);
 
   /**
    * Returns whether a transaction is pending or dropped on this node, or empty if it is neither.

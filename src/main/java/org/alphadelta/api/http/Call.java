@@ -25,6 +25,7 @@ import org.alphadelta.core.chain.NetworkId;
  * @param segments the decoded path, split at slashes
  * @param path the path parameters by name; empty until a route has matched
  * @param lastEventId the {@code Last-Event-ID} header, with which a client resumes an event stream
+ * @param isLocal whether the client is a program on this machine that does not relay for others
  */
 public record Call(
     String method,
@@ -33,7 +34,8 @@ public record Call(
     Map<String, String> query,
     String contentType,
     Bytes body,
-    Optional<String> lastEventId) {
+    Optional<String> lastEventId,
+    boolean isLocal) {
   public Call {
     segments = List.copyOf(segments);
     path = Map.copyOf(path);
@@ -42,11 +44,18 @@ public record Call(
 
   Call at(Map<String, String> parameters) {
     return new Call(
-        method, segments, new TreeMap<>(parameters), query, contentType, body, lastEventId);
+        method,
+        segments,
+        new TreeMap<>(parameters),
+        query,
+        contentType,
+        body,
+        lastEventId,
+        isLocal);
   }
 
   Call withBody(Bytes content) {
-    return new Call(method, segments, path, query, contentType, content, lastEventId);
+    return new Call(method, segments, path, query, contentType, content, lastEventId, isLocal);
   }
 
   /** Returns a path parameter. The route's template must declare it. */

@@ -149,7 +149,14 @@ final class Exchange {
             .map(type -> type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT))
             .orElse("none");
     return new Call(
-        request.getMethod(), segments(), Map.of(), query(), contentType, Bytes.EMPTY, lastEventId);
+        request.getMethod(),
+        segments(),
+        Map.of(),
+        query(),
+        contentType,
+        Bytes.EMPTY,
+        lastEventId,
+        connection().client().isLocal());
   }
 
   private List<String> segments() {

@@ -269,7 +269,8 @@ public record ChainRoutes(NodeClient client) {
     client.requireNetwork(call);
     // Blocking is cheaper here: the request's thread waits anyway, and a callback would wake two
     // more threads and start a timer.
-    CommandResult result = client.node().broadcast(transaction).toCompletableFuture().join();
+    CommandResult result =
+        client.node().broadcast(transaction, call.isLocal()).toCompletableFuture().join();
     if (result instanceof CommandResult.Refused refused) {
       metrics.rejected(
           transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());

@@ -95,7 +95,10 @@ class ChainLedgerTest extends ActorSystemTest {
     store.initialize(origin);
     head = ChainHead.genesis(origin);
     mempool = life.kit.spawn(Mempool.create(environment, Duration.ofMillis(400)));
-    relay = life.kit.spawn(TransactionRelay.create(head.chain(), mempool, node));
+    relay =
+        life.kit.spawn(
+            TransactionRelay.create(
+                head.chain(), mempool, node, life.after(TransactionRelay.GOSSIP_INTERVAL)));
     ledger =
         life.kit.spawn(
             ChainLedger.create(

@@ -73,7 +73,10 @@ class MempoolTest extends ActorSystemTest {
             Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);
     environment = new ChainEnvironment(node, settings);
     mempool = life.kit.spawn(Mempool.create(environment, INTERVAL));
-    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node));
+    relay =
+        life.kit.spawn(
+            TransactionRelay.create(
+                chains.alpha.chain(), mempool, node, life.after(TransactionRelay.GOSSIP_INTERVAL)));
     advance();
   }
 
@@ -104,7 +107,7 @@ class MempoolTest extends ActorSystemTest {
   }
 
   private String add(SignedTransaction transaction) {
-    relay.tell(new TransactionRelay.Submit(transaction, sender.getRef()));
+    relay.tell(new TransactionRelay.Submit(transaction, false, sender.getRef()));
     return switch (sender.receiveMessage()) {
       case CommandResult.Accepted accepted -> "accepted";
       case CommandResult.Refused refused -> refused.code();
@@ -131,7 +134,11 @@ class MempoolTest extends ActorSystemTest {
     TestProbe<Mempool.Command> pool = life.probe();
     relay =
         life.kit.spawn(
-            TransactionRelay.create(chains.alpha.chain(), pool.getRef(), environment.node()));
+            TransactionRelay.create(
+                chains.alpha.chain(),
+                pool.getRef(),
+                environment.node(),
+                life.after(TransactionRelay.GOSSIP_INTERVAL)));
     return pool;
   }
 
@@ -322,6 +329,13 @@ class MempoolTest extends ActorSystemTest {
     agreement.expectNoMessage(ActorSystemRun.SILENCE);
     mempool.tell(new Mempool.SetEmptyBlockInterval(Duration.ZERO));
     assertThat(agreement.receiveMessage().candidates()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, PINNED", "false, STRANGER"})
+  void onlyRemoteClientsShareTheBudgetOfUntrustedPeers(boolean isLocal, PeerClass budget) {
+    assertThat(new TransactionBatch.Submitted(pay(2, 0), isLocal, sender.getRef()).from())
+        .isEqualTo(budget);
   }
 
   /** A proposer may be waiting for the first transaction. */

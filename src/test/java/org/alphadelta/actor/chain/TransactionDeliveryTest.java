@@ -53,7 +53,10 @@ class TransactionDeliveryTest extends ActorSystemTest {
         Pairs.settings(Actors.v(1), 1_000, () -> Instant.EPOCH.plusNanos(nanos.get()), nanos::get);
     mempool =
         life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), Duration.ofSeconds(1)));
-    relay = life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node));
+    relay =
+        life.kit.spawn(
+            TransactionRelay.create(
+                chains.alpha.chain(), mempool, node, life.after(TransactionRelay.GOSSIP_INTERVAL)));
     advance();
     settle();
   }
@@ -119,7 +122,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
 
   private String post(SignedTransaction transaction) {
     TestProbe<CommandResult> client = life.probe();
-    relay.tell(new TransactionRelay.Submit(transaction, client.getRef()));
+    relay.tell(new TransactionRelay.Submit(transaction, false, client.getRef()));
     return client.receiveMessage() instanceof CommandResult.Refused refused
         ? refused.code()
         : "accepted";

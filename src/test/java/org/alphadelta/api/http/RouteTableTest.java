@@ -69,7 +69,15 @@ class RouteTableTest {
             });
     RouteTable table = new RouteTable(List.of(failing));
     Call call =
-        new Call("GET", List.of("failing"), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty());
+        new Call(
+            "GET",
+            List.of("failing"),
+            Map.of(),
+            Map.of(),
+            "",
+            Bytes.EMPTY,
+            Optional.empty(),
+            false);
     ActorTestKit kit = ActorTestKit.create("log");
     try {
       Answer last =

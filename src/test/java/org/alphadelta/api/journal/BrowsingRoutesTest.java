@@ -246,7 +246,8 @@ class BrowsingRoutesTest {
     for (Operation route : routes) {
       Optional<Map<String, String>> places = Operation.match(route.templateSegments(), path);
       if (places.isPresent()) {
-        Call call = new Call("GET", path, places.get(), query, "", Bytes.EMPTY, Optional.empty());
+        Call call =
+            new Call("GET", path, places.get(), query, "", Bytes.EMPTY, Optional.empty(), false);
         return Json.parse(route.handler().handle(call).toCompletableFuture().join().body().utf8());
       }
     }
