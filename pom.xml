@@ -1107,7 +1107,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>org.bouncycastle</excludeGroupIds>
+              <excludeGroupIds>org.bouncycastle,software.amazon.cryptools</excludeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <silent>true</silent>
             </configuration>
@@ -1160,21 +1160,25 @@
         <version>3.2.0</version>
         <executions>
           <execution>
-            <!-- The JVM keeps no class of a signed jar in its class-data archive: a fifth of a node's start (ADR 90). -->
-            <id>unsigned-bouncycastle</id>
+            <!--
+              No jar may announce a security provider. A runtime without all of the JDK's providers, such as the packaged one,
+              would create it at the first use of TLS, and so load the native library in every command (ADR 116).
+            -->
+            <id>repack-crypto-libraries</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <macrodef name="unsigned">
+                <macrodef name="repack">
                   <attribute name="name"/>
+                  <element name="entries" implicit="true"/>
                   <sequential>
                     <local name="copy"/>
-                    <property name="copy" value="${project.build.directory}/lib/@{name}-${bouncycastle.version}.jar"/>
+                    <property name="copy" value="${project.build.directory}/lib/@{name}.jar"/>
                     <local name="mark"/>
-                    <property name="mark" value="${project.build.directory}/.unsigned-@{name}-${bouncycastle.version}"/>
+                    <property name="mark" value="${project.build.directory}/.repacked-@{name}"/>
                     <local name="copied"/>
                     <condition property="copied">
                       <and>
@@ -1186,19 +1190,34 @@
                       <delete file="${mark}"/>
                       <delete file="${copy}"/>
                       <zip destfile="${copy}" compress="false" modificationtime="01/01/2026 12:00 AM">
-                        <zipfileset src="${org.bouncycastle:@{name}:jar}" excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA"/>
-                        <mappedresources>
-                          <string value="Manifest-Version: 1.0&#10;Multi-Release: true&#10;"/>
-                          <mergemapper to="META-INF/MANIFEST.MF"/>
-                        </mappedresources>
+                        <entries/>
                       </zip>
                       <touch file="${mark}"/>
                     </sequential>
                   </sequential>
                 </macrodef>
+                <!-- The JVM keeps no class of a signed jar in its class-data archive: a fifth of a node's start (ADR 90). -->
+                <macrodef name="unsigned">
+                  <attribute name="name"/>
+                  <sequential>
+                    <repack name="@{name}-${bouncycastle.version}">
+                      <zipfileset src="${org.bouncycastle:@{name}:jar}"
+                                  excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA,META-INF/services/**"/>
+                      <mappedresources>
+                        <string value="Manifest-Version: 1.0&#10;Multi-Release: true&#10;"/>
+                        <mergemapper to="META-INF/MANIFEST.MF"/>
+                      </mappedresources>
+                    </repack>
+                  </sequential>
+                </macrodef>
                 <unsigned name="bcprov-jdk18on"/>
                 <unsigned name="bcpkix-jdk18on"/>
                 <unsigned name="bcutil-jdk18on"/>
+                <!-- This jar stays signed, because its self-tests need that on Oracle's JDK. -->
+                <repack name="AmazonCorrettoCryptoProvider-${corretto.version}-linux-x86_64">
+                  <zipfileset src="${software.amazon.cryptools:AmazonCorrettoCryptoProvider:jar:linux-x86_64}"
+                              excludes="META-INF/services/**"/>
+                </repack>
               </target>
             </configuration>
           </execution>

@@ -17,6 +17,15 @@ HEADING = """The libraries in lib/, and the licences that they declare. A direct
 Akka's releases declare BUSL-1.1, which turns into Apache-2.0 three years after a release. adn uses only releases that old.
 """
 
+# The jar of the Amazon Corretto Crypto Provider carries no notice for the C library that is linked into it.
+AWS_LC = """The native library of the Amazon Corretto Crypto Provider (Copyright Amazon.com Inc. or its affiliates) contains AWS-LC.
+AWS-LC is derived from BoringSSL and OpenSSL. Its parts are under the Apache-2.0, ISC, MIT, OpenSSL and SSLeay licences.
+Their texts are at https://github.com/aws/aws-lc/blob/v1.47.0/LICENSE.
+
+This product includes software developed by the OpenSSL Project for use in the OpenSSL Toolkit (http://www.openssl.org/).
+This product includes cryptographic software written by Eric Young (eay@cryptsoft.com).
+"""
+
 
 def jar_name(component):
     classifier = re.search(r"[?&]classifier=([^&]+)", component["purl"])
@@ -57,7 +66,7 @@ class Libraries:
             with zipfile.ZipFile(io.BytesIO(jar.content)) as content:
                 for path in notices(content.namelist()):
                     tree[f"{name.removesuffix('.jar')}/{path.rsplit('/', 1)[-1]}"] = File(content.read(path))
-        return tree | {"README.txt": text("\n".join(index) + "\n")}
+        return tree | {"README.txt": text("\n".join(index) + "\n"), "AWS-LC.txt": text(AWS_LC)}
 
     def sbom(self, package, others):
         """Returns the bill of materials of a package. It has the hashes of the packaged jars, some of which we repack."""

@@ -51,12 +51,13 @@ class Runtime:
         }
 
     def libraries(self):
-        """Returns the paths of the system's libraries that the runtime and LevelDB's native library load."""
+        """Returns the paths of the system's libraries that the runtime and the native libraries (LevelDB, Ed25519) load."""
         binaries = [self.folder / "bin/java", *self.folder.glob("lib/**/*.so")]
         found = {Path(path) for path in re.findall(r"(/\S+) \(0x", output("ldd", *binaries))}
         found = {path for path in found if self.folder not in path.parents}
         beside_libc = next(path.parent for path in found if path.name == "libc.so.6")
-        return sorted(found | {beside_libc / name for name in ("libstdc++.so.6", "libgcc_s.so.1", "libm.so.6")})
+        needed = ("libstdc++.so.6", "libgcc_s.so.1", "libm.so.6", "libdl.so.2", "libpthread.so.0")
+        return sorted(found | {beside_libc / name for name in needed})
 
     def oldest_libc(self):
         """Returns the oldest version of glibc that has every symbol that the runtime needs."""

@@ -71,7 +71,14 @@ class Contents(unittest.TestCase):
             for path in self.files(package, r"^(?!.*/runtime/).*/lib/[^/]*\.jar$"):
                 self.assertRegex(index.decode(), re.escape(Path(path).name) + r"\n +\S")
             self.assertTrue(self.files(package, "/licenses/Apache-2.0.txt$"), package)
+            self.assertTrue(self.files(package, "/licenses/AWS-LC.txt$"), package)
             self.assertTrue(self.files(package, "/licenses/elliptic-[^/]*/README.md$"), package)
+
+    def test_no_library_announces_a_security_provider(self):
+        """The runtime would create it at the first use of TLS, and so load the native Ed25519 library in every command."""
+        for package in self.packages:
+            for path, jar in self.files(package, r"^(?!.*/runtime/).*/lib/[^/]*\.jar$").items():
+                self.assertNotIn("META-INF/services/java.security.Provider", zipfile.ZipFile(io.BytesIO(jar)).namelist(), path)
 
     def test_nothing_depends_on_the_builder_or_is_writable_by_the_node(self):
         for package, all_entries in self.packages.items():

@@ -159,13 +159,13 @@ public class ArchitectureTest {
           .because("values that every package shares must not tie all of them to a library");
 
   @ArchTest
-  static final ArchRule onlyCryptoUsesBouncyCastle =
+  static final ArchRule onlyCryptoUsesCryptographicLibraries =
       noClasses()
           .that()
           .resideOutsideOfPackage("org.alphadelta.crypto..")
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("org.bouncycastle..")
+          .resideInAnyPackage("org.bouncycastle..", "com.amazon.corretto..")
           .because("one verifier with one set of frozen verdicts must judge every signature");
 
   @ArchTest

@@ -217,6 +217,10 @@ final class NodeProcess {
         self.map(key -> new Address(network, key)));
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     chooseEngine().prepare(home.journal());
+    CompletableFuture<Void> signatures =
+        CompletableFuture.runAsync(
+            NodeProcess::loadNativeSignatures,
+            Thread.ofPlatform().daemon().name("native-load")::start);
     NodeTls tls = NodeTls.of(nodeKey);
     PeerSettings peers = settings.peers(peerPort(), tls, storage.others().endpoints(), wiring);
     ActorSystem<Node.Command> system =
@@ -226,6 +230,7 @@ final class NodeProcess {
     FreeSpaceMonitor.start(
         system, freeSpace, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
     try {
+      signatures.join();
       open(system, peers, rest);
     } catch (BindFailure e) {
       return unopened(system, new Node.Stop(e.exitCode(), String.valueOf(e.getMessage())));
@@ -260,7 +265,6 @@ final class NodeProcess {
   private LevelEngine chooseEngine() {
     NativeLibrary.prefer(home.temporary());
     System.setProperty("java.io.tmpdir", home.temporary().toString());
-    NativeLibrary.unpack(Ed25519::loadNative);
     if (!config.journalNative()) {
       System.setProperty(LevelEngine.PROPERTY, "off");
     } else if (LevelEngine.current() == LevelEngine.JAVA) {
@@ -273,6 +277,15 @@ final class NodeProcess {
               + " = false to hide this note.");
     }
     return LevelEngine.current();
+  }
+
+  /** Takes some tenths of a second, so it runs while the actor system starts. */
+  private static void loadNativeSignatures() {
+    if (!NativeLibrary.unpack(Ed25519::loadNative)) {
+      LogCode.NODE_JAVA_SIGNATURES.log(
+          "using the Java implementation of Ed25519, which takes twice the CPU time. The native "
+              + "library needs Linux on x86-64 with glibc, and a directory that is not mounted noexec.");
+    }
   }
 
   private int peerPort() throws IOException {

@@ -100,7 +100,7 @@ public final class Ed25519 {
    * An encoding is non-canonical if y is not below p = 2^255 - 19, or if x = 0 has a sign. The
    * latter concerns only y = 1 and y = -1, which have small order.
    */
-  private static boolean isCanonicalAndOfLargeOrder(byte[] point) {
+  static boolean isCanonicalAndOfLargeOrder(byte[] point) {
     byte[] y = point.clone();
     y[31] &= 0x7f;
     boolean reduced = y[31] != 0x7f || Byte.toUnsignedInt(y[0]) < 0xed;

@@ -1,7 +1,7 @@
 /**
  * Ed25519 signing and verification, key files, and TLS between nodes. This is the only package that
- * uses BouncyCastle, and it registers no security provider. It does not know what the signed bytes
- * mean.
+ * uses BouncyCastle and the Amazon Corretto Crypto Provider, and it registers no security provider.
+ * It does not know what the signed bytes mean.
  *
  * <p>Start with {@link org.alphadelta.crypto.Ed25519}, which verifies every signature outside TLS.
  * Then read {@link org.alphadelta.crypto.KeyFile} and {@link org.alphadelta.crypto.NodeTls}.

@@ -46,6 +46,7 @@ class VolumesIT {
       long first = asked.until(node, latest, a -> a.status() == 200).body().path("height").asLong();
       asked.until(node, latest, a -> a.body().path("height").asLong() > first);
       assertThat(node.log()).containsOnlyOnce(ConfigKeys.JOURNAL_NATIVE.key());
+      assertThat(node.log()).containsOnlyOnce("node.java-signatures");
     }
   }
 

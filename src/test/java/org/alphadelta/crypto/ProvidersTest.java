@@ -31,14 +31,15 @@ import java.util.TreeMap;
 import org.alphadelta.ArchitectureTest;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.store.leveldb.NativeLibrary;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that, outside TLS, BouncyCastle does all signing and the JDK all hashing, regardless of
- * the order of security providers.
+ * Checks that, outside TLS, BouncyCastle and {@link NativeEd25519} do all signing and the JDK all
+ * hashing, regardless of the order of security providers.
  */
 @ArchTag("slow")
 @AnalyzeClasses(locations = ArchitectureTest.Built.class)
@@ -75,13 +76,14 @@ class ProvidersTest {
   @Test
   void noProviderIsAddedByUsingAnyPartOfThePackage() {
     List<String> before = Arrays.stream(Security.getProviders()).map(Provider::getName).toList();
+    NativeLibrary.unpack(Ed25519::loadNative);
     KeyPair pair = KeyPair.generate(new SecureRandom());
     assertThat(Ed25519.verifier().verify(pair.publicKey(), Bytes.EMPTY, pair.sign(Bytes.EMPTY)))
         .isTrue();
     NodeTls.of(pair).serverEngine();
     assertThat(Arrays.stream(Security.getProviders()).map(Provider::getName).toList())
         .isEqualTo(before)
-        .doesNotContain("BC");
+        .doesNotContain("BC", "AmazonCorrettoCryptoProvider");
   }
 
   @Test
@@ -111,12 +113,16 @@ class ProvidersTest {
             .that()
             .doNotHaveSimpleName(
                 "PemTls") // checks that the operator's TLS key fits its certificate
+            .and()
+            .doNotBelongToAnyOf(NativeEd25519.class) // names its provider
             .should()
             .dependOnClassesThat(assignableTo(Signature.class))
             .because("the JDK verifies only inside TLS, and verifiers differ on edge cases"));
     rules.put(
         "no provider is registered",
         noClasses()
+            .that()
+            .doNotBelongToAnyOf(NativeEd25519.class) // a test below covers it
             .should()
             .dependOnClassesThat(assignableTo(Provider.class))
             .orShould(

@@ -16,8 +16,9 @@ import org.alphadelta.store.disk.FileTree;
 import org.fusesource.leveldbjni.internal.NativeDB;
 
 /**
- * Loads LevelDB's native library, once per process. The library must be unpacked into a directory
- * whose volume is not mounted {@code noexec}. The unpacked file is deleted as soon as it is loaded.
+ * Loads LevelDB's native library, once per process, and finds a place for other native libraries. A
+ * library must be unpacked into a directory whose volume is not mounted {@code noexec}. The
+ * unpacked file is deleted as soon as it is loaded.
  */
 public final class NativeLibrary {
   private static final String PREFIX = "adn-leveldb";
@@ -49,7 +50,7 @@ public final class NativeLibrary {
    * Loads the library at the first call. Returns false if no directory allows that, or if the jar
    * has no library for this platform.
    */
-  static synchronized boolean load() {
+  static boolean load() {
     return LOADED.get();
   }
 
