@@ -263,7 +263,7 @@ final class ProposalDefences {
               "actor.genesis.ProposalFilesIT#aTreeOfJunkEndsAtItsFirstChunkAndLeavesNothing",
               edit(
                   "actor.genesis.AccountsDownload",
-                  "newCheck().add(chunk)",
+                  "ofChunk.add(chunk)",
                   "Optional.<Rejection>empty()")),
           row(
               "PROPOSAL_DECLARED_SIZE",

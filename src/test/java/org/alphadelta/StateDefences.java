@@ -58,11 +58,11 @@ final class StateDefences {
           row(
               "CHUNK_CHECKED_ON_ARRIVAL",
               "actor.genesis.DishonestStatePeerTest#aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack",
-              edit("actor.genesis.StateDownload", "&& !chunk.hashesTo(hash)", "&& false")),
+              edit("actor.genesis.StateAnswer", "&& !chunk.hashesTo(part.hash())", "&& false")),
           row(
               "CHUNK_MISPLACED_IS_NOT_THE_PEERS_FAULT",
               "actor.genesis.DishonestStatePeerTest#aTreeThatMisplacesRealChunksIsUnusableAndItsHonestServerStays",
-              edit("actor.genesis.StateDownload", "&& !chunk.hashesTo(hash)", "")),
+              edit("actor.genesis.StateAnswer", "&& !chunk.hashesTo(part.hash())", "")),
           row(
               "CHUNK_CHECKED_ON_DISK",
               "actor.genesis.DishonestStatePeerTest#aStoredChunkWithOtherContentIsFetchedAgainForAGenesis",
@@ -78,6 +78,10 @@ final class StateDefences {
               "CHUNK_LIAR_BANNED",
               "actor.genesis.DishonestStatePeerTest#aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack",
               edit("actor.genesis.StateFetcher", "badPeers.add(from.nodeKey());", "")),
+          row(
+              "CHUNK_LIAR_BANNED_AFTER_HANGING_UP",
+              "actor.genesis.DishonestStatePeerTest#aPeerThatHangsUpWhileItsForgedChunkIsVerifiedIsNotAskedAgain",
+              edit("actor.genesis.StateFetcher", "Optional.of(forged.why())", "Optional.empty()")),
           row(
               "CHUNK_OUTLINE_ROOT",
               "actor.genesis.DishonestStatePeerTest#aPeerThatSendsTheOutlineOfAnotherTreeIsDropped",
@@ -101,7 +105,7 @@ final class StateDefences {
           row(
               "ACCOUNTS_SUPPLY",
               "actor.genesis.DishonestStatePeerTest#balancesThatOverflowTogetherAreUnusable",
-              edit("genesis.AccountsCheck", "supply += account.balance();", "")),
+              edit("genesis.AccountsCheck", "supply += credits;", "")),
           row(
               "SNAPSHOT_CHECKED",
               "actor.genesis.DishonestStatePeerTest#aForgedSnapshotIsRefusedThoughItsPeerServesItsState",

@@ -46,10 +46,20 @@ public final class AccountsCheck {
           "account " + entry.key().hex() + " with a value of " + entry.value().length() + " bytes",
           "a balance with sequence number 0");
     }
-    if (account.balance() > Long.MAX_VALUE - supply) {
+    return addSupply(account.balance());
+  }
+
+  /** Adds the count and the total balance of accounts that another check has found valid. */
+  public Optional<Rejection> add(AccountsCheck other) {
+    count += other.count;
+    return addSupply(other.supply);
+  }
+
+  private Optional<Rejection> addSupply(long credits) {
+    if (credits > Long.MAX_VALUE - supply) {
       return impossible("a total balance that overflows", "at most 2^63 - 1 credits");
     }
-    supply += account.balance();
+    supply += credits;
     return Optional.empty();
   }
 

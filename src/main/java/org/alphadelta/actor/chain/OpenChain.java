@@ -39,6 +39,7 @@ import org.alphadelta.metrics.ChainMetrics;
 import org.alphadelta.metrics.RoundTimer;
 import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.store.chain.ChainStart;
+import org.alphadelta.store.chain.GenesisStores;
 import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.SnapshotFiles;
@@ -95,6 +96,7 @@ record OpenChain(
       ActorRef<ChainLedger.Notification> ledgers) {
 
     OpenChain alpha() {
+      new GenesisStores(environment.node().disk(), environment.node().home()).prepare(pair);
       Loaded loaded = load(ChainKind.ALPHA, Optional.empty());
       return closingAtFailure(loaded.store(), () -> run(loaded));
     }

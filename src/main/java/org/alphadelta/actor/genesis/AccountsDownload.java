@@ -1,7 +1,9 @@
 package org.alphadelta.actor.genesis;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.ProposalBudget;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -12,12 +14,12 @@ import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.store.chain.StateFiles;
-import org.alphadelta.wire.StateMessage;
 
 /**
  * Downloads and validates the accounts of one genesis. The download ends at the first chunk that
  * holds an invalid account, or that makes the tree larger than its declared count allows. That
  * chunk is not stored. When all chunks are stored, a second pass checks the count and the supply.
+ * That pass reads only the chunks that an earlier download has left.
  *
  * <p>Only data that matches the root can make the accounts invalid. A peer cannot.
  */
@@ -47,6 +49,10 @@ final class AccountsDownload implements StateDownload.Admission {
   private final StateFiles files;
   private final Wanted wanted;
   private final StateDownload download;
+
+  /** The count and the supply of each chunk of the current outline that has arrived. */
+  private final Map<StatePart, AccountsCheck> admitted = new HashMap<>();
+
   private AccountsCheck check;
   private Optional<List<StatePart>> unchecked = Optional.empty();
   private Optional<Rejection> invalid = Optional.empty();
@@ -63,6 +69,11 @@ final class AccountsDownload implements StateDownload.Admission {
 
   Wanted wanted() {
     return wanted;
+  }
+
+  /** Returns the download of the tree, unless only a proposal needs it. */
+  Optional<StateDownload> urgent() {
+    return wanted.budgeted() ? Optional.empty() : Optional.of(download);
   }
 
   boolean isOver() {
@@ -87,14 +98,17 @@ final class AccountsDownload implements StateDownload.Admission {
       invalid = check.tooMany();
       return false;
     }
+    admitted.clear();
     return !wanted.budgeted() || outline.parts().size() <= SPARE_PARTS + count / ACCOUNTS_PER_PART;
   }
 
   @Override
-  public boolean admits(StateChunk chunk, long treeBytes) {
+  public boolean admits(StatePart part, StateChunk chunk, long treeBytes) {
+    AccountsCheck ofChunk = newCheck();
+    admitted.put(part, ofChunk);
     invalid =
         invalid
-            .or(() -> newCheck().add(chunk))
+            .or(() -> ofChunk.add(chunk))
             .or(() -> treeBytes > allowedBytes() ? check.tooMany() : Optional.empty());
     return invalid.isEmpty();
   }
@@ -114,7 +128,7 @@ final class AccountsDownload implements StateDownload.Admission {
 
   /** Handles a response. Returns the reason if the peer must be dropped. */
   Optional<Rejection> take(
-      PeerConnection from, StateMessage answer, Collection<PeerConnection> peers) {
+      PeerConnection from, StateAnswer answer, Collection<PeerConnection> peers) {
     Optional<Rejection> wrong = download.take(from, answer, peers);
     // Peers can divide a tree in many ways, and each way leaves chunks behind.
     if (download.arrived() - tidiedAt > allowedBytes() && files.removeUnlistedChunks()) {
@@ -136,6 +150,12 @@ final class AccountsDownload implements StateDownload.Admission {
       if (valid) {
         files.checked(wanted.named());
       }
+      return;
+    }
+    AccountsCheck known = admitted.get(parts.getFirst());
+    if (known != null && download.isProven(parts.getFirst())) {
+      invalid = check.add(known);
+      unchecked = Optional.of(parts.subList(1, parts.size()));
       return;
     }
     Optional<StateChunk> chunk = download.stored(parts.getFirst());

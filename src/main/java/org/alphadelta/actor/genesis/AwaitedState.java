@@ -1,14 +1,13 @@
 package org.alphadelta.actor.genesis;
 
 import akka.actor.typed.ActorRef;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileTree;
 
@@ -65,15 +64,11 @@ final class AwaitedState {
     if (files.begin(pair.id()).isPresent()) {
       return List.of();
     }
-    List<StateFetcher.Command> missing = new ArrayList<>();
-    for (ChainKind kind : ChainKind.values()) {
-      GenesisParameters parameters = pair.of(kind).parameters();
-      parameters
-          .stored()
-          .filter(accounts -> !files.trees().has(accounts))
-          .map(accounts -> new StateFetcher.Fetch(accounts, replyTo))
-          .ifPresent(missing::add);
-    }
-    return missing;
+    return Stream.of(ChainKind.values())
+        .flatMap(kind -> pair.of(kind).parameters().stored().stream())
+        .distinct()
+        .filter(accounts -> !files.trees().has(accounts))
+        .<StateFetcher.Command>map(accounts -> new StateFetcher.Fetch(accounts, replyTo))
+        .toList();
   }
 }

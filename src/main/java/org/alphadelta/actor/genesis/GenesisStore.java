@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -200,7 +201,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     this.checks = environment.checks();
     this.pool = new AttestationPool(environment);
     this.gossip = new GenesisGossip(pool, this::offer, this::accuse);
-    this.fetcher = spawn(StateFetcher.create(environment), "state-fetcher");
+    Executor cores = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+    this.fetcher = spawn(StateFetcher.create(environment, cores), "state-fetcher");
     this.files =
         new ProposalFiles(
             environment,

@@ -92,9 +92,12 @@ final class InheritanceDownloads {
 
   /** Handles an outline or a chunk. Returns the reason if the peer should be dropped. */
   Optional<Rejection> take(
-      PeerConnection from, Hash tree, StateMessage answer, Collection<PeerConnection> peers) {
-    return Optional.ofNullable(downloads.get(tree))
-        .flatMap(download -> download.take(from, answer, peers));
+      PeerConnection from, Hash tree, StateAnswer answer, Collection<PeerConnection> peers) {
+    return download(tree).flatMap(download -> download.take(from, answer, peers));
+  }
+
+  Optional<StateDownload> download(Hash tree) {
+    return Optional.ofNullable(downloads.get(tree));
   }
 
   /** Advances time by one tick of {@link StateDownload}, and reports the finished chains. */

@@ -200,7 +200,7 @@ final class SnapshotSearch {
     return downloads.stream().mapToLong(StateDownload::arrived).sum();
   }
 
-  private Optional<StateDownload> download(Hash tree) {
+  Optional<StateDownload> download(Hash tree) {
     return Stream.concat(downloads.stream(), earlier.stream())
         .filter(one -> one.isOf(tree))
         .findFirst();
@@ -235,7 +235,7 @@ final class SnapshotSearch {
    * it is invalid and the peer should be dropped.
    */
   Optional<Rejection> take(
-      PeerConnection from, Hash tree, StateMessage answer, Collection<PeerConnection> peers) {
+      PeerConnection from, Hash tree, StateAnswer answer, Collection<PeerConnection> peers) {
     return download(tree).flatMap(download -> download.take(from, answer, peers));
   }
 

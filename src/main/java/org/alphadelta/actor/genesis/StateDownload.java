@@ -66,7 +66,7 @@ final class StateDownload {
      *
      * @param treeBytes the size of the tree's stored chunks, including this one
      */
-    default boolean admits(StateChunk chunk, long treeBytes) {
+    default boolean admits(StatePart part, StateChunk chunk, long treeBytes) {
       return true;
     }
   }
@@ -252,27 +252,36 @@ final class StateDownload {
     return complete().isPresent() && proven.containsAll(all);
   }
 
+  /** Returns whether this download has verified a part's chunk in its place, and stored it. */
+  boolean isProven(StatePart part) {
+    return proven.contains(part);
+  }
+
+  /** Returns the part with this hash, if this peer was asked for its chunk. */
+  Optional<StatePart> requested(PeerConnection from, Hash part) {
+    return Optional.ofNullable(parts.get(part)).filter(known -> requests.expects(from, part));
+  }
+
   /**
    * Handles a response and requests more data. Returns the reason if the response is invalid and
    * the peer should be dropped.
    */
   Optional<Rejection> take(
-      PeerConnection from, StateMessage answer, Collection<PeerConnection> peers) {
+      PeerConnection from, StateAnswer answer, Collection<PeerConnection> peers) {
     Optional<Rejection> wrong =
         switch (answer) {
-          case StateMessage.OutlineResponse response when outline.isEmpty() ->
+          case StateAnswer.Outline response when outline.isEmpty() ->
               isWanted(from, tree, response.content())
                   ? outline(from, response.content())
                   : Optional.empty();
-          case StateMessage.OutlineResponse response ->
+          case StateAnswer.Outline response ->
               askedForAnother.remove(from) && !response.content().isEmpty() && !requests.complete()
                   ? outline(from, response.content())
                   : Optional.empty();
-          case StateMessage.ChunkResponse response when outline.isPresent() ->
-              isWanted(from, response.part(), response.content())
-                  ? chunk(from, response.part(), response.content())
+          case StateAnswer.Chunk response ->
+              outline.isPresent() && isWanted(from, response.part(), response.content())
+                  ? chunk(from, response)
                   : Optional.empty();
-          case StateMessage other -> Optional.empty();
         };
     if (refused) {
       return wrong;
@@ -326,28 +335,27 @@ final class StateDownload {
     return Optional.empty();
   }
 
-  private Optional<Rejection> chunk(PeerConnection from, Hash hash, Bytes content) {
-    StatePart part = Objects.requireNonNull(parts.get(hash));
-    return switch (StateChunk.CODEC.decode(content)) {
-      case Decoded.Malformed<StateChunk>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<StateChunk>(StateChunk chunk) -> {
-        StatePart.Content checked = part.check(chunk);
-        // Peers serve chunks by hash. If the tree misplaces a chunk, the tree's author is at fault.
-        if (checked instanceof StatePart.Content.Wrong(Rejection why) && !chunk.hashesTo(hash)) {
-          yield Optional.of(why);
-        }
-        if (requests.delivered(from, hash)) {
-          treeBytes += content.length();
-          refused |= !admission.admits(chunk, treeBytes);
-          if (refused) {
-            yield Optional.empty();
-          }
-          files.write(part, chunk);
-          checked.node().ifPresent(right -> proven.add(part));
-          arrived += content.length();
+  private Optional<Rejection> chunk(PeerConnection from, StateAnswer.Chunk response) {
+    return switch (response.verify(Objects.requireNonNull(parts.get(response.part())))) {
+      case StateAnswer.Verdict.Forged forged -> Optional.of(forged.why());
+      case StateAnswer.Verdict.Genuine genuine -> {
+        if (requests.delivered(from, response.part())) {
+          store(genuine, response.content());
         }
         yield Optional.empty();
       }
     };
+  }
+
+  private void store(StateAnswer.Verdict.Genuine verified, Bytes content) {
+    treeBytes += content.length();
+    refused |= !admission.admits(verified.part(), verified.chunk(), treeBytes);
+    if (!refused) {
+      files.writeEncoded(verified.part(), content);
+      if (verified.inPlace()) {
+        proven.add(verified.part());
+      }
+      arrived += content.length();
+    }
   }
 }

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
@@ -28,6 +30,7 @@ import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.chain.StateFiles;
@@ -36,7 +39,7 @@ import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Downloads genesis accounts, inherited accounts and state snapshots from peers. It verifies one
+ * Downloads genesis accounts, inherited accounts and state snapshots from peers. It handles one
  * chunk per actor message, because it shares its thread with the actors that serve peers.
  *
  * <p>All wanted trees are downloaded side by side, so a tree that nobody has delays no other. Their
@@ -84,6 +87,10 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   record Closed(PeerConnection connection) implements Command {}
 
+  /** Another thread has verified a chunk of the tree with root hash {@code tree}. */
+  private record Verified(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk)
+      implements Command {}
+
   private record TickDue() implements Command {}
 
   /** The pause after a disk failure is over. */
@@ -106,6 +113,12 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private static final Duration TICK = Duration.ofMillis(ChunkRequests.TICK_MILLIS);
 
+  /**
+   * The number of chunks that other threads verify at once, one per core. Each takes about 1 MB.
+   * This actor verifies any further chunk itself, so there is no queue.
+   */
+  private static final int MAX_VERIFYING = Math.min(8, Runtime.getRuntime().availableProcessors());
+
   private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
   /**
@@ -117,6 +130,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
           .thenComparingLong(wanted -> wanted.named().count());
 
   private final NodeEnvironment environment;
+  private final Executor cores;
   private final SnapshotFiles snapshots;
   private final StateFiles files;
   private final InheritanceDownloads inheritances;
@@ -142,17 +156,24 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   /** True if the downloads must be compared with the wanted accounts again. */
   private boolean scheduleDue;
 
+  private int verifying;
   private Optional<SnapshotSearch> snapshot = Optional.empty();
   private Runnable searched = () -> {};
 
-  static Behavior<Command> create(NodeEnvironment environment) {
+  /** Creates the actor. It verifies chunks on the threads of {@code cores}. */
+  static Behavior<Command> create(NodeEnvironment environment, Executor cores) {
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new StateFetcher(context, timers, environment)));
+        context ->
+            Behaviors.withTimers(timers -> new StateFetcher(context, timers, environment, cores)));
   }
 
   private StateFetcher(
-      ActorContext<Command> context, TimerScheduler<Command> timers, NodeEnvironment environment) {
+      ActorContext<Command> context,
+      TimerScheduler<Command> timers,
+      NodeEnvironment environment,
+      Executor cores) {
     super(context);
+    this.cores = cores;
     this.timers = timers;
     this.environment = environment;
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
@@ -192,13 +213,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       }
       case Retain(Set<Hash> roots) -> sweepDue = Optional.of(roots);
       case Keep(Hash root) -> keep(root);
-      case Answered answered -> {
-        try {
-          answered(answered.message().connection(), answered.answer());
-        } finally {
-          answered.message().done();
-        }
-      }
+      case Answered answered -> answered(answered.message(), answered.answer());
+      case Verified verified -> verified(verified);
       case Search search -> search(search);
       case Inherit(GenesisFetcher.FindInheritance request) ->
           inheritances.find(request, connections);
@@ -337,26 +353,81 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     downloads.values().forEach(download -> download.closed(connection));
   }
 
-  private void answered(PeerConnection from, StateMessage answer) {
+  private void answered(PeerConnection.Received message, StateMessage answer) {
+    PeerConnection from = message.connection();
     switch (answer) {
-      case StateMessage.OutlineResponse outline -> take(from, outline.tree(), answer);
-      case StateMessage.ChunkResponse chunk -> take(from, chunk.tree(), answer);
+      case StateMessage.OutlineResponse outline ->
+          take(message, outline.tree(), new StateAnswer.Outline(outline.content()));
+      case StateMessage.ChunkResponse chunk ->
+          verify(
+              message,
+              chunk.tree(),
+              new StateAnswer.Chunk(chunk.part(), chunk.content(), Optional.empty()));
       case StateMessage.SnapshotResponse offer ->
-          snapshot
-              .flatMap(search -> search.offered(from, offer.content()))
-              .ifPresent(why -> disconnect(from, why));
+          handle(message, () -> snapshot.flatMap(search -> search.offered(from, offer.content())));
       case StateMessage.InheritanceResponse offer ->
-          inheritances.offered(from, offer).ifPresent(why -> disconnect(from, why));
-      case StateMessage request -> {}
+          handle(message, () -> inheritances.offered(from, offer));
+      case StateMessage request -> message.done();
     }
   }
 
-  private void take(PeerConnection from, Hash tree, StateMessage answer) {
-    Optional.ofNullable(downloads.get(tree))
-        .flatMap(download -> download.take(from, answer, sources(download)))
-        .or(() -> snapshot.flatMap(search -> search.take(from, tree, answer, connections)))
-        .or(() -> inheritances.take(from, tree, answer, connections))
-        .ifPresent(why -> disconnect(from, why));
+  /**
+   * Verifies a requested chunk on another thread, if a core is free. The chunks of a proposal stay
+   * on this thread, because the running chains need the other cores.
+   */
+  private void verify(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk) {
+    Optional<StatePart> part =
+        Optional.ofNullable(downloads.get(tree))
+            .flatMap(AccountsDownload::urgent)
+            .or(() -> snapshot.flatMap(search -> search.download(tree)))
+            .or(() -> inheritances.download(tree))
+            .flatMap(download -> download.requested(message.connection(), chunk.part()));
+    if (part.isEmpty() || chunk.content().isEmpty() || verifying >= MAX_VERIFYING) {
+      take(message, tree, chunk);
+      return;
+    }
+    verifying++;
+    ActorRef<Command> self = getContext().getSelf();
+    cores.execute(
+        () -> {
+          StateAnswer.Chunk result = chunk;
+          try {
+            result = chunk.verified(part.get());
+          } finally {
+            // Without a verdict, this actor verifies the chunk again and meets the same failure.
+            self.tell(new Verified(message, tree, result));
+          }
+        });
+  }
+
+  private void verified(Verified verified) {
+    verifying--;
+    if (verified.chunk().verdict().orElse(null) instanceof StateAnswer.Verdict.Forged forged) {
+      // The download has forgotten its request if the sender has closed the connection meanwhile.
+      handle(verified.message(), () -> Optional.of(forged.why()));
+    } else {
+      take(verified.message(), verified.tree(), verified.chunk());
+    }
+  }
+
+  private void take(PeerConnection.Received message, Hash tree, StateAnswer answer) {
+    PeerConnection from = message.connection();
+    handle(
+        message,
+        () ->
+            Optional.ofNullable(downloads.get(tree))
+                .flatMap(download -> download.take(from, answer, sources(download)))
+                .or(() -> snapshot.flatMap(search -> search.take(from, tree, answer, connections)))
+                .or(() -> inheritances.take(from, tree, answer, connections)));
+  }
+
+  /** Runs {@code use}, drops the sender if that returns a reason, and acknowledges the message. */
+  private void handle(PeerConnection.Received message, Supplier<Optional<Rejection>> use) {
+    try {
+      use.get().ifPresent(why -> disconnect(message.connection(), why));
+    } finally {
+      message.done();
+    }
   }
 
   private void disconnect(PeerConnection from, Rejection why) {

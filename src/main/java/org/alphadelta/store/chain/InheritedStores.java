@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -26,7 +25,6 @@ import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.disk.Volumes;
 
 /**
  * Creates the block stores of chains that inherit their accounts (ADR 113). A store is built in
@@ -106,7 +104,7 @@ public final class InheritedStores {
     Hash root = accounts.root().hash();
     checkArgument(
         root.equals(proof.root()), "found accounts with root %s, expected %s", root, proof.root());
-    create(target, proof, () -> accounts);
+    create(target, proof, store -> copy(accounts, store));
   }
 
   /**
@@ -115,7 +113,23 @@ public final class InheritedStores {
    * @throws StoreDamage if the tree's outline or a needed chunk is missing or damaged
    */
   public void fromChunks(GenesisPair target, Inheritance proof) {
-    create(target, proof, () -> chunked(proof.root()));
+    create(target, proof, store -> load(proof.root(), store));
+  }
+
+  private void load(Hash root, StagingStore store) {
+    if (store.isEmpty() && !root.equals(StateTree.EMPTY.root().hash())) {
+      store.load(new StateFiles(disk, home.state()), root, () -> requireRoom(store.directory()));
+    } else {
+      copy(chunked(root), store);
+    }
+  }
+
+  private void copy(StateTree accounts, StagingStore store) {
+    boolean differs = true;
+    while (differs) {
+      requireRoom(store.directory());
+      differs = store.approach(accounts, StagingStore.CHANGES_PER_BATCH);
+    }
   }
 
   /**
@@ -132,7 +146,8 @@ public final class InheritedStores {
           // LevelDB would create the directory too, but would not sync its parent.
           disk.mkdirs(store.directory());
           return store.rebuildingIfDamaged(
-              () -> store.approach(accounts, StagingStore.CHANGES_PER_BATCH), () -> delete(store));
+              () -> store.approach(accounts, StagingStore.CHANGES_PER_BATCH),
+              () -> store.delete(disk));
         });
   }
 
@@ -156,7 +171,7 @@ public final class InheritedStores {
     StagingStore store = staging(kind);
     store.unlessBusy(
         () -> {
-          delete(store);
+          store.delete(disk);
           return true;
         });
   }
@@ -168,12 +183,7 @@ public final class InheritedStores {
     };
   }
 
-  private void delete(StagingStore store) {
-    store.close();
-    new FileTree(disk, store.directory()).delete();
-  }
-
-  private void create(GenesisPair target, Inheritance proof, Supplier<StateTree> accounts) {
+  private void create(GenesisPair target, Inheritance proof, Consumer<StagingStore> fill) {
     Genesis genesis = target.of(proof.kind());
     checkArgument(genesis.header().inherits(), "%s inherits nothing", genesis.header().chain());
     Path blocks = home.blocks(target.id(), proof.kind());
@@ -183,24 +193,16 @@ public final class InheritedStores {
           if (isReady(target.id(), proof.kind())) {
             return;
           }
-          Build build = new Build(genesis, proof, accounts.get(), this::requireRoom);
-          if (canRename(staged.directory(), blocks)) {
-            build.in(staged, () -> delete(staged));
+          Build build = new Build(genesis, proof, fill);
+          if (staged.canMoveTo(disk, blocks)) {
+            build.in(staged, () -> staged.delete(disk));
             disk.mkdirs(home.chain(target.id(), proof.kind()));
-            new FileTree(disk, blocks).delete();
-            new FileTree(disk, staged.directory()).moveTo(blocks);
+            staged.moveTo(disk, blocks);
           } else {
-            delete(staged);
+            staged.delete(disk);
             buildInPlace(build, blocks);
           }
         });
-  }
-
-  private boolean canRename(Path from, Path to) {
-    return disk.list(to).isEmpty()
-        && !Volumes.isPinned(from)
-        && !Volumes.isPinned(to)
-        && Volumes.shareMount(from, to);
   }
 
   private void buildInPlace(Build build, Path blocks) {
@@ -216,8 +218,7 @@ public final class InheritedStores {
     new FileTree(disk, mark).delete();
   }
 
-  private record Build(
-      Genesis genesis, Inheritance proof, StateTree accounts, Consumer<Path> room) {
+  private record Build(Genesis genesis, Inheritance proof, Consumer<StagingStore> fill) {
     /** Completes and closes the store. {@code delete} empties it if it turns out to be damaged. */
     void in(StagingStore store, Runnable delete) {
       store.rebuildingIfDamaged(() -> complete(store), delete);
@@ -229,11 +230,7 @@ public final class InheritedStores {
       if (store.hasBlocks()) {
         return false;
       }
-      boolean differs = true;
-      while (differs) {
-        room.accept(store.directory());
-        differs = store.approach(accounts, StagingStore.CHANGES_PER_BATCH);
-      }
+      fill.accept(store);
       store.seal(genesis, proof);
       return true;
     }

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
@@ -26,8 +25,6 @@ import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.ledger.tree.StateNode;
-import org.alphadelta.ledger.tree.StateOutline;
-import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
@@ -119,12 +116,16 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         ChainState.of(header.network(), header.kind(), trees));
   }
 
-  /**
-   * Writes a state tree into a new store one part at a time, so that the whole tree need not fit in
-   * memory. {@code outline} lists the parts, and {@code nodes} supplies the content of each.
-   */
-  StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes) {
-    return state.load(mapping, outline, nodes, database::commit);
+  /** Writes a state tree that need not fit in memory into a new store. */
+  StateTree load(int mapping, ChunkLoader chunks) {
+    return state.load(mapping, chunks, database::commit);
+  }
+
+  /** Returns the tree with this root, if the store was a {@link StagingStore} that holds it. */
+  Optional<StateTree> staged(int mapping, Hash root) {
+    return mapping == LevelState.ACCOUNTS && state.keeps(0)
+        ? Optional.of(state.trees(0).getFirst()).filter(tree -> tree.root().hash().equals(root))
+        : Optional.empty();
   }
 
   /**

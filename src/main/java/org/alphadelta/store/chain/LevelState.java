@@ -1,7 +1,10 @@
 package org.alphadelta.store.chain;
 
+import com.google.common.collect.Lists;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -16,7 +19,6 @@ import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Empty;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
-import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateReader;
 import org.alphadelta.ledger.tree.StateTree;
@@ -45,6 +47,9 @@ final class LevelState {
    * this number to the roots of the genesis state trees.
    */
   private static final long NEVER_HERE = Long.MAX_VALUE;
+
+  /** The number of subtrees that {@link #load} writes in one batch. They take about 2 MB. */
+  private static final int PARTS_PER_BATCH = 8;
 
   /** The index of the accounts tree in the list of state trees. */
   static final int ACCOUNTS = 0;
@@ -164,17 +169,23 @@ final class LevelState {
   }
 
   /**
-   * Writes a state tree that is too large for memory, and returns the stored tree. Each subtree
-   * listed in {@code outline} is written in its own batch. A final batch writes the top of the
-   * tree, which joins the subtrees.
+   * Writes a state tree that is too large for memory, and returns the stored tree. The subtrees are
+   * written first, and a final batch writes the top of the tree. Keys ascend throughout, so LevelDB
+   * never has to merge the tables.
    */
-  StateTree load(int mapping, StateOutline outline, Function<StatePart, StateNode> nodes, To to) {
+  StateTree load(int mapping, ChunkLoader chunks, To to) {
     // Bypass the cache. These nodes are not read soon, and caching them would burden the garbage
     // collector.
     Writing writing = new Writing(mapping, 0, Optional.empty());
-    StateNode top =
-        outline.tree(
-            part -> to.write(batch -> writing.put(batch, nodes.apply(part), part.depth())));
+    Deque<StateNode> written = new ArrayDeque<>();
+    for (List<StatePart> parts : Lists.partition(chunks.outline().parts(), PARTS_PER_BATCH)) {
+      to.write(
+          batch -> {
+            parts.forEach(part -> written.add(writing.put(batch, chunks.next(), part.depth())));
+            return written.getLast();
+          });
+    }
+    StateNode top = chunks.outline().tree(part -> written.remove());
     StateNode root = to.write(batch -> writing.put(batch, top, 0));
     return StateTree.stored(root, reader(mapping, 0));
   }

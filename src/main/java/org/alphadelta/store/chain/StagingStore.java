@@ -4,21 +4,26 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import org.alphadelta.core.Hash;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
  * A LevelDB that holds one accounts tree, in the format of a chain's state at height 0. {@link
- * #seal} turns it into that chain's block store. Each batch leaves a whole tree, so work continues
- * after a crash where it stopped.
+ * #seal} turns it into that chain's block store. Each batch of {@link #approach} leaves a whole
+ * tree, so work continues after a crash where it stopped.
  *
  * <p>Use it only inside {@link #exclusively} or {@link #unlessBusy}. The database opens on demand.
  */
@@ -80,16 +85,66 @@ final class StagingStore {
 
   /** Writes one batch towards {@code wanted}, and returns whether the trees still differ. */
   boolean approach(StateTree wanted, int changes) {
-    CheckedRecords records = database();
-    // A new LevelState has empty caches. Record numbers repeat after the tree has been empty.
-    LevelState state = new LevelState(records::get, records::damaged, Retention.STANDARD);
+    LevelState state = state();
     StateTree copy = state.keeps(0) ? state.trees(0).getFirst() : StateTree.EMPTY;
     if (copy.root().hash().equals(wanted.root().hash())) {
       return false;
     }
     TreeCopy.Step step = TreeCopy.step(copy, wanted, changes);
-    records.commit(batch -> LevelState.stage(batch, copy, step));
+    database().commit(batch -> LevelState.stage(batch, copy, step));
     return !step.root().hash().equals(wanted.root().hash());
+  }
+
+  /** Returns whether the store holds no accounts yet. */
+  boolean isEmpty() {
+    return !state().keeps(0);
+  }
+
+  /**
+   * Fills an {@linkplain #isEmpty empty} store from chunk files, which is much faster than {@link
+   * #approach}. The store stays empty if this is interrupted.
+   *
+   * @param beforeBatch may throw to abort
+   * @throws StoreDamage if the tree's outline or a chunk is missing or damaged
+   */
+  void load(StateFiles files, Hash root, Runnable beforeBatch) {
+    CheckedRecords records = database();
+    LevelState.To batches =
+        filling -> {
+          beforeBatch.run();
+          return records.commit(filling);
+        };
+    try (ChunkLoader chunks = new ChunkLoader(files, root)) {
+      StateTree loaded = state().load(LevelState.ACCOUNTS, chunks, batches);
+      TreeCopy.Step whole = new TreeCopy.Step(loaded.root(), List.of());
+      records.commit(batch -> LevelState.stage(batch, StateTree.EMPTY, whole));
+    }
+  }
+
+  /** Returns a state with empty caches. Record numbers repeat after the tree has been empty. */
+  private LevelState state() {
+    CheckedRecords records = database();
+    return new LevelState(records::get, records::damaged, Retention.STANDARD);
+  }
+
+  /** Returns whether {@link #moveTo} is a single rename, which a crash cannot interrupt. */
+  boolean canMoveTo(Disk disk, Path blocks) {
+    return disk.list(blocks).isEmpty()
+        && !Volumes.isPinned(directory)
+        && !Volumes.isPinned(blocks)
+        && Volumes.shareMount(directory, blocks);
+  }
+
+  /** Makes this store a chain's block store. The parent of {@code blocks} must exist. */
+  void moveTo(Disk disk, Path blocks) {
+    close();
+    new FileTree(disk, blocks).delete();
+    new FileTree(disk, directory).moveTo(blocks);
+  }
+
+  void delete(Disk disk) {
+    close();
+    new FileTree(disk, directory).delete();
   }
 
   /** Returns whether a chain has already stored blocks in this directory. */

@@ -233,7 +233,12 @@ public final class StateFiles {
   }
 
   public void write(StatePart part, StateChunk chunk) {
-    replace(chunkFile(part.hash()), part.hash(), chunk.canonical());
+    writeEncoded(part, chunk.canonical());
+  }
+
+  /** Stores the canonical bytes of a part's chunk, which the caller has verified. */
+  public void writeEncoded(StatePart part, Bytes chunk) {
+    replace(chunkFile(part.hash()), part.hash(), chunk);
   }
 
   private static void replace(CheckedFile file, Hash name, Bytes content) {

@@ -5,7 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.alphadelta.core.Bytes;
@@ -62,7 +61,6 @@ final class StateNodes {
    */
   private static final int SMALL_BYTES = 128;
 
-  private static final int PAGE_BYTES = (SMALL_BYTES + 4) << PAGE_LEVELS;
   private static final int REFERENCE = Long.BYTES + Hash.LENGTH;
 
   private StateNodes() {}
@@ -109,14 +107,29 @@ final class StateNodes {
           .put(leaf.value().toArray())
           .array();
     }
-    ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES);
+    ByteBuffer page = ByteBuffer.allocate(size(node));
     write(page, node);
-    return Arrays.copyOf(page.array(), page.position());
+    return page.array();
+  }
+
+  /** Returns the number of bytes that {@link #write} writes. */
+  private static int size(StateNode node) {
+    if (node instanceof Branch branch) {
+      return refersTwice(branch) ? 1 + 2 * REFERENCE : 1 + size(branch.zero()) + size(branch.one());
+    }
+    if (node instanceof Leaf leaf) {
+      return 3 + leaf.key().length() + leaf.value().length();
+    }
+    return node instanceof Stored ? 1 + REFERENCE : 1;
+  }
+
+  private static boolean refersTwice(Branch branch) {
+    return branch.zero() instanceof Stored && branch.one() instanceof Stored;
   }
 
   private static void write(ByteBuffer page, StateNode node) {
     switch (node) {
-      case Branch branch when branch.zero() instanceof Stored && branch.one() instanceof Stored -> {
+      case Branch branch when refersTwice(branch) -> {
         put(page.put(REFERENCES), branch.zero());
         put(page, branch.one());
       }
@@ -125,8 +138,8 @@ final class StateNodes {
         write(page, branch.one());
       }
       case Leaf leaf -> {
-        page.put(SMALL_LEAF).put((byte) leaf.key().length()).put(leaf.key().toArray());
-        page.put((byte) leaf.value().length()).put(leaf.value().toArray());
+        put(page.put(SMALL_LEAF).put((byte) leaf.key().length()), leaf.key());
+        put(page.put((byte) leaf.value().length()), leaf.value());
       }
       case Stored stored -> put(page.put(STORED), stored);
       case Empty empty -> page.put(EMPTY);
@@ -190,7 +203,12 @@ final class StateNodes {
               throw new IllegalStateException(
                   "cannot refer to a node that is not stored yet: " + branch);
         };
-    bytes.putLong(number).put(child.hash().bytes().toArray());
+    put(bytes.putLong(number), child.hash().bytes());
+  }
+
+  private static void put(ByteBuffer bytes, Bytes content) {
+    content.copyTo(bytes.array(), bytes.position());
+    bytes.position(bytes.position() + content.length());
   }
 
   private static StateNode reference(ByteBuffer bytes) {

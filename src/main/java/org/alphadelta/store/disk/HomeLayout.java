@@ -84,8 +84,9 @@ public record HomeLayout(Path home, Path records) {
   }
 
   /**
-   * Returns the directory in which accounts are copied for a chain that will inherit them. It is in
-   * {@link #chains}, so that a rename can make it that chain's store.
+   * Returns the directory in which accounts are copied for a chain that will inherit them, or
+   * loaded from a large genesis. It is in {@link #chains}, so that a rename can make it that
+   * chain's store.
    */
   public Path staging(ChainKind kind) {
     return chains().resolve(kind.label() + STAGING);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -75,6 +76,7 @@ class DishonestStatePeerTest {
   private final List<Server> servers = new ArrayList<>();
   private final TestInbox<StateFetcher.Fetched> results = TestInbox.create();
   private BehaviorTestKit<StateFetcher.Command> fetcher;
+  private Executor cores = Runnable::run;
   private Optional<StateFetcher.Command> tick = Optional.empty();
 
   /** A connected peer that has all of {@link #outlines} and {@link #chunks}. */
@@ -139,7 +141,9 @@ class DishonestStatePeerTest {
 
   @BeforeEach
   void start() {
-    fetcher = BehaviorTestKit.create(StateFetcher.create(Pairs.observer(home, PAIR)));
+    fetcher =
+        BehaviorTestKit.create(
+            StateFetcher.create(Pairs.observer(home, PAIR), task -> cores.execute(task)));
   }
 
   private void tell(StateFetcher.Command command) {
@@ -369,6 +373,38 @@ class DishonestStatePeerTest {
     assertFetched(right);
     assertThat(back.asked).isEmpty();
     assertThat(honest.dropped).isFalse();
+  }
+
+  @Test
+  void aPeerThatHangsUpWhileItsForgedChunkIsVerifiedIsNotAskedAgain() {
+    List<Runnable> verifying = new ArrayList<>();
+    cores = verifying::add;
+    StateOutline right = accounts(5);
+    Server liar =
+        new Server("liar").lying(withChunk(chunkOf(accounts(7).parts().getFirst()).canonical()));
+    fetch(right, 8);
+    runUntil(() -> !verifying.isEmpty());
+    liar.hangsUp();
+    cores = Runnable::run;
+    verifying.forEach(Runnable::run);
+    tell(tick.orElseThrow());
+    Server back = new Server("liar");
+    new Server("honest");
+
+    assertFetched(right);
+    assertThat(back.asked).isEmpty();
+  }
+
+  @Test
+  void chunksAreVerifiedInTheActorWhileAllOtherThreadsAreBusy() {
+    List<Runnable> neverRun = new ArrayList<>();
+    cores = neverRun::add;
+    StateOutline right = accounts(5);
+    IntStream.range(0, 10).forEach(i -> new Server("honest " + i));
+    fetch(right, 8);
+
+    assertFetched(right);
+    assertThat(neverRun).hasSizeBetween(1, 8);
   }
 
   @Test

@@ -146,7 +146,7 @@ class InheritanceDownloadsTest {
     servers.clear();
     fetcher =
         BehaviorTestKit.create(
-            StateFetcher.create(Pairs.machine(home, Pairs.pins(TARGET), validator)));
+            StateFetcher.create(Pairs.machine(home, Pairs.pins(TARGET), validator), Runnable::run));
     find(ALPHA);
   }
 
@@ -164,6 +164,9 @@ class InheritanceDownloadsTest {
 
   private void tell(StateFetcher.Command command) {
     fetcher.run(command);
+    while (fetcher.selfInbox().hasMessages()) {
+      fetcher.runOne();
+    }
     for (Effect effect : fetcher.getAllEffects()) {
       if (effect instanceof Effect.TimerScheduled<?> timer) {
         tick = Optional.of((StateFetcher.Command) timer.msg());

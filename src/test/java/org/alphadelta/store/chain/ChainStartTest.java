@@ -11,12 +11,15 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
@@ -29,8 +32,10 @@ import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +95,69 @@ class ChainStartTest {
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
     accounts.parts().forEach(files()::remove);
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
+  }
+
+  private static GenesisPair pair(StateOutline accounts) {
+    GenesisPair small = Pairs.testnet(4);
+    AccountsRoot root = new AccountsRoot(accounts.root(), accounts.entries());
+    return GenesisGenerator.pair(
+        small.alpha().parameters().with(root),
+        small.delta().parameters().with(root),
+        Optional.empty());
+  }
+
+  /** Opens both chains as a node does, and then deletes their stores. */
+  private void assertBothChainsStart(GenesisPair pair) {
+    HomeLayout home = new HomeLayout(directory);
+    new GenesisStores(new FileDisk(), home).prepare(pair);
+    for (ChainKind kind : ChainKind.values()) {
+      try (LevelBlockStore store = LevelBlockStore.open(home.blocks(pair.id(), kind))) {
+        ChainOrigin origin = new ChainStart(store, snapshots()).open(pair.id(), pair.of(kind));
+        assertThat(origin.state().root()).isEqualTo(pair.of(kind).header().stateRoot());
+        assertThat(origin.state().account(owner(7)).balance()).isEqualTo(7);
+      }
+    }
+    new FileTree(new FileDisk(), home.chains()).delete();
+  }
+
+  @Test
+  void bothChainsStartFromAccountsThatWereLoadedOnce() {
+    StateOutline accounts = accounts();
+    new GenesisStores(new FileDisk(), new HomeLayout(directory)).prepare(pair(accounts));
+    accounts.parts().forEach(files()::remove);
+    assertBothChainsStart(pair(accounts));
+  }
+
+  @Test
+  @Tag("slow")
+  void bothChainsStartAfterACrashAtAnyChangeOfTheirDirectories() {
+    StateOutline accounts = StatePartitioner.divide(List.of(leaf(7)).iterator(), files()::write);
+    files().write(accounts);
+    GenesisPair pair = pair(accounts);
+    boolean crashed = true;
+    for (int changes = 0; crashed; changes++) {
+      try {
+        new GenesisStores(crashingAfter(changes), new HomeLayout(directory)).prepare(pair);
+        crashed = false;
+      } catch (CancellationException crash) {
+        // The next start finds the files as they are.
+      }
+      assertBothChainsStart(pair);
+    }
+  }
+
+  private static Disk crashingAfter(int changes) {
+    AtomicInteger left = new AtomicInteger(changes);
+    return (Disk)
+        Proxy.newProxyInstance(
+            Disk.class.getClassLoader(),
+            new Class<?>[] {Disk.class},
+            (disk, method, arguments) -> {
+              if (method.getName().matches("create|rename") && left.getAndDecrement() == 0) {
+                throw new CancellationException();
+              }
+              return method.invoke(new FileDisk(), arguments);
+            });
   }
 
   /** A joining node would reject a genesis that describes the accounts differently. */
