@@ -54,7 +54,7 @@ final class StateDefences {
           row(
               "CHUNK_PLACE",
               "actor.genesis.DishonestStatePeerTest#aTreeThatMisplacesRealChunksIsUnusableAndItsHonestServerStays",
-              edit("ledger.tree.StatePart", "astray.isPresent() ||", "")),
+              edit("ledger.tree.StatePart", "astray ||", "")),
           row(
               "CHUNK_CHECKED_ON_ARRIVAL",
               "actor.genesis.DishonestStatePeerTest#aPeerThatSendsOtherBalancesIsDroppedAndNotAskedWhenItComesBack",

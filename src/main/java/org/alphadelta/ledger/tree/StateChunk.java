@@ -1,7 +1,6 @@
 package org.alphadelta.ledger.tree;
 
-import com.google.common.collect.Comparators;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -66,7 +65,11 @@ public record StateChunk(List<Entry> entries) implements Canonical {
   }
 
   List<Leaf> leaves() {
-    return entries.stream().map(entry -> Leaf.of(entry.key(), entry.value())).toList();
+    List<Leaf> leaves = new ArrayList<>(entries.size());
+    for (Entry entry : entries) {
+      leaves.add(Leaf.of(entry.key(), entry.value()));
+    }
+    return leaves;
   }
 
   /**
@@ -94,7 +97,12 @@ public record StateChunk(List<Entry> entries) implements Canonical {
 
   /** Returns whether the paths of the leaves are strictly ascending. */
   static boolean ascend(List<Leaf> leaves) {
-    return Comparators.isInStrictOrder(leaves, Comparator.comparing(Leaf::path));
+    for (int i = 1; i < leaves.size(); i++) {
+      if (leaves.get(i - 1).path().compareTo(leaves.get(i).path()) >= 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   @Override

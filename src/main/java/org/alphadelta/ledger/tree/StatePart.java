@@ -64,8 +64,11 @@ public record StatePart(Hash prefix, int depth, int entries, Hash hash) implemen
    */
   public Content check(StateChunk chunk) {
     List<Leaf> leaves = chunk.leaves();
-    Optional<Leaf> astray = leaves.stream().filter(leaf -> !isAbove(leaf.path())).findAny();
-    if (astray.isPresent() || !StateChunk.ascend(leaves)) {
+    // Ascending paths lie between the first and the last, so only those two can be astray.
+    boolean astray =
+        !leaves.isEmpty()
+            && !(isAbove(leaves.getFirst().path()) && isAbove(leaves.getLast().path()));
+    if (astray || !StateChunk.ascend(leaves)) {
       return wrong(
           "a chunk of "
               + leaves.size()
