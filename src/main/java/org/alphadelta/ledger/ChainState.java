@@ -29,24 +29,28 @@ import org.alphadelta.ledger.tree.StateTree;
 /**
  * The immutable state of a chain, with one {@link StateTree} per mapping (a key-value table, such
  * as the accounts). {@link Execution} derives new states from it. Governance data is also held in
- * memory. Accounts are read from the store on demand, so they need not fit in memory.
+ * memory. Accounts are read from the store on demand, so they need not fit in memory. Recent
+ * accounts come from an {@link AccountCache}.
  */
 public final class ChainState {
   private final NetworkId network;
   private final ChainKind kind;
   private final List<StateTree> trees;
   private final Supplier<GovernanceState> governance;
+  private final AccountCache recent;
   private final Hash root;
 
   private ChainState(
       NetworkId network,
       ChainKind kind,
       List<StateTree> trees,
-      Supplier<GovernanceState> governance) {
+      Supplier<GovernanceState> governance,
+      AccountCache recent) {
     this.network = network;
     this.kind = kind;
     this.trees = List.copyOf(trees);
     this.governance = governance;
+    this.recent = recent;
     this.root = Mappings.root(Mappings.program(kind), roots());
   }
 
@@ -60,7 +64,7 @@ public final class ChainState {
 
   public static ChainState empty(NetworkId network, ChainKind kind) {
     List<StateTree> trees = Mappings.of(kind).stream().map(name -> StateTree.EMPTY).toList();
-    return new ChainState(network, kind, trees, () -> GovernanceState.EMPTY);
+    return new ChainState(network, kind, trees, () -> GovernanceState.EMPTY, AccountCache.NONE);
   }
 
   /**
@@ -88,7 +92,7 @@ public final class ChainState {
    */
   public static ChainState of(NetworkId network, ChainKind kind, List<StateTree> trees) {
     GovernanceState governance = readGovernance(network, kind, trees);
-    return new ChainState(network, kind, trees, () -> governance);
+    return new ChainState(network, kind, trees, () -> governance, AccountCache.NONE.enabled());
   }
 
   /**
@@ -98,7 +102,7 @@ public final class ChainState {
    */
   public static ChainState lazy(NetworkId network, ChainKind kind, List<StateTree> trees) {
     return new ChainState(
-        network, kind, trees, Suppliers.memoize(() -> readGovernance(network, kind, trees)));
+        network, kind, trees, Suppliers.memoize(() -> readGovernance(network, kind, trees)), AccountCache.NONE);
   }
 
   private static GovernanceState readGovernance(
@@ -119,7 +123,7 @@ public final class ChainState {
    * are this state's trees, as the store returned them after writing them.
    */
   public ChainState in(List<StateTree> stored) {
-    ChainState same = new ChainState(network, kind, stored, governance);
+    ChainState same = new ChainState(network, kind, stored, governance, recent.enabled());
     checkState(same.equals(this), "found %s in the store, expected %s", same, this);
     return same;
   }
@@ -152,6 +156,10 @@ public final class ChainState {
 
   /** Returns the account of a key, or empty if it has none. */
   public Optional<Account> existing(PublicKey owner) {
+    return recent.get(owner, this::read);
+  }
+
+  private Optional<Account> read(PublicKey owner) {
     return trees
         .getFirst()
         .value(owner.bytes())
@@ -224,7 +232,7 @@ public final class ChainState {
       after.add(
           trees.get(i).with(changes.getOrDefault(names.get(i), Collections.emptySortedMap())));
     }
-    return after.equals(trees) ? this : new ChainState(network, kind, after, () -> next);
+    return after.equals(trees) ? this : new ChainState(network, kind, after, () -> next, recent.with(changed));
   }
 
   private static void put(

@@ -1,8 +1,6 @@
 package org.alphadelta.ledger.tree;
 
-import java.util.List;
-import java.util.Optional;
-import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 
 /** Loads the stored nodes of one {@link StateTree}. */
@@ -16,26 +14,14 @@ public interface StateReader {
    */
   StateNode read(Stored node);
 
-  /**
-   * A cached result of looking up a key in the state tree: the key, its value, and the ids of the
-   * stored tree nodes on the path from the root to its leaf. Tree nodes are immutable, so the
-   * result is valid for any version of the tree that contains one of those nodes.
-   */
-  record Found(Bytes key, Bytes value, List<Long> above) {
-    public Found {
-      above = List.copyOf(above);
-    }
-  }
+  /** A node on the path to a key, and its depth in the tree. The root has depth 0. */
+  record Descent(StateNode node, int depth) {}
 
   /**
-   * Offers the result of a key lookup to this reader's cache. A reader without a cache ignores it.
+   * Loads the node at {@code depth}, or any of its descendants on a path. A reader that stores
+   * several levels together can thus skip the nodes beside the path. It throws like {@link #read}.
    */
-  default void remember(Found found) {}
-
-  /**
-   * Returns the cached lookup result for a key, if any. It may be from another version of the tree.
-   */
-  default Optional<Found> recall(Bytes key) {
-    return Optional.empty();
+  default Descent descend(Stored node, Hash path, int depth) {
+    return new Descent(read(node), depth);
   }
 }

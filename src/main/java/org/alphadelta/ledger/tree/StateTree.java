@@ -63,25 +63,20 @@ public final class StateTree {
   }
 
   public Optional<Bytes> value(Bytes key) {
-    Optional<StateReader.Found> before = reader.recall(key);
     Hash path = Sha256.plain(key);
-    List<Long> above = new ArrayList<>();
     StateNode node = root;
-    for (int depth = 0; ; depth++) {
+    int depth = 0;
+    while (true) {
       if (node instanceof Stored stored) {
-        if (before.isPresent() && before.get().above().contains(stored.number())) {
-          return Optional.of(before.get().value());
-        }
-        above.add(stored.number());
-        node = reader.read(stored);
-      }
-      if (node instanceof Branch branch) {
-        node = bit(path, depth) ? branch.one() : branch.zero();
-      } else if (node instanceof Leaf leaf && leaf.key().equals(key)) {
-        reader.remember(new StateReader.Found(key, leaf.value(), above));
-        return Optional.of(leaf.value());
+        StateReader.Descent descent = reader.descend(stored, path, depth);
+        node = descent.node();
+        depth = descent.depth();
+      } else if (node instanceof Branch branch) {
+        node = bit(path, depth++) ? branch.one() : branch.zero();
       } else {
-        return Optional.empty();
+        return node instanceof Leaf leaf && leaf.key().equals(key)
+            ? Optional.of(leaf.value())
+            : Optional.empty();
       }
     }
   }

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.tree.StateNode;
@@ -57,8 +57,10 @@ final class LevelState {
   private final Function<byte[], Optional<byte[]>> database;
   private final BiFunction<byte[], String, StoreDamage> damaged;
   private final long kept;
-  private final NodeCache cache = new NodeCache();
-  private final AtomicReferenceArray<StateReader.Found> accounts = AccountCache.slots();
+  private final PageCache cache = new PageCache();
+
+  /** The records that the newest block made obsolete, for each tree. Only the writer uses this. */
+  private List<List<Long>> obsolete = List.of();
 
   /**
    * Creates the state storage of one chain.
@@ -86,8 +88,17 @@ final class LevelState {
   }
 
   private StateReader reader(int mapping, long height) {
-    StateReader nodes = stored -> read(mapping, stored, height);
-    return mapping == ACCOUNTS ? new AccountCache(nodes, accounts) : nodes;
+    return new StateReader() {
+      @Override
+      public StateNode read(Stored node) {
+        return page(mapping, node, height).node();
+      }
+
+      @Override
+      public Descent descend(Stored node, Hash path, int depth) {
+        return page(mapping, node, height).descend(path, depth);
+      }
+    };
   }
 
   private byte[] roots(long height) {
@@ -99,8 +110,8 @@ final class LevelState {
                     "the store does not have the state of height " + height));
   }
 
-  private StateNode read(int mapping, Stored stored, long height) {
-    StateNode cached = cache.get(mapping, stored.number());
+  private PackedPage page(int mapping, Stored stored, long height) {
+    PackedPage cached = cache.get(mapping, stored.number());
     if (cached != null) {
       return cached;
     }
@@ -112,9 +123,9 @@ final class LevelState {
           ? new IllegalArgumentException("this state is no longer kept: " + stored)
           : damaged.apply(key, "is missing from the state of height " + height);
     }
-    StateNode read;
+    PackedPage read;
     try {
-      read = StateNodes.decode(bytes.get(), stored);
+      read = new PackedPage(StateNodes.decode(bytes.get(), stored));
     } catch (IllegalArgumentException other) {
       throw damaged.apply(key, "is not part of the state: " + other.getMessage());
     }
@@ -144,6 +155,7 @@ final class LevelState {
    * deletes tree nodes that belong only to states too old to keep.
    */
   void put(WriteBatch batch, long height, ChainState state) {
+    evictObsolete(state);
     List<StateNode> roots = new ArrayList<>();
     List<StateTree> before = height == 0 ? List.of() : trees(height - 1);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
@@ -158,6 +170,19 @@ final class LevelState {
       batch.put(BlockKeys.replacedNodes(height), replaced);
     }
     drop(batch, height - kept);
+  }
+
+  /**
+   * Makes room in the cache for the records of {@code next}. The records that it replaces stay for
+   * one more block, because the mempool reads the previous state until it learns of the new one.
+   */
+  private void evictObsolete(ChainState next) {
+    for (int mapping = 0; mapping < obsolete.size(); mapping++) {
+      for (long number : obsolete.get(mapping)) {
+        cache.remove(mapping, number);
+      }
+    }
+    obsolete = next.trees().stream().map(StateTree::replaced).toList();
   }
 
   /**
@@ -233,10 +258,10 @@ final class LevelState {
    */
   private static final class Writing {
     private final int mapping;
-    private final Optional<NodeCache> cache;
+    private final Optional<PageCache> cache;
     private long last;
 
-    Writing(int mapping, long last, Optional<NodeCache> cache) {
+    Writing(int mapping, long last, Optional<PageCache> cache) {
       this.cache = cache;
       this.mapping = mapping;
       this.last = last;
@@ -277,7 +302,7 @@ final class LevelState {
     private Stored add(WriteBatch batch, StateNode node) {
       last++;
       batch.put(BlockKeys.stateNode(mapping, last), StateNodes.encode(node));
-      cache.ifPresent(recent -> recent.put(mapping, last, node));
+      cache.ifPresent(recent -> recent.put(mapping, last, new PackedPage(node)));
       return new Stored(last, node.hash());
     }
   }

@@ -23,14 +23,25 @@ public enum LevelEngine {
   public static final String PROPERTY = "adn.leveldb.native";
 
   private static final int CACHE_BYTES = 8 * 1024 * 1024;
-  private static final int WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 
   /**
-   * The value of LevelDB's {@code maxOpenFiles} option. 74 is the minimum: LevelDB reserves 10
-   * files for itself, which leaves 64 open tables instead of the default of about 1,000. Fewer open
-   * tables save memory, because they are memory-mapped.
+   * The size of the write buffer. Each full buffer causes a compaction of about 10 MB, so a larger
+   * buffer writes less. The Java engine gets half of it, because its buffer is on the heap.
    */
-  private static final int OPEN_FILES = 74;
+  private static final int WRITE_BUFFER_BYTES = 8 * 1024 * 1024;
+
+  /**
+   * The size of a table's blocks. A lookup reads and verifies one block on every level, and most
+   * records are far smaller than the default of 4 KB.
+   */
+  private static final int BLOCK_BYTES = 1024;
+
+  /**
+   * The value of LevelDB's {@code maxOpenFiles} option. LevelDB reserves 10 files for itself, which
+   * leaves 192 open tables of 2 MB instead of the default of about 1,000. Open tables are
+   * memory-mapped. The state of a million accounts fills 60 of them, and is read at random.
+   */
+  private static final int OPEN_FILES = 202;
 
   /** Returns the engine that this process uses. */
   public static LevelEngine current() {
@@ -74,9 +85,9 @@ public enum LevelEngine {
             .createIfMissing(true)
             .verifyChecksums(true)
             .compressionType(CompressionType.NONE)
-            .cacheSize(CACHE_BYTES)
+            .cacheSize(CACHE_BYTES).blockSize(BLOCK_BYTES)
             .maxOpenFiles(OPEN_FILES)
-            .writeBufferSize(WRITE_BUFFER_BYTES);
+            .writeBufferSize(this == NATIVE ? WRITE_BUFFER_BYTES : WRITE_BUFFER_BYTES / 2);
     try {
       return factory().open(new File(directory.toString()), options);
     } catch (IOException e) {

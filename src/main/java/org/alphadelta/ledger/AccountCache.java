@@ -1,0 +1,66 @@
+package org.alphadelta.ledger;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.core.PublicKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recently read or changed accounts of one {@link ChainState}. The accounts of a transfer are
+ * read about ten times between its arrival in the mempool and its block.
+ *
+ * <p>A state never changes, so an entry never becomes wrong. The next state starts with a copy of
+ * the slots, into which its changes are written. Rival blocks therefore never see each other's
+ * accounts. The cache is thread-safe without locks: entries are immutable, and a thread that does
+ * not see another thread's entry only reads the tree again.
+ */
+final class AccountCache {
+  /** The number of slots, a power of two. An entry takes about 150 bytes. */
+  static final int SLOTS = 8_192;
+
+  /** Caches nothing. It is for states that are in memory, or that answer a single query. */
+  static final AccountCache NONE = new AccountCache(new Entry[0]);
+
+  /** An account, or the fact that a key has none. */
+  private record Entry(PublicKey owner, Optional<Account> account) {}
+
+  private final @Nullable Entry[] slots;
+
+  private AccountCache(@Nullable Entry[] slots) {
+    this.slots = slots;
+  }
+
+  /** Returns this cache, or a new and empty cache in place of {@link #NONE}. */
+  AccountCache enabled() {
+    return slots.length == 0 ? new AccountCache(new Entry[SLOTS]) : this;
+  }
+
+  /** Returns the cached account of a key, or else reads it from {@code tree} and caches it. */
+  Optional<Account> get(PublicKey owner, Function<PublicKey, Optional<Account>> tree) {
+    if (slots.length == 0) {
+      return tree.apply(owner);
+    }
+    int slot = slot(owner);
+    Entry entry = slots[slot];
+    if (entry == null || !entry.owner().equals(owner)) {
+      entry = new Entry(owner, tree.apply(owner));
+      slots[slot] = entry;
+    }
+    return entry.account();
+  }
+
+  /** Returns the cache of the state that differs from this cache's state in these accounts. */
+  AccountCache with(Map<PublicKey, Account> changed) {
+    if (slots.length == 0 || changed.isEmpty()) {
+      return this;
+    }
+    @Nullable Entry[] next = slots.clone();
+    changed.forEach((owner, account) -> next[slot(owner)] = new Entry(owner, Optional.of(account)));
+    return new AccountCache(next);
+  }
+
+  private static int slot(PublicKey owner) {
+    return owner.bytes().hashCode() & SLOTS - 1;
+  }
+}
