@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
@@ -16,10 +17,23 @@ import org.alphadelta.core.chain.GenesisHeader;
  * <p>If the genesis {@linkplain GenesisHeader#inherits inherits}, the state at height 0 has the
  * predecessor's accounts and nothing else. The header cannot vouch for those accounts, so whoever
  * creates the origin must have verified their root.
+ *
+ * @param chain the id of the chain. It follows from the header, and is kept because that takes a
+ *     hash.
  */
 public record ChainOrigin(
-    GenesisHeader genesis, ChainParameters parameters, Committee founders, ChainState state) {
+    GenesisHeader genesis,
+    ChainParameters parameters,
+    Committee founders,
+    ChainState state,
+    ChainId chain) {
+  public ChainOrigin(
+      GenesisHeader genesis, ChainParameters parameters, Committee founders, ChainState state) {
+    this(genesis, parameters, founders, state, genesis.chain());
+  }
+
   public ChainOrigin {
+    checkArgument(chain.equals(genesis.chain()), "the genesis is not that of %s", chain);
     Hash expected =
         genesis.inherits()
             ? ChainState.root(genesis.kind(), state.accountsRoot())
@@ -49,9 +63,5 @@ public record ChainOrigin(
   public Optional<Hash> inherited() {
     return Optional.of(state.accountsRoot())
         .filter(root -> genesis.inherits() && !root.equals(GenesisHeader.INHERITED));
-  }
-
-  public ChainId chain() {
-    return genesis.chain();
   }
 }

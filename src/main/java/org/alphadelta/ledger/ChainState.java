@@ -102,7 +102,11 @@ public final class ChainState {
    */
   public static ChainState lazy(NetworkId network, ChainKind kind, List<StateTree> trees) {
     return new ChainState(
-        network, kind, trees, Suppliers.memoize(() -> readGovernance(network, kind, trees)), AccountCache.NONE);
+        network,
+        kind,
+        trees,
+        Suppliers.memoize(() -> readGovernance(network, kind, trees)),
+        AccountCache.NONE);
   }
 
   private static GovernanceState readGovernance(
@@ -232,7 +236,9 @@ public final class ChainState {
       after.add(
           trees.get(i).with(changes.getOrDefault(names.get(i), Collections.emptySortedMap())));
     }
-    return after.equals(trees) ? this : new ChainState(network, kind, after, () -> next, recent.with(changed));
+    return after.equals(trees)
+        ? this
+        : new ChainState(network, kind, after, () -> next, recent.with(changed));
   }
 
   private static void put(

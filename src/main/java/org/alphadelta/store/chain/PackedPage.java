@@ -117,7 +117,8 @@ final class PackedPage {
 
   private StateNode unpack(int at) {
     return switch (bytes[at]) {
-      case BRANCH -> new Branch(unpack(at + FIRST_CHILD), unpack(intAt(at + BODY)), hashAt(at + HASH));
+      case BRANCH ->
+          new Branch(unpack(at + FIRST_CHILD), unpack(intAt(at + BODY)), hashAt(at + HASH));
       case STORED -> new Stored(longAt(at + BODY), hashAt(at + HASH));
       case LEAF -> {
         int value = at + KEY + intAt(at + KEY_LENGTH);

@@ -18,8 +18,8 @@ final class PageCache {
   static final int MAX_UPPER_BYTES = 7 * 1024 * 1024;
 
   /**
-   * The limit for pages with leaves. It keeps the pages of about 2,000 accounts of a large tree from
-   * their arrival in the mempool until their block.
+   * The limit for pages with leaves. It keeps the pages of about 2,000 accounts of a large tree
+   * from their arrival in the mempool until their block.
    */
   static final int MAX_LOWER_BYTES = 5 * 1024 * 1024;
 

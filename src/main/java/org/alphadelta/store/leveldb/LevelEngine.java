@@ -85,7 +85,8 @@ public enum LevelEngine {
             .createIfMissing(true)
             .verifyChecksums(true)
             .compressionType(CompressionType.NONE)
-            .cacheSize(CACHE_BYTES).blockSize(BLOCK_BYTES)
+            .cacheSize(CACHE_BYTES)
+            .blockSize(BLOCK_BYTES)
             .maxOpenFiles(OPEN_FILES)
             .writeBufferSize(this == NATIVE ? WRITE_BUFFER_BYTES : WRITE_BUFFER_BYTES / 2);
     try {

@@ -193,7 +193,9 @@ class DamagedRecordsTest {
                   batch ->
                       batch
                           .put(one, version)
-                          .put(new byte[] {'b'}, new byte[4 << 20])
+                          .put(
+                              new byte[] {'b'},
+                              new byte[engine == LevelEngine.NATIVE ? 8 << 20 : 4 << 20])
                           .put(two, version));
             }
           };

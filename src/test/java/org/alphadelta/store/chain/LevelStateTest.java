@@ -153,18 +153,18 @@ class LevelStateTest {
   }
 
   @Test
-  void aCachedAccountSurvivesTheEvictionOfItsPages() {
-    SortedMap<PublicKey, Account> all = changes(new Random(1), 30_000, 1_000_000);
+  void aPageIsReadOnceForALookupAndTheUpdateThatFollows() {
+    SortedMap<PublicKey, Account> all = changes(new Random(1), 2_000, 1_000_000);
     try (CheckedRecords database = CheckedRecords.open(directory, damage -> {})) {
       store(database, 0, ChainState.of(DEVNET, DELTA, all));
       Set<Bytes> read = new HashSet<>();
-      StateTree tree = accounts(database, 0, read);
-      ChainState state = ChainState.of(DEVNET, DELTA, List.of(tree));
-      Account first = state.account(all.firstKey());
-      leaves(tree);
+      ChainState state = ChainState.of(DEVNET, DELTA, List.of(accounts(database, 0, read)));
+      all.forEach((owner, account) -> assertThat(state.account(owner)).isEqualTo(account));
       read.clear();
+      all.replaceAll((owner, account) -> new Account(7, 1));
 
-      assertThat(state.account(all.firstKey())).isEqualTo(first);
+      assertThat(state.with(all, GovernanceState.EMPTY))
+          .isEqualTo(ChainState.of(DEVNET, DELTA, all));
       assertThat(read).isEmpty();
     }
   }
