@@ -41,6 +41,17 @@ public record Hash(Bytes bytes) implements Comparable<Hash> {
     return bytes.compareTo(other.bytes);
   }
 
+  // Written out, because the generated methods are slow with the launcher's limits on inlining.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Hash that && bytes.equals(that.bytes);
+  }
+
+  @Override
+  public int hashCode() {
+    return bytes.hashCode();
+  }
+
   @Override
   public String toString() {
     return hex();

@@ -35,6 +35,17 @@ public record PublicKey(Bytes bytes) implements Comparable<PublicKey> {
     return bytes.compareTo(other.bytes);
   }
 
+  // Written out, because the generated methods are slow with the launcher's limits on inlining.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PublicKey that && bytes.equals(that.bytes);
+  }
+
+  @Override
+  public int hashCode() {
+    return bytes.hashCode();
+  }
+
   @Override
   public String toString() {
     return hex();

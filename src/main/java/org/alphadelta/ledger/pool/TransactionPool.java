@@ -344,7 +344,8 @@ public final class TransactionPool {
   }
 
   private SenderQueue queue(PublicKey sender) {
-    return queues.getOrDefault(sender, new SenderQueue());
+    SenderQueue queue = queues.get(sender);
+    return queue == null ? new SenderQueue() : queue;
   }
 
   private void dropFrom(SignedTransaction first, Rejection reason) {
@@ -363,8 +364,12 @@ public final class TransactionPool {
   }
 
   private void removed(PublicKey sender, List<PooledTransaction> gone) {
-    gone.forEach(capacity::removed);
-    gone.forEach(governing::remove);
+    for (PooledTransaction one : gone) {
+      capacity.removed(one);
+      if (one.governs()) {
+        governing.remove(one);
+      }
+    }
     if (queue(sender).size() == 0) {
       queues.remove(sender);
     }
