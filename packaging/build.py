@@ -61,6 +61,20 @@ def class_path(jar):
     return [name.removeprefix("lib/") for name in re.search(r"Class-Path: (.*)", manifest)[1].split()]
 
 
+def training_jar(tools):
+    """Returns a jar with those classes of the tools jar that `adn bench train` refers to, directly or not."""
+    source = zipfile.ZipFile(io.BytesIO(tools.content))
+    names, needed = set(source.namelist()), ["org/alphadelta/bench/TrainCommand.class"]
+    for name in needed:  # the list grows
+        mentioned = {each.decode() + ".class" for each in re.findall(rb"org/alphadelta/[\w/$]+", source.read(name))}
+        needed += sorted(mentioned & names - set(needed))
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as jar:
+        for name in sorted(needed):
+            jar.writestr(zipfile.ZipInfo(name), source.read(name))
+    return File(content.getvalue())
+
+
 class Packages:
     """Lays out the packages. The public methods return a file name, its content and its SBOM."""
 
@@ -99,6 +113,7 @@ class Packages:
         """Returns what the launcher script needs, and the files of deploy/."""
         tree = self._code(flavour) | under("lib", self.lib) | under("deploy", read_tree(SOURCES / "deploy"))
         tree |= {path: read(SOURCES / path) for path in ("adn", "conf/adn.conf", "tools/verify_journal.py")}
+        tree["mainnet/adn-training.jar"] = training_jar(read(SOURCES / "target/mainnet/adn-tools.jar"))
         if "network-upgrades" not in flavour.builds:
             return {path: entry for path, entry in tree.items() if not path.startswith("deploy/adn-archive.")}
         return tree | {"network-upgrades/adn-tools.jar": read(SOURCES / "target/network-upgrades/adn-tools.jar")}
@@ -107,7 +122,7 @@ class Packages:
         own = [
             {"type": "file", "bom-ref": path, "name": path, "version": self.version, "hashes": hashes(entry.content)}
             for path, entry in tree.items()
-            if path.endswith(("/adn.jar", "/adn-tools.jar"))
+            if path.endswith(("/adn.jar", "/adn-tools.jar", "/adn-training.jar"))
         ]
         return self.libraries.sbom(flavour.package, [*own, *others])
 

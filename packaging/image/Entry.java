@@ -48,7 +48,7 @@ final class Entry {
     add(command, "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow");
     add(command, "-XX:+ExitOnOutOfMemoryError");
     if (!chosen.matches("(?s).*-XX:\\+Use\\w+GC\\b.*")) {
-      command.add("-XX:+UseSerialGC");
+      add(command, node ? "-XX:+UseSerialGC -XX:MaxNewSize=56m" : "-XX:+UseSerialGC");
     }
     if (node) {
       add(command, "-XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 -Xmx512m");

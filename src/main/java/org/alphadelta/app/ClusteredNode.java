@@ -77,7 +77,6 @@ final class ClusteredNode {
   private static final Duration NEW_HOLDER_FIRST = Duration.ofSeconds(2);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration WARM_UP_TIMEOUT = Duration.ofSeconds(20);
 
   private final CliContext context;
   private final Pins pins;
@@ -181,40 +180,17 @@ final class ClusteredNode {
   }
 
   private int run() throws IOException {
-    Thread warmUp = Thread.ofPlatform().daemon().name("rehearsal").start(this::warmUp);
+    Thread.ofPlatform().daemon().name("journal-warm-up").start(this::warmUp);
     try (membership;
         machines) {
       return alternateRoles();
     } finally {
       ended.complete(true);
-      await(warmUp);
-    }
-  }
-
-  /**
-   * Waits for the thread that warms up the consensus and database code. That thread writes to the
-   * home directory, so it must finish before the directory's lock is released.
-   */
-  private static void await(Thread warmUp) {
-    try {
-      warmUp.join(WARM_UP_TIMEOUT);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
   private void warmUp() {
-    CompletionStage<Done> journal = JournalWarmUp.start(database);
-    try {
-      ConsensusWarmUp.run(
-          pins.network(), home.follower().records().resolve("rehearsal"), context.shell().random());
-    } catch (IOException e) {
-      LogCode.CLUSTER_WARM_UP_FAILED.log(
-          "the consensus warm-up failed, so this machine's first vote may be slow: "
-              + e.getMessage());
-    } finally {
-      journal.whenComplete((done, failure) -> machines.warmedUp());
-    }
+    JournalWarmUp.start(database).whenComplete((done, failure) -> machines.warmedUp());
   }
 
   private int alternateRoles() throws IOException {

@@ -159,7 +159,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return heights;
   }
 
-  /** Records that this process has warmed up the code that it needs for signing. */
+  /** Records that this process has loaded the database libraries that it needs for signing. */
   public void warmedUp() {
     warm = true;
   }

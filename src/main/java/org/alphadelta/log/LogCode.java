@@ -166,7 +166,6 @@ public enum LogCode {
   CLUSTER_MEMBERSHIP(WARN, MANY, "This machine has trouble joining the other machines."),
   CLUSTER_DATABASE(WARN, MANY, "The database has failed, recovered or changed its timeline."),
   CLUSTER_LEFT(WARN, FEW, "After a handover, the validator runs on this machine alone."),
-  CLUSTER_WARM_UP_FAILED(WARN, FEW, "This machine's first vote may be slow."),
 
   // The log itself
   LOG_LEVEL_CHANGED(WARN, MANY, "The operator has changed a log level."),

@@ -98,6 +98,27 @@ class FilesOfARunTest {
   }
 
   @Test
+  void nodesUseTheAotCacheUnlessItIsStaleOrTheirOptionsChooseOtherwise() throws Exception {
+    Path jar = Files.createFile(directory.resolve("adn.jar"));
+    Path cache = Files.createFile(directory.resolve("node.aot"));
+    Properties properties = new Properties();
+    properties.setProperty("java.class.path", jar.toString());
+    properties.setProperty("adn.aot.cache", cache.toString());
+    Launch launch = Launch.of(properties, 25);
+    String option = "-XX:AOTCache=" + cache;
+
+    assertThat(launch.node(Path.of("h"), true))
+        .contains(option)
+        .as("the JVM does not start with a cache and an archive")
+        .noneMatch(word -> word.contains("SharedArchive") || word.startsWith("-Xshare"));
+    assertThat(launch.withOptions(List.of("-Xshare:off")).node(Path.of("h"), true))
+        .doesNotContain(option);
+
+    Files.setLastModifiedTime(cache, FileTime.fromMillis(0));
+    assertThat(Launch.of(properties, 25).node(Path.of("h"), true)).doesNotContain(option);
+  }
+
+  @Test
   void oneNodeLeavesTheArchiveThatTheOthersUse() throws Exception {
     Path jar = Files.createFile(directory.resolve("adn.jar"));
     Properties properties = new Properties();

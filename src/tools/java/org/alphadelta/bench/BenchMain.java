@@ -24,7 +24,8 @@ import picocli.CommandLine.Command;
       SeatBench.class,
       StateBench.class,
       GenesisBench.class,
-      MicroBench.class
+      MicroBench.class,
+      TrainCommand.class
     })
 public final class BenchMain extends CommandGroup {
 

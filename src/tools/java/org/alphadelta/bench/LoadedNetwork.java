@@ -108,20 +108,37 @@ record LoadedNetwork(LiveNetwork network, Senders senders) {
    * them are in blocks.
    */
   Measured closedLoop(Load load, int warmUp, int seconds) throws IOException {
-    int connections =
-        Math.min(Math.ceilDiv(load.window(), network.members().size()), MOST_CONNECTIONS);
     try (BlockWatch watch = watch();
-        Clients clients =
-            new Clients(senders, load.bytes(), entries(load.via(), connections, status -> {}))) {
+        Clients clients = clients(load)) {
       clients.keep(load.window());
       Measured measured = measure(watch, clients, warmUp, seconds);
-      for (long waited = 0; !clients.drain(); waited++) {
-        if (waited > TIMEOUT.toSeconds()) {
-          throw new IOException("some transfers were never included in a block");
-        }
-        follow(watch, clients, 1);
-      }
+      drain(watch, clients);
       return measured;
+    }
+  }
+
+  /** Applies a load like {@link #closedLoop}, but measures nothing. */
+  void exercise(Load load, int seconds) throws IOException {
+    try (BlockWatch watch = watch();
+        Clients clients = clients(load)) {
+      clients.keep(load.window());
+      follow(watch, clients, seconds);
+      drain(watch, clients);
+    }
+  }
+
+  private Clients clients(Load load) throws IOException {
+    int connections =
+        Math.min(Math.ceilDiv(load.window(), network.members().size()), MOST_CONNECTIONS);
+    return new Clients(senders, load.bytes(), entries(load.via(), connections, status -> {}));
+  }
+
+  private void drain(BlockWatch watch, Clients clients) throws IOException {
+    for (long waited = 0; !clients.drain(); waited++) {
+      if (waited > TIMEOUT.toSeconds()) {
+        throw new IOException("some transfers were never included in a block");
+      }
+      follow(watch, clients, 1);
     }
   }
 

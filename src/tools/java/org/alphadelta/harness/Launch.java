@@ -13,20 +13,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Builds command lines that start a node without the {@code adn} launcher script. The node uses the
  * same Java installation, JVM options and class path as this process, except for the tools jar.
  *
- * @param archive the path of a class-data archive, which halves the start time of later nodes
+ * @param archive the trained AOT cache if it is current, or else the path of a class-data archive. Both shorten the start of a node.
  */
 public record Launch(
     String launcher, Path java, List<String> options, String classPath, Optional<Path> archive) {
   private static final String MAIN = "org.alphadelta.app.Main";
-  private static final String TOOLS = "adn-tools.jar";
+  private static final List<String> TOOLS = List.of("adn-tools.jar", "adn-training.jar");
   private static final String LOGGING = "logback.configurationFile";
   private static final int FEATURE_WITH_WARNINGS = 24;
+  private static final String CACHE_SUFFIX = ".aot";
+
+  /** Options that choose an archive or a cache. The JVM does not start with two such choices. */
+  private static final Pattern OWN_CHOICE =
+      Pattern.compile("-Xshare:|SharedArchiveFile=|AOTCache|AOTMode=(off|record)");
 
   /**
    * Limits the JIT to the C1 compiler. A test network runs only for minutes, and C2 would take CPU
@@ -57,7 +63,31 @@ public record Launch(
         Path.of(properties.getProperty("java.home", ""), "bin", "java"),
         options,
         classPath,
-        archive(classPath, properties.getProperty("java.version", "unknown")));
+        aotCache(properties)
+            .filter(cache -> isCurrent(cache, classPath))
+            .or(() -> archive(classPath, properties.getProperty("java.version", "unknown"))));
+  }
+
+  /**
+   * Returns the path at which the launcher script expects the trained AOT cache. Returns empty if
+   * this JVM cannot use a cache, or if the script did not start it.
+   */
+  public static Optional<Path> aotCache(Properties properties) {
+    return Optional.ofNullable(properties.getProperty("adn.aot.cache")).map(Path::of);
+  }
+
+  /** Returns whether an AOT cache exists and is not older than the node's jar. */
+  public boolean isCurrent(Path cache) {
+    return isCurrent(cache, classPath);
+  }
+
+  private static boolean isCurrent(Path cache, String classPath) {
+    return Files.exists(cache)
+        && cache.toFile().lastModified() >= first(classPath).toFile().lastModified();
+  }
+
+  private static Path first(String classPath) {
+    return Path.of(classPath.split(File.pathSeparator, -1)[0]).toAbsolutePath();
   }
 
   /**
@@ -94,13 +124,20 @@ public record Launch(
     return new Launch(launcher, java, options, classPath + File.pathSeparator + more, archive);
   }
 
+  /** Returns a copy with more JVM options, which override the earlier ones. */
+  public Launch withOptions(List<String> more) {
+    List<String> all = new ArrayList<>(options);
+    all.addAll(more);
+    return new Launch(launcher, java, all, classPath, archive);
+  }
+
   /**
-   * Removes {@code adn-tools.jar} from a class path. That jar must never be on the class path of a
+   * Removes the tools jar from a class path. That jar must never be on the class path of a
    * node.
    */
   private static String withoutTools(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator, -1))
-        .filter(entry -> !entry.endsWith(TOOLS))
+        .filter(entry -> TOOLS.stream().noneMatch(entry::endsWith))
         .collect(Collectors.joining(File.pathSeparator));
   }
 
@@ -122,7 +159,7 @@ public record Launch(
    * directories.
    */
   private static Optional<Path> archive(String classPath, String version) {
-    Path first = Path.of(classPath.split(File.pathSeparator, -1)[0]).toAbsolutePath();
+    Path first = first(classPath);
     if (!first.toString().endsWith(".jar")) {
       return Optional.empty();
     }
@@ -154,22 +191,10 @@ public record Launch(
   public List<String> adn(List<String> arguments, boolean archivist) {
     List<String> command = new ArrayList<>();
     command.add(java.toString());
+    if (options.stream().noneMatch(OWN_CHOICE.asPredicate())) {
+      archive.ifPresent(file -> command.addAll(sharing(file, archivist)));
+    }
     command.addAll(options);
-    archive.ifPresent(
-        file -> {
-          if (archivist) {
-            command.add("-XX:+AutoCreateSharedArchive");
-          }
-          if (archivist || Files.exists(file)) {
-            command.addAll(
-                List.of(
-                    "-XX:SharedArchiveFile=" + file,
-                    "-Xshare:auto",
-                    "-Xlog:cds=off",
-                    "-Xlog:cds+dynamic=off",
-                    "-Xlog:class+path=off"));
-          }
-        });
     command.addAll(List.of("-Dadn.launcher=" + launcher, "-cp", classPath, MAIN));
     command.addAll(arguments);
     return List.copyOf(command);
@@ -177,17 +202,31 @@ public record Launch(
 
   /**
    * Returns the command line of a node that starts through another main class. The jar or directory
-   * that contains that class is appended to the class path.
+   * that contains that class is appended to the class path, unless it is the node's own.
    *
    * @param more additional JVM options
    */
   public List<String> node(Path home, Class<?> main, List<String> more) {
-    List<String> command = new ArrayList<>(node(home, false));
+    Launch launch = main.getName().equals(MAIN) ? this : withLast(code(main).toString());
+    List<String> command = new ArrayList<>(launch.withOptions(more).node(home, false));
     command.set(command.indexOf(MAIN), main.getName());
-    int place = command.indexOf("-cp") + 1;
-    command.set(place, classPath + File.pathSeparator + code(main));
-    command.addAll(place - 1, more);
     return List.copyOf(command);
+  }
+
+  /** Returns the options with which the launcher script uses an AOT cache or an archive. */
+  private static List<String> sharing(Path file, boolean archivist) {
+    List<String> sharing = new ArrayList<>();
+    if (file.toString().endsWith(CACHE_SUFFIX)) {
+      sharing.addAll(List.of("-XX:AOTCache=" + file, "-XX:+VerifySharedSpaces", "-Xlog:aot*=off"));
+      sharing.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
+    } else if (archivist || Files.exists(file)) {
+      sharing.addAll(List.of("-XX:SharedArchiveFile=" + file, "-Xshare:auto"));
+      if (archivist) {
+        sharing.add("-XX:+AutoCreateSharedArchive");
+      }
+    }
+    sharing.addAll(List.of("-Xlog:cds*=off", "-Xlog:class+path=off"));
+    return sharing;
   }
 
   /** Starts a process with exactly this environment and appends its output to a log file. */

@@ -64,17 +64,18 @@ public final class LiveNetwork implements AutoCloseable {
   public static LiveNetwork found(
       Path directory, int validators, long blockIntervalMillis, List<PublicKey> accounts)
       throws IOException {
-    return found(
-        directory,
-        validators,
-        accounts,
-        List.of(
+    return found(directory, validators, accounts, withoutPause(blockIntervalMillis));
+  }
+
+  /** Returns the options of {@code adn genesis create} for chains with no minimum block interval. */
+  public static List<String> withoutPause(long blockIntervalMillis) {
+    return List.of(
             "--block-interval-ms",
             String.valueOf(blockIntervalMillis),
             "--min-block-interval-ms",
             "0",
             "--delta-min-alpha-blocks",
-            String.valueOf(ChainTiming.DELTA_GATE)));
+            String.valueOf(ChainTiming.DELTA_GATE));
   }
 
   /**
@@ -129,9 +130,9 @@ public final class LiveNetwork implements AutoCloseable {
       create.addAll(List.of("--account", member.address() + "=" + CREDITS));
     }
     if (accounts.size() > MOST_NAMED_ACCOUNTS) {
-      create.addAll(List.of("--accounts", write(accounts, directory).toString()));
+      create.addAll(List.of("--accounts", write(network, accounts, directory).toString()));
     } else {
-      accounts.forEach(account -> create.addAll(List.of("--account", line(account))));
+      accounts.forEach(account -> create.addAll(List.of("--account", line(network, account))));
     }
     GenesisPairId pair =
         HomeSetup.QUIET.genesis(genesis, new Generation(network, 0), Optional.empty(), create).id();
@@ -143,13 +144,13 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /** Writes the accounts to a file, because they are too many for a command line. */
-  private static Path write(List<PublicKey> accounts, Path directory) throws IOException {
-    Iterable<String> lines = accounts.stream().map(LiveNetwork::line)::iterator;
+  private static Path write(NetworkId network, List<PublicKey> accounts, Path directory) throws IOException {
+    Iterable<String> lines = accounts.stream().map(key -> line(network, key))::iterator;
     return Files.write(directory.resolve("accounts"), lines);
   }
 
-  private static String line(PublicKey account) {
-    return new Address(NetworkId.DEVNET, account) + "=" + CREDITS;
+  private static String line(NetworkId network, PublicKey account) {
+    return new Address(network, account) + "=" + CREDITS;
   }
 
   private static LiveMember home(

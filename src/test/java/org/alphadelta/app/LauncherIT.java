@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts a node with far too little memory through the installed launcher script. */
-class OutOfMemoryIT {
+/** Starts nodes through the installed launcher script. */
+class LauncherIT {
   /** The JVM's exit code when it runs out of memory. systemd restarts a node that exits with it. */
   private static final int OUT_OF_MEMORY = 3;
 
@@ -21,7 +23,7 @@ class OutOfMemoryIT {
   void aNodeThatHasNoMemoryLeftEndsAtOnce() throws Exception {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       Path log = directory.resolve("log");
-      Process node = start(installed(), sole.home(), log);
+      Process node = start(installed(), log, "-Xmx4m", "--home=" + sole.home());
       try {
         assertThat(node.waitFor(SoleValidator.PATIENCE.toSeconds(), TimeUnit.SECONDS))
             .as("a node that lives on: " + Files.readString(log))
@@ -34,14 +36,30 @@ class OutOfMemoryIT {
     }
   }
 
-  private static Process start(Path launcher, Path home, Path log) throws IOException {
+  @Test
+  @EnabledForJreRange(minVersion = 25)
+  void aDamagedAotCacheCausesNoFailureAndNoMessage() throws Exception {
+    Path launcher = installed();
+    Files.writeString(launcher.resolveSibling(build()).resolve("id"), "code\n");
+    Files.write(launcher.resolveSibling(build()).resolve("node-code.aot"), new byte[4_096]);
+    Path log = directory.resolve("log");
+
+    Process node = start(launcher, log, "-XX:+PrintCommandLineFlags", "--help");
+
+    assertThat(node.waitFor()).as(Files.readString(log)).isZero();
+    List<String> lines = Files.readAllLines(log);
+    assertThat(lines.getFirst()).contains("node-code.aot");
+    assertThat(lines).noneMatch(line -> line.matches("\\[[0-9.,]+s].*"));
+  }
+
+  private static Process start(Path launcher, Path log, String javaOption, String argument) throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder(launcher.toString(), "start", "--home", home.toString())
+        new ProcessBuilder(launcher.toString(), "start", argument)
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("ADN_BUILD", build());
-    builder.environment().put("ADN_JAVA_OPTS", "-Xmx4m");
+    builder.environment().put("ADN_JAVA_OPTS", javaOption);
     return builder.start();
   }
 

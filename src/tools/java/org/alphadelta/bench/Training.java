@@ -1,0 +1,168 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.alphadelta.app.Main;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.SystemCommand;
+
+/**
+ * Trains the JVM's ahead-of-time (AOT) cache for a node. The cache holds loaded and linked classes
+ * (JEP 483) and method profiles (JEP 515), so a node starts sooner and compiles its hot code at
+ * once. One validator of a throwaway network on the loopback address records both under load.
+ */
+final class Training {
+  /** With three validators every vote is needed, so the slow recording one cannot fall behind. */
+  private static final int VALIDATORS = 3;
+
+  private static final int SENDERS = 1_000;
+  private static final int ACCOUNTS = 10_000;
+  private static final int SECONDS_PER_LOAD = 7;
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final List<Load> LOADS =
+      List.of(
+          new Load(50, Via.REST, FloorBench.TRANSACTION_BYTES),
+          new Load(SENDERS, Via.P2P, FloorBench.TRANSACTION_BYTES),
+          new Load(1, Via.REST, FloorBench.TRANSACTION_BYTES));
+
+  /**
+   * The cache notes which methods were queued for the optimizing compiler. These options queue a
+   * method early, however long the queue is, so that seconds of training stand for minutes of load.
+   */
+  private static final List<String> RECORDING =
+      List.of(
+          "-XX:AOTMode=record",
+          "-XX:TieredStopAtLevel=4",
+          "-XX:CompileThresholdScaling=0.1",
+          "-XX:Tier3DelayOn=100000",
+          "-XX:Tier3LoadFeedback=100000",
+          "-XX:Tier4LoadFeedback=100000");
+
+  /** The cache gets no machine code, which could crash a node on another kind of processor. */
+  private static final List<String> ASSEMBLY =
+      List.of(
+          "-XX:AOTMode=create",
+          "-XX:TieredStopAtLevel=4",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTAdapterCaching");
+
+  private final Launch launch = Launch.ofBuiltJar();
+  private final Consumer<String> progress;
+
+  Training(Consumer<String> progress) {
+    this.progress = progress;
+  }
+
+  /**
+   * Gives a benchmark's nodes the cache that an operator's node has, by training it if needed. If
+   * that fails, the benchmark runs without a cache and says so.
+   */
+  void beforeBenchmark() {
+    Optional<Path> cache = Launch.aotCache(System.getProperties());
+    try {
+      if (cache.isPresent()) {
+        update(cache.get());
+      }
+    } catch (IOException | IllegalStateException e) {
+      progress.accept("The nodes run without an AOT cache, because its training failed: " + e);
+    }
+  }
+
+  /**
+   * Trains a cache into this file, unless the JVM accepts the file as it is. Concurrent callers
+   * wait for one training, and a starting node never sees a part of the file.
+   *
+   * @throws IOException if the folder is not writable or the throwaway network fails
+   * @throws IllegalStateException if the JVM cannot assemble the cache
+   */
+  void update(Path cache) throws IOException {
+    if (isAccepted(cache)) {
+      return;
+    }
+    Path draft = Path.of(cache + ".new");
+    try (FileChannel file =
+            FileChannel.open(
+                Path.of(cache + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock lock = file.lock();
+        TemporaryFolder folder = TemporaryFolder.create()) {
+      if (isAccepted(cache)) {
+        return;
+      }
+      progress.accept("Training the AOT cache " + cache + ". This takes about a minute.");
+      Files.deleteIfExists(cache);
+      String recording = "-XX:AOTConfiguration=" + folder.path().resolve("recording");
+      record(folder.path(), recording);
+      try {
+        runJvm(with(ASSEMBLY, recording, "-XX:AOTCache=" + draft));
+        Files.move(draft, cache, StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Files.deleteIfExists(draft);
+      }
+    }
+  }
+
+  private boolean isAccepted(Path cache) {
+    if (!launch.isCurrent(cache)) {
+      return false;
+    }
+    try {
+      runJvm(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache, "-XX:+VerifySharedSpaces"));
+      return true;
+    } catch (IllegalStateException refused) {
+      return false;
+    }
+  }
+
+  private void record(Path folder, String recording) throws IOException {
+    List<KeyPair> senders = Senders.accounts(SENDERS);
+    List<PublicKey> accounts =
+        IntStream.range(0, ACCOUNTS)
+            .mapToObj(i -> i < SENDERS ? senders.get(i).publicKey() : BenchChain.key(i))
+            .toList();
+    NetworkId kind =
+        OtherBuilds.isNeededFor(NetworkId.DEVNET) ? NetworkId.MAINNET : NetworkId.DEVNET;
+    List<String> timing = LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS);
+    try (LiveNetwork network = LiveNetwork.found(folder, kind, VALIDATORS, accounts, timing)) {
+      Runtime.getRuntime().addShutdownHook(new Thread(network::close, "stop-nodes"));
+      LiveMember recorder = network.members().getFirst();
+      network.start(recorder, Main.class, with(RECORDING, recording));
+      network.members().stream().skip(1).forEach(network::start);
+      LoadedNetwork.awaitBlocks(network, network.members(), START_TIMEOUT);
+      LoadedNetwork loaded =
+          new LoadedNetwork(
+              network, new Senders(network.pair().chain(ChainKind.ALPHA), senders, VALIDATORS));
+      for (Load load : LOADS) {
+        loaded.exercise(load, SECONDS_PER_LOAD);
+      }
+    }
+  }
+
+  /** Runs {@code adn version} with a node's options and class path, and with these options. */
+  private void runJvm(List<String> options) {
+    SystemCommand.run(launch.withOptions(options).adn(List.of("version"), false));
+  }
+
+  private static List<String> with(List<String> options, String... more) {
+    List<String> all = new ArrayList<>(options);
+    all.addAll(List.of(more));
+    return all;
+  }
+}
