@@ -1,6 +1,5 @@
 package org.alphadelta.app;
 
-import akka.Done;
 import akka.actor.setup.ActorSystemSetup;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.actor.chain.MemberHeights;

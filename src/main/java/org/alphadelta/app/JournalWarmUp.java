@@ -18,7 +18,8 @@ import org.alphadelta.cluster.SharedJournal;
 /**
  * Loads the database libraries on a clustered validator's machine by reading the journal once at
  * startup. Otherwise they would be loaded when the machine takes over signing, which would take
- * longer than all the rest of the failover. The AOT cache does not hold these libraries, because its training has no database.
+ * longer than all the rest of the failover. The AOT cache does not hold these libraries, because
+ * its training has no database.
  */
 final class JournalWarmUp {
   private JournalWarmUp() {}

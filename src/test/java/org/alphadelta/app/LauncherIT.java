@@ -52,7 +52,8 @@ class LauncherIT {
     assertThat(lines).noneMatch(line -> line.matches("\\[[0-9.,]+s].*"));
   }
 
-  private static Process start(Path launcher, Path log, String javaOption, String argument) throws IOException {
+  private static Process start(Path launcher, Path log, String javaOption, String argument)
+      throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(launcher.toString(), "start", argument)
             .redirectErrorStream(true)

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  * Builds command lines that start a node without the {@code adn} launcher script. The node uses the
  * same Java installation, JVM options and class path as this process, except for the tools jar.
  *
- * @param archive the trained AOT cache if it is current, or else the path of a class-data archive. Both shorten the start of a node.
+ * @param archive the trained AOT cache if it is current, or else the path of a class-data archive.
+ *     Both shorten the start of a node.
  */
 public record Launch(
     String launcher, Path java, List<String> options, String classPath, Optional<Path> archive) {
@@ -132,8 +133,7 @@ public record Launch(
   }
 
   /**
-   * Removes the tools jar from a class path. That jar must never be on the class path of a
-   * node.
+   * Removes the tools jar from a class path. That jar must never be on the class path of a node.
    */
   private static String withoutTools(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator, -1))

@@ -67,15 +67,17 @@ public final class LiveNetwork implements AutoCloseable {
     return found(directory, validators, accounts, withoutPause(blockIntervalMillis));
   }
 
-  /** Returns the options of {@code adn genesis create} for chains with no minimum block interval. */
+  /**
+   * Returns the options of {@code adn genesis create} for chains with no minimum block interval.
+   */
   public static List<String> withoutPause(long blockIntervalMillis) {
     return List.of(
-            "--block-interval-ms",
-            String.valueOf(blockIntervalMillis),
-            "--min-block-interval-ms",
-            "0",
-            "--delta-min-alpha-blocks",
-            String.valueOf(ChainTiming.DELTA_GATE));
+        "--block-interval-ms",
+        String.valueOf(blockIntervalMillis),
+        "--min-block-interval-ms",
+        "0",
+        "--delta-min-alpha-blocks",
+        String.valueOf(ChainTiming.DELTA_GATE));
   }
 
   /**
@@ -144,7 +146,8 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /** Writes the accounts to a file, because they are too many for a command line. */
-  private static Path write(NetworkId network, List<PublicKey> accounts, Path directory) throws IOException {
+  private static Path write(NetworkId network, List<PublicKey> accounts, Path directory)
+      throws IOException {
     Iterable<String> lines = accounts.stream().map(key -> line(network, key))::iterator;
     return Files.write(directory.resolve("accounts"), lines);
   }
