@@ -37,7 +37,7 @@ public enum LogCode {
   NODE_JOURNAL_BEGAN(INFO, ALL, "The node has created a new journal."),
   NODE_STARTED(INFO, ALL, "The journal has been replayed. Says how the previous run ended."),
   NODE_LISTENING(INFO, ALL, "The ports are open. Gives their addresses."),
-  NODE_JAVA_SIGNATURES(INFO, FEW, "The native Ed25519 library cannot be loaded."),
+  NODE_JAVA_SIGNATURES(WARN, FEW, "The native Ed25519 library cannot be loaded."),
   NODE_WAITING(WARN, FEW, "The start waits for a port, the home's lock or disk space."),
   NODE_STOPPING(INFO, ALL, "The process has received a signal to stop."),
   NODE_STOPPED(INFO, ALL, "The node has stopped as planned. Gives the reason."),

@@ -13,6 +13,8 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Homes on real mounts, as hardened hosts and Kubernetes provide them. */
@@ -47,6 +49,24 @@ class VolumesIT {
       asked.until(node, latest, a -> a.body().path("height").asLong() > first);
       assertThat(node.log()).containsOnlyOnce(ConfigKeys.JOURNAL_NATIVE.key());
       assertThat(node.log()).containsOnlyOnce("node.java-signatures");
+    }
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void nativeLibrariesLoadFromTheHomeAndLeaveNoFile() throws IOException {
+    Path home = SoleValidator.used(directory).home();
+    Path temporary = volumes.mount(directory.resolve("tmp"), "noexec,size=10m");
+
+    try (Adn.RunningNode node =
+        Adn.RunningNode.start(
+            Main.class.getName(),
+            List.of("-Djava.io.tmpdir=" + temporary),
+            home,
+            directory.resolve("native.log"))) {
+      SoleValidator.of(home).until(node, "/devnet/alpha/height/latest", a -> a.status() == 200);
+      assertThat(node.log()).doesNotContain("node.java-signatures", "storage.java-engine");
+      assertThat(new HomeLayout(home).temporary()).isEmptyDirectory();
     }
   }
 
