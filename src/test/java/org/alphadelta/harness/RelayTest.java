@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class RelayTest {
@@ -45,6 +46,23 @@ class RelayTest {
       relay.heal();
       assertThat(read(far, PATIENCE_MILLIS)).isEqualTo(2);
       assertThat(read(far, PATIENCE_MILLIS)).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void delaysBothDirectionsAndDeliversDataBeforeTheClose() throws IOException {
+    Duration delay = Duration.ofMillis(50);
+    try (ServerSocket server = server();
+        Relay relay = Relay.delaying(server.getLocalPort(), delay);
+        Socket near = dial(relay);
+        Socket far = server.accept()) {
+      long begun = System.nanoTime();
+      near.getOutputStream().write(1);
+      far.getOutputStream().write(read(far, PATIENCE_MILLIS));
+      far.close();
+      assertThat(read(near, PATIENCE_MILLIS)).isEqualTo(1);
+      assertThat(System.nanoTime() - begun).isGreaterThanOrEqualTo(2 * delay.toNanos());
+      assertThat(read(near, PATIENCE_MILLIS)).isEqualTo(-1);
     }
   }
 

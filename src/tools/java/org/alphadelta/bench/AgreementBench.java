@@ -3,6 +3,7 @@ package org.alphadelta.bench;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +29,12 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "  adn bench agreement --window 50",
-      "  adn bench agreement --window 1000 --via p2p -o json"
+      "  adn bench agreement --window 1000 --via p2p -o json",
+      "  adn bench agreement --window 1 --delay-ms 50 --floor-seconds 0"
     })
 final class AgreementBench extends Benchmark {
   private static final int MOST_OVERLOAD = 10;
+  private static final int MOST_DELAY_MILLIS = 1_000;
   private static final int LATER_WARM_UP = 8;
   private static final int LATER_SECONDS = 15;
   private static final int MOST_ACCOUNTS = 1_000_000;
@@ -61,6 +64,13 @@ final class AgreementBench extends Benchmark {
           "How transfers reach the validators: ${COMPLETION-CANDIDATES} (default:"
               + " ${DEFAULT-VALUE}).")
   private Via via = Via.REST;
+
+  @Option(
+      names = "--delay-ms",
+      description =
+          "One-way delay in milliseconds on every link between two validators. Clients and "
+              + "the baseline have no delay (default: ${DEFAULT-VALUE}).")
+  private int delayMillis;
 
   @Option(
       names = "--then",
@@ -119,7 +129,8 @@ final class AgreementBench extends Benchmark {
                 folder.path(),
                 load.validators,
                 LoadedNetwork.BLOCK_INTERVAL_MILLIS,
-                keys.stream().map(KeyPair::publicKey).toList())) {
+                keys.stream().map(KeyPair::publicKey).toList(),
+                Duration.ofMillis(delayMillis))) {
       return measure(LoadedNetwork.start(network, keys, load.java()), floors);
     }
   }
@@ -171,6 +182,7 @@ final class AgreementBench extends Benchmark {
         .findFirst()
         .flatMap(text -> LoadOptions.wrong("--then", text, "a load like 1000,p2p,256"))
         .or(() -> loads().stream().flatMap(one -> one.usageError().stream()).findFirst())
+        .or(() -> outside("--delay-ms", List.of(delayMillis), 0, MOST_DELAY_MILLIS))
         .or(() -> outside("--overload", List.of(overload), 0, MOST_OVERLOAD))
         .or(() -> outside("--floor-seconds", List.of(floorSeconds), 0, LoadOptions.MOST_SECONDS))
         .or(this::accountsError);

@@ -6,6 +6,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -20,16 +24,23 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBuilder;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.BuiltBlock;
+import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.Transaction;
 
 /** Builds an in-process Alpha chain with one validator, and transfers between its accounts. */
@@ -105,6 +116,33 @@ final class BenchChain {
           new SignedTransaction(new Transaction(head.chain(), sender, sequence, payment), NONE));
     }
     return List.copyOf(signed);
+  }
+
+  /**
+   * Builds, executes and stores a block of these transfers, without consensus. {@code signers} sign
+   * its commit certificate.
+   */
+  static ChainHead grow(
+      ChainHead head, BlockStore store, List<SignedTransaction> signed, List<KeyPair> signers) {
+    StoredAlphaView alpha = new StoredAlphaView(head.origin(), store);
+    BuiltBlock built =
+        BlockBuilder.build(head, alpha, head.committee().keys().getFirst(), 0, signed, TRUSTING);
+    if (!(built instanceof BuiltBlock.Built fresh)
+        || fresh.block().transactions().size() != signed.size()) {
+      throw new IllegalStateException("cannot build block " + head.nextHeight());
+    }
+    Hash hash = fresh.block().hash();
+    List<VoteSignature> precommits = new ArrayList<>();
+    for (KeyPair signer : signers) {
+      Vote vote =
+          new Vote(VoteType.PRECOMMIT, head.nextHeight(), 0, Optional.of(hash), signer.publicKey());
+      precommits.add(
+          new VoteSignature(signer.publicKey(), signer.sign(vote.signingBytes(head.chain()))));
+    }
+    CommitCertificate certificate = CommitCertificate.of(head.nextHeight(), 0, hash, precommits);
+    return Ledger.applied(
+            head, new CertifiedBlock(fresh.block(), certificate), fresh.selection().executed())
+        .storeIn(store);
   }
 
   /**

@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
       SeatBench.class,
       StateBench.class,
       GenesisBench.class,
+      CatchUpBench.class,
       MicroBench.class,
       TrainCommand.class
     })

@@ -49,7 +49,7 @@ final class GenesisBench extends Benchmark {
    * Enables the optimizing JIT compiler, as {@code adn start} does. Test networks normally disable
    * it.
    */
-  private static final List<String> JAVA = List.of("-XX:TieredStopAtLevel=4");
+  static final List<String> JAVA = List.of("-XX:TieredStopAtLevel=4");
 
   @Option(
       names = "--accounts",

@@ -81,35 +81,44 @@ final class Senders {
       if (account != null) {
         SignedTransaction again = refused.remove(account);
         return Optional.of(
-            new Transfer(account, cursor, again == null ? sign(account, bytes) : again));
+            new Transfer(
+                account, cursor, again == null ? sign(account, sequences[account], bytes) : again));
       }
     }
     return Optional.empty();
   }
 
   /**
+   * Returns transfer {@code number}, counted from 0, of an endless series in which the accounts
+   * send in round-robin order. The series is independent of {@link #next}.
+   */
+  SignedTransaction numbered(long number, int bytes) {
+    return sign((int) (number % accounts.size()), number / accounts.size(), bytes);
+  }
+
+  /**
    * Signs a transfer whose memo pads it to {@code bytes} bytes. A few sizes come out one byte
    * short, because a protobuf length prefix takes an extra byte from length 128 on.
    */
-  private SignedTransaction sign(int account, int bytes) {
-    int memo = bytes - size(transfer(account, 0));
-    while (size(transfer(account, memo)) > bytes) {
+  private SignedTransaction sign(int account, long sequence, int bytes) {
+    int memo = bytes - size(transfer(account, sequence, 0));
+    while (size(transfer(account, sequence, memo)) > bytes) {
       memo--;
     }
-    return SignedTransaction.sign(transfer(account, memo), accounts.get(account));
+    return SignedTransaction.sign(transfer(account, sequence, memo), accounts.get(account));
   }
 
   private static int size(Transaction transaction) {
     return new SignedTransaction(transaction, BenchChain.NONE).canonical().length();
   }
 
-  private Transaction transfer(int account, int memoBytes) {
+  private Transaction transfer(int account, long sequence, int memoBytes) {
     PublicKey recipient =
-        accounts.get((int) ((account + 1 + 31 * sequences[account]) % accounts.size())).publicKey();
+        accounts.get((int) ((account + 1 + 31 * sequence) % accounts.size())).publicKey();
     return new Transaction(
         chain,
         accounts.get(account).publicKey(),
-        sequences[account],
+        sequence,
         new Payload.TransferPublic(recipient, 1, Bytes.of(new byte[memoBytes])));
   }
 

@@ -11,21 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.ledger.BlockBuilder;
-import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.StoredAlphaView;
 import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.store.chain.LevelBlockStore;
 import picocli.CommandLine.Command;
@@ -107,7 +100,7 @@ final class StateBench extends Benchmark {
         for (int i = -WARM_UP; i < BLOCKS; i++) {
           List<SignedTransaction> signed = BenchChain.transfers(head, transfers, count, random);
           long begin = clock.nanos();
-          head = grow(head, store, signed);
+          head = BenchChain.grow(head, store, signed, List.of());
           nanos += i < 0 ? 0 : clock.nanos() - begin;
         }
         blocks.put(transfers, Rounded.to(2, nanos / MILLI / BLOCKS));
@@ -145,22 +138,5 @@ final class StateBench extends Benchmark {
           owner);
     }
     return (clock.nanos() - begin) / 1e3 / PROOFS;
-  }
-
-  /** Builds, executes and stores a block of these transfers. */
-  private static ChainHead grow(
-      ChainHead head, LevelBlockStore store, List<SignedTransaction> signed) {
-    StoredAlphaView alpha = new StoredAlphaView(head.origin(), store);
-    BuiltBlock built =
-        BlockBuilder.build(
-            head, alpha, head.committee().keys().get(0), 0, signed, BenchChain.TRUSTING);
-    if (!(built instanceof BuiltBlock.Built fresh)) {
-      throw new IllegalStateException("cannot build a block: " + built);
-    }
-    Hash hash = fresh.block().hash();
-    CommitCertificate none = CommitCertificate.of(head.nextHeight(), 0, hash, List.of());
-    return Ledger.applied(
-            head, new CertifiedBlock(fresh.block(), none), fresh.selection().executed())
-        .storeIn(store);
   }
 }

@@ -39,6 +39,7 @@ public final class LiveNetwork implements AutoCloseable {
   private final Launch launch;
   private final Map<String, Process> running = new LinkedHashMap<>();
   private final Map<ChainId, Pacemaker> pacemakers = new LinkedHashMap<>();
+  private final List<Relay> relays = new ArrayList<>();
   private boolean closed;
 
   private LiveNetwork(Path directory, List<LiveMember> members, GenesisPairId pair) {
@@ -64,7 +65,21 @@ public final class LiveNetwork implements AutoCloseable {
   public static LiveNetwork found(
       Path directory, int validators, long blockIntervalMillis, List<PublicKey> accounts)
       throws IOException {
-    return found(directory, validators, accounts, withoutPause(blockIntervalMillis));
+    return found(directory, validators, blockIntervalMillis, accounts, Duration.ZERO);
+  }
+
+  /**
+   * Creates the same devnet with a one-way delay on every link between two validators. Each
+   * validator is dialed through a {@link Relay}. Its {@link LiveMember#p2pPort} has no delay.
+   */
+  public static LiveNetwork found(
+      Path directory,
+      int validators,
+      long blockIntervalMillis,
+      List<PublicKey> accounts,
+      Duration delay)
+      throws IOException {
+    return found(directory, NetworkId.DEVNET, validators, accounts, withoutPause(blockIntervalMillis), delay);
   }
 
   /**
@@ -110,20 +125,37 @@ public final class LiveNetwork implements AutoCloseable {
       List<PublicKey> accounts,
       List<String> numbers)
       throws IOException {
+    return found(directory, network, validators, accounts, numbers, Duration.ZERO);
+  }
+
+  private static LiveNetwork found(
+      Path directory,
+      NetworkId network,
+      int validators,
+      List<PublicKey> accounts,
+      List<String> numbers,
+      Duration delay)
+      throws IOException {
     Files.createDirectories(directory);
     List<Integer> ports =
         Ports.free(2 * validators, (int) (ProcessHandle.current().pid() * 2 * validators));
+    List<Integer> direct = ports.subList(0, validators);
+    List<Relay> relays =
+        delay.isZero()
+            ? List.of()
+            : direct.stream().map(port -> Relay.delaying(port, delay)).toList();
+    List<Integer> dialed = delay.isZero() ? direct : relays.stream().map(Relay::port).toList();
     List<LiveMember> members = new ArrayList<>();
     for (int i = 0; i < validators; i++) {
-      List<Integer> peers = new ArrayList<>(ports.subList(0, validators));
-      int p2p = peers.remove(i);
+      List<Integer> peers = new ArrayList<>(dialed);
+      String advertised = String.valueOf(peers.remove(i));
       members.add(
           home(
               directory.resolve("v" + (i + 1)),
               network,
-              List.of(p2p, ports.get(validators + i)),
+              List.of(direct.get(i), ports.get(validators + i)),
               peers,
-              List.of()));
+              delay.isZero() ? List.of() : List.of("--advertised-port", advertised)));
     }
     Path genesis = directory.resolve("genesis");
     List<String> create = new ArrayList<>(numbers);
@@ -142,7 +174,9 @@ public final class LiveNetwork implements AutoCloseable {
       HomeSetup.pin(genesis, member.home());
       HomeSetup.QUIET.importGenesis(genesis, member.home());
     }
-    return new LiveNetwork(directory, List.copyOf(members), pair);
+    LiveNetwork founded = new LiveNetwork(directory, List.copyOf(members), pair);
+    founded.relays.addAll(relays);
+    return founded;
   }
 
   /** Writes the accounts to a file, because they are too many for a command line. */
@@ -188,6 +222,23 @@ public final class LiveNetwork implements AutoCloseable {
             more);
     HomeSetup.pin(directory.resolve("genesis"), newcomer.home());
     return newcomer;
+  }
+
+  /**
+   * Creates the home directory of an observer that has the genesis and listens on a validator's
+   * ports. The other validators therefore dial it. That validator must not be started.
+   */
+  public LiveMember standIn(LiveMember validator) {
+    LiveMember observer =
+        home(
+            directory.resolve(validator.name() + "-observer"),
+            pair.network(),
+            List.of(validator.p2pPort(), validator.restPort()),
+            List.of(),
+            List.of("--observer"));
+    HomeSetup.pin(directory.resolve("genesis"), observer.home());
+    HomeSetup.QUIET.importGenesis(directory.resolve("genesis"), observer.home());
+    return observer;
   }
 
   /** Returns the validator that proposes the block of this height in round 0. */
@@ -350,5 +401,6 @@ public final class LiveNetwork implements AutoCloseable {
     pacemakers.values().forEach(Pacemaker::close);
     stop(members);
     running.values().forEach(Process::destroyForcibly);
+    relays.forEach(Relay::close);
   }
 }

@@ -1,10 +1,12 @@
 package org.alphadelta.harness;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -12,19 +14,21 @@ import java.util.function.Predicate;
 /**
  * A TCP proxy that simulates a network partition. After {@link #cut}, the proxy forwards nothing,
  * not even the close of a connection. After {@link #heal}, the data that was held back arrives, as
- * when a lost network route returns.
+ * when a lost network route returns. A proxy from {@link #delaying} also simulates distance.
  */
 public final class Relay implements AutoCloseable {
   private static final int CHUNK = 16 * 1024;
   private static final int BACKLOG = 50;
 
   private final ServerSocket listener;
+  private final Duration delay;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private Set<Socket> dropped = Set.of();
   private int target;
   private Predicate<InetAddress> cut = from -> false;
 
-  private Relay(ServerSocket listener, int target) {
+  private Relay(ServerSocket listener, int target, Duration delay) {
+    this.delay = delay;
     this.listener = listener;
     this.target = target;
   }
@@ -38,8 +42,20 @@ public final class Relay implements AutoCloseable {
    * {@code target} at the same address.
    */
   public static Relay to(String host, int target) {
+    return start(host, target, Duration.ZERO);
+  }
+
+  /**
+   * Starts a TCP proxy on loopback that holds all data back for {@code delay} in each direction.
+   */
+  public static Relay delaying(int target, Duration delay) {
+    return start(InetAddress.getLoopbackAddress().getHostAddress(), target, delay);
+  }
+
+  private static Relay start(String host, int target, Duration delay) {
     try {
-      Relay relay = new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target);
+      Relay relay =
+          new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target, delay);
       daemon(relay::accept);
       return relay;
     } catch (IOException e) {
@@ -105,21 +121,31 @@ public final class Relay implements AutoCloseable {
   }
 
   private void forward(Socket from, Socket to, Socket near) {
-    byte[] chunk = new byte[CHUNK];
     try {
-      while (true) {
-        int count = from.getInputStream().read(chunk);
-        awaitHealed(near);
-        if (count < 0) {
-          break;
+      if (delay.isZero()) {
+        copy(from, to.getOutputStream(), near);
+      } else {
+        try (OutputStream delayed = new DelayedStream(to.getOutputStream(), delay)) {
+          copy(from, delayed, near);
         }
-        to.getOutputStream().write(chunk, 0, count);
       }
     } catch (IOException ended) {
       awaitHealed(near);
     }
     end(from);
     end(to);
+  }
+
+  private void copy(Socket from, OutputStream to, Socket near) throws IOException {
+    byte[] chunk = new byte[CHUNK];
+    while (true) {
+      int count = from.getInputStream().read(chunk);
+      awaitHealed(near);
+      if (count < 0) {
+        return;
+      }
+      to.write(chunk, 0, count);
+    }
   }
 
   /**

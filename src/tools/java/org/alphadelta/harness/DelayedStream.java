@@ -1,0 +1,85 @@
+package org.alphadelta.harness;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.alphadelta.core.MonotonicClock;
+
+/**
+ * Passes each write on after a fixed delay, like a long cable. Later writes do not wait for earlier
+ * ones to arrive, so the delay does not limit the throughput.
+ */
+final class DelayedStream extends OutputStream {
+  /** The number of writes that may be under way. Another write blocks until one has arrived. */
+  private static final int MAX_WRITES = 1_024;
+
+  /** A write that is under way. An empty write marks the end of the stream. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Write(long dueNanos, byte[] bytes) {}
+
+  private final MonotonicClock clock = MonotonicClock.system();
+  private final BlockingQueue<Write> writes = new ArrayBlockingQueue<>(MAX_WRITES);
+  private final Duration delay;
+  private final Thread delivery;
+
+  DelayedStream(OutputStream target, Duration delay) {
+    this.delay = delay;
+    this.delivery = Thread.ofPlatform().daemon().name("delay").start(() -> deliver(target));
+  }
+
+  @Override
+  public void write(int oneByte) throws IOException {
+    send(new byte[] {(byte) oneByte});
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) throws IOException {
+    if (length > 0) {
+      send(Arrays.copyOfRange(bytes, offset, offset + length));
+    }
+  }
+
+  /** Returns when all writes have arrived. It does not close the target. */
+  @Override
+  public void close() throws IOException {
+    send(new byte[0]);
+    try {
+      delivery.join();
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
+  }
+
+  private void send(byte[] bytes) throws IOException {
+    try {
+      writes.put(new Write(clock.nanos() + delay.toNanos(), bytes));
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
+  }
+
+  private static IOException interrupted() {
+    Thread.currentThread().interrupt();
+    return new InterruptedIOException();
+  }
+
+  private void deliver(OutputStream target) {
+    try {
+      for (Write next = writes.take(); next.bytes().length > 0; next = writes.take()) {
+        TimeUnit.NANOSECONDS.sleep(next.dueNanos() - clock.nanos());
+        try {
+          target.write(next.bytes());
+        } catch (IOException closed) {
+          // Keep draining the queue, so that the writer is never blocked.
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
