@@ -26,6 +26,17 @@ public final class SyncRule {
     if (block.height() != head.nextHeight() || certificate.height() != head.nextHeight()) {
       return Optional.of(LedgerRejections.wrongHeight(block.height(), head.nextHeight()));
     }
+    return checkCertified(head, certified, verifier);
+  }
+
+  /**
+   * Checks everything but the height: the committee after {@code head} must have certified the
+   * block with its transactions. A later block passes too, unless the committee changes before it.
+   */
+  public static Optional<Rejection> checkCertified(
+      ChainHead head, CertifiedBlock certified, SignatureVerifier verifier) {
+    Block block = certified.block();
+    CommitCertificate certificate = certified.certificate();
     Hash hash = block.hash();
     if (!certificate.value().equals(hash)) {
       return Optional.of(LedgerRejections.foreignCertificate(certificate.value(), hash));

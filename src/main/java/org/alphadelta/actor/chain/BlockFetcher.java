@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.MonotonicClock;
@@ -79,6 +80,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final ActorRef<Consensus.EvidenceFound> evidence;
   private final ActorRef<ChainLedger.Taken> taken;
   private final BlockSync<PeerConnection> sync;
+  private final EarlyVerification early;
   private final MemberHeights heights;
   private final GaugeShare lag;
   private ChainHead head;
@@ -87,8 +89,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   /** Whether the newest block still has to be announced to committee members. */
   private boolean unannounced;
 
-  /** Whether this actor has passed a block to the ledger and is waiting for the ledger's reply. */
-  private boolean applying;
+  /** The height of the block for which this actor awaits the ledger's reply, or 0 if none. */
+  private long applyingHeight;
 
   static Behavior<Command> create(
       ChainEnvironment environment,
@@ -123,6 +125,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.sync =
         new BlockSync<>(
             environment.self(), peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
+    this.early = new EarlyVerification(verifier, ForkJoinPool.commonPool());
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
     heights.stored(head.chain(), head.committee(), head.height());
@@ -250,7 +253,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         if (ok.value().isEmpty()) {
           warnMissingBlock(connection);
         }
-        sync.answered(connection, ok.value(), head, clock.millis());
+        List<CertifiedBlock> buffered = sync.answered(connection, ok.value(), head, clock.millis());
+        if (connection.peerClass() != PeerClass.STRANGER) {
+          early.start(head, buffered);
+        }
         applyNext();
       }
     }
@@ -293,8 +299,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    * the next fetched block immediately.
    */
   private void taken(ChainHead newest) {
-    applying = false;
-    boolean applied = newest.height() > head.height();
+    // Do not compare with head. The message Advanced may have overtaken the reply.
+    boolean applied = newest.height() >= applyingHeight;
+    applyingHeight = 0;
     advanced(newest);
     if (applied) {
       applyNext();
@@ -304,14 +311,14 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   /** Passes the next block to the ledger if its commit certificate is valid. */
   private void applyNext() {
-    Optional<CertifiedBlock> next = applying ? Optional.empty() : sync.next(head);
+    Optional<CertifiedBlock> next = applyingHeight > 0 ? Optional.empty() : sync.next(head);
     next.ifPresent(
         block ->
             SyncRule.check(head, block, verifier)
                 .ifPresentOrElse(
                     why -> refused(block, why),
                     () -> {
-                      applying = true;
+                      applyingHeight = block.block().height();
                       ledger.tell(new ChainLedger.Take(block, taken));
                     }));
   }

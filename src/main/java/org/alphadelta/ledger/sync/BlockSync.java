@@ -28,6 +28,9 @@ import org.alphadelta.ledger.ChainHead;
  * number of other peers. Another peer is asked only if no preferred peer is available, and waiting
  * for its response never delays a request to a preferred peer.
  *
+ * <p>While the blocks of one response are applied, a preferred peer is asked for the blocks after
+ * them. This hides the round trip. The buffer holds at most two responses.
+ *
  * @param <P> a connection; a peer that reconnects counts as a new peer
  */
 public final class BlockSync<P> {
@@ -91,7 +94,8 @@ public final class BlockSync<P> {
     }
   }
 
-  private record Offer<P>(CertifiedBlock block, Optional<P> from) {}
+  /** A buffered block. {@code lastHeight} is the end of the response that contained it. */
+  private record Offer<P>(CertifiedBlock block, Optional<P> from, long lastHeight) {}
 
   private record Asked<P>(P peer, long untilMillis) {}
 
@@ -165,18 +169,33 @@ public final class BlockSync<P> {
    */
   public Optional<Ask<P>> due(ChainHead head, long nowMillis) {
     giveUp(nowMillis);
-    if (finished(head) || next(head).isPresent()) {
+    if (finished(head) || !hasRoom(head)) {
       return Optional.empty();
     }
+    long have = lastHeight(head);
     boolean patient = nowMillis - advancedAtMillis < PATIENCE_MILLIS;
     Optional<P> chosen =
-        choose(head.height() + (patient ? 1 : 0), nowMillis).filter(this::mayBeAsked);
+        choose(have + (patient ? 1 : 0), nowMillis)
+            .filter(peer -> offers.isEmpty() || !untrusted.test(peer))
+            .filter(this::mayBeAsked);
     chosen.ifPresent(
         peer -> {
-          states.computeIfPresent(peer, (p, s) -> s.asked(turns++, head.nextHeight()));
+          states.computeIfPresent(peer, (p, s) -> s.asked(turns++, have + 1));
           asked = Optional.of(new Asked<>(peer, nowMillis + ANSWER_MILLIS));
         });
-    return chosen.map(peer -> new Ask<>(peer, head.nextHeight(), MAX_BLOCKS));
+    return chosen.map(peer -> new Ask<>(peer, have + 1, MAX_BLOCKS));
+  }
+
+  /** Returns whether the buffer is empty, or holds only blocks of a single response. */
+  private boolean hasRoom(ChainHead head) {
+    return next(head).isEmpty()
+        || (offers.getFirst().from().isPresent()
+            && offers.getFirst().lastHeight() == lastHeight(head));
+  }
+
+  /** Returns the height that the chain will have when the buffered blocks are applied. */
+  private long lastHeight(ChainHead head) {
+    return offers.isEmpty() ? head.height() : offers.getLast().lastHeight();
   }
 
   private boolean mayBeAsked(P peer) {
@@ -218,21 +237,27 @@ public final class BlockSync<P> {
   /**
    * Buffers the blocks that a peer sent in response to a request, even after the request timed out.
    * Blocks that were not requested or are not consecutive are dropped.
+   *
+   * @return the blocks that were buffered
    */
-  public void answered(P peer, List<CertifiedBlock> blocks, ChainHead head, long nowMillis) {
+  public List<CertifiedBlock> answered(
+      P peer, List<CertifiedBlock> blocks, ChainHead head, long nowMillis) {
     long from = Optional.ofNullable(states.get(peer)).map(PeerState::askedFrom).orElse(0L);
     if (from == 0) {
-      return;
+      return List.of();
     }
     states.computeIfPresent(peer, (p, s) -> s.answered());
     asked = asked.filter(a -> !a.peer().equals(peer));
-    List<CertifiedBlock> following = following(blocks, head.nextHeight());
-    if (following.isEmpty() && from == head.nextHeight()) {
+    if (from >= head.nextHeight() && following(blocks, from).isEmpty()) {
       states.computeIfPresent(peer, (p, s) -> s.claiming(0));
       failed(peer, nowMillis);
-    } else if (next(head).isEmpty()) {
-      following.forEach(block -> offers.add(new Offer<>(block, Optional.of(peer))));
+      return List.of();
     }
+    List<CertifiedBlock> following =
+        hasRoom(head) ? following(blocks, lastHeight(head) + 1) : List.of();
+    long last = lastHeight(head) + following.size();
+    following.forEach(block -> offers.add(new Offer<>(block, Optional.of(peer), last)));
+    return following;
   }
 
   private static List<CertifiedBlock> following(List<CertifiedBlock> blocks, long next) {
@@ -252,7 +277,7 @@ public final class BlockSync<P> {
    */
   public void keep(CertifiedBlock decided) {
     offers.clear();
-    offers.add(new Offer<>(decided, Optional.empty()));
+    offers.add(new Offer<>(decided, Optional.empty(), decided.block().height()));
   }
 
   /**

@@ -43,6 +43,7 @@ class BlockFetcherTest extends ActorSystemTest {
   private final TestChains chains = Pairs.chains(PAIR);
   private final AtomicLong nanos = new AtomicLong(-5);
   private LevelBlockStore store;
+  private ChainEnvironment environment;
   private TestProbe<ChainLedger.Notification> pair;
   private ActorRef<BlockFetcher.Command> fetcher;
 
@@ -50,7 +51,7 @@ class BlockFetcherTest extends ActorSystemTest {
   void follow() {
     life = new ActorSystemRun(home);
     pair = life.probe();
-    ChainEnvironment environment =
+    environment =
         new ChainEnvironment(
             Pairs.observer(home, PAIR),
             Pairs.settings(Actors.v(9), 10, InstantSource.system(), nanos::get));
@@ -98,6 +99,25 @@ class BlockFetcherTest extends ActorSystemTest {
       peer.says(answer(block(height)));
     }
     reaches(4);
+  }
+
+  @Test
+  void passesOnTheNextBlockAtOnceIfTheNewHeadOvertakesTheLedgersReply() {
+    TestProbe<ChainLedger.Command> ledger = life.probe();
+    TestProbe<Consensus.EvidenceFound> evidence = life.probe();
+    ChainHead genesis = chains.alphaHeads.getFirst();
+    fetcher =
+        life.kit.spawn(
+            BlockFetcher.create(environment, genesis, ledger.getRef(), evidence.getRef()));
+    FakePeer peer = peer("peer", 4);
+    peer.hears(BlocksRequest.class);
+    peer.says(answer(block(1), block(2)));
+    ChainLedger.Take first = ledger.expectMessageClass(ChainLedger.Take.class);
+
+    fetcher.tell(new BlockFetcher.Advanced(chains.alphaHeads.get(1)));
+    first.replyTo().tell(new ChainLedger.Taken(chains.alphaHeads.get(1)));
+
+    assertThat(ledger.expectMessageClass(ChainLedger.Take.class).block()).isEqualTo(block(2));
   }
 
   /**

@@ -188,11 +188,61 @@ class BlockSyncTest {
   }
 
   @Test
-  void nobodyIsAskedWhileABlockWaitsForItsAnchor() {
-    chains.alphaTo(3);
+  void asksForOneMoreResponseWhileBlocksAreBuffered() {
+    chains.alphaTo(4);
     joined("a", 9);
     due(genesis, START);
-    sync.answered("a", chains.alphaBlocks, genesis, START);
+    sync.answered("a", chains.alphaBlocks.subList(0, 2), genesis, START);
+    assertThat(sync.due(genesis, START)).contains(new BlockSync.Ask<>("a", 3, 50));
+    sync.answered("a", chains.alphaBlocks.subList(2, 4), genesis, START);
+
+    assertThat(due(chains.alphaHeads.get(1), START + 60_000)).isEmpty();
+    assertThat(sync.due(chains.alphaHeads.get(2), START)).contains(new BlockSync.Ask<>("a", 5, 50));
+    assertThat(sync.next(chains.alphaHeads.get(2))).contains(chains.alphaBlocks.get(2));
+  }
+
+  @Test
+  void aLateResponseIsDroppedWhileTwoAreBuffered() {
+    chains.alphaTo(3);
+    joined("slow", 9);
+    joined("b", 9);
+    due(genesis, START);
+    long late = START + BlockSync.ANSWER_MILLIS;
+    for (int i = 0; i < 2; i++) {
+      assertThat(due(genesis, late)).contains("b");
+      sync.answered("b", chains.alphaBlocks.subList(i, i + 1), genesis, late);
+    }
+    assertThat(sync.answered("slow", chains.alphaBlocks, genesis, late)).isEmpty();
+  }
+
+  @Test
+  void anUntrustedPeerIsNotAskedAhead() {
+    chains.alphaTo(2);
+    BlockSync<String> wary = new BlockSync<>(Optional.empty(), peer -> true, 0);
+    wary.joined("a");
+    wary.claimed("a", 9);
+    assertThat(wary.due(genesis, START)).isPresent();
+    wary.answered("a", chains.alphaBlocks, genesis, START);
+    assertThat(wary.due(genesis, START)).isEmpty();
+  }
+
+  @Test
+  void aPeerThatWasAskedAheadOfARefusedBlockIsNotSuspended() {
+    chains.alphaTo(2);
+    joined("liar", FAR);
+    joined("b", 9);
+    due(genesis, START);
+    sync.answered("liar", chains.alphaBlocks.subList(0, 1), genesis, START);
+    assertThat(due(genesis, START)).contains("b");
+    assertThat(sync.refused(START)).contains("liar");
+    assertThat(sync.answered("b", chains.alphaBlocks.subList(1, 2), genesis, START)).isEmpty();
+    assertThat(sync.due(genesis, START)).contains(new BlockSync.Ask<>("b", 1, 50));
+  }
+
+  @Test
+  void nobodyIsAskedWhileADecidedBlockWaitsForItsAnchor() {
+    joined("a", 9);
+    sync.keep(chains.alphaBlock());
     assertThat(due(genesis, START + 60_000)).isEmpty();
   }
 

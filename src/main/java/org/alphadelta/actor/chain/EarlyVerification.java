@@ -1,0 +1,56 @@
+package org.alphadelta.actor.chain;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.SyncRule;
+
+/**
+ * Verifies the signatures of fetched blocks on other cores while the ledger executes earlier
+ * blocks. This only fills the verifier's cache. Every block is still checked in full at its turn.
+ */
+final class EarlyVerification {
+  /** The number of responses that may wait for verification. Further responses are skipped. */
+  static final int MAX_RESPONSES = 2;
+
+  private final SignatureVerifier verifier;
+  private final Executor executor;
+  private final Semaphore free = new Semaphore(MAX_RESPONSES);
+
+  EarlyVerification(SignatureVerifier verifier, Executor executor) {
+    this.verifier = verifier;
+    this.executor = executor;
+  }
+
+  /** Starts to verify the blocks of one response, except the block that follows {@code head}. */
+  void start(ChainHead head, List<CertifiedBlock> blocks) {
+    List<CertifiedBlock> later =
+        blocks.stream().filter(one -> one.block().height() > head.nextHeight()).toList();
+    if (!later.isEmpty() && free.tryAcquire()) {
+      executor.execute(
+          () -> {
+            try {
+              verify(head, later);
+            } finally {
+              free.release();
+            }
+          });
+    }
+  }
+
+  /**
+   * Works from the last block to the first. The ledger comes from the other end, so the two do not
+   * wait for the same signature. Transactions are verified only if the committee certified them.
+   */
+  private void verify(ChainHead head, List<CertifiedBlock> blocks) {
+    for (CertifiedBlock one : blocks.reversed()) {
+      if (SyncRule.checkCertified(head, one, verifier).isPresent()
+          || !ProposedBlock.areSigned(one.block().transactions(), verifier)) {
+        return;
+      }
+    }
+  }
+}
