@@ -95,6 +95,7 @@ final class CatchUpBench extends Benchmark {
 
   @Override
   Map<String, List<Report>> measure() throws IOException {
+    new Training(this::say).beforeBenchmark();
     List<Report> reports = new ArrayList<>();
     for (int perBlock : transfers) {
       reports.add(measure(perBlock));

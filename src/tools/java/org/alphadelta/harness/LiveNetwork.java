@@ -79,7 +79,13 @@ public final class LiveNetwork implements AutoCloseable {
       List<PublicKey> accounts,
       Duration delay)
       throws IOException {
-    return found(directory, NetworkId.DEVNET, validators, accounts, withoutPause(blockIntervalMillis), delay);
+    return found(
+        directory,
+        NetworkId.DEVNET,
+        validators,
+        accounts,
+        withoutPause(blockIntervalMillis),
+        delay);
   }
 
   /**
