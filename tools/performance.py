@@ -32,6 +32,7 @@ WORK = ROOT / "target" / "performance"
 BASELINE = "6da9f1e7"
 SIDES = ("old", "new")
 
+USAGE_ERROR = 2  # an exit code of adn
 RUN_TIMEOUT_SECONDS = 900
 MAX_OTHERS_BUSY = 0.1  # the share of the CPU that other processes may use before a run is flagged
 CATCH_UP_MUST = 2  # catching up, as a multiple of the throughput of the loaded network
@@ -173,6 +174,14 @@ def run_one_validator(checkout: Path) -> None:
 def prepare(checkout: Path) -> None:
     """Builds a checkout and lets it create its class-data archive or AOT cache, so that no measured run pays for that."""
     say(f"preparing {checkout}")
+    commands = subprocess.check_output([checkout / "adn", "bench", "--help"], text=True)
+    if re.search(r"^ +train ", commands, re.MULTILINE):
+        try:
+            adn(checkout, "bench", "train")
+        except subprocess.CalledProcessError as failure:
+            if failure.returncode != USAGE_ERROR:
+                raise
+            say("this JVM cannot use an AOT cache")
     run_one_validator(checkout)
     adn(checkout, *"bench agreement --validators 1 --window 5 --warm-up 0 --seconds 1 --floor-seconds 0".split())
     for cache in sorted(checkout.glob("target/*/*")):
@@ -428,6 +437,7 @@ def show(given: argparse.Namespace) -> bool:
 
 def measure(given: argparse.Namespace) -> bool:
     """measure catching up, links with a delay and the floor, on this checkout only (about 5 minutes)"""
+    prepare(ROOT)
     succeeded = [record(given.results / "measure.jsonl", ROOT, MEASURED[run], run=run, side="new") for run in given.only]
     summary = summarize(given.results)
     print(loads_table(summary), catch_up_table(summary), sep="\n")
