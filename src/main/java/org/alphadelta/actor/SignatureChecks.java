@@ -104,10 +104,12 @@ public final class SignatureChecks {
   private void run() {
     try {
       Optional<FairQueue.Turn<Work<?>>> turn = next();
+      long chargedNanos = cpuNanos.getAsLong();
       while (turn.isPresent()) {
-        long begun = cpuNanos.getAsLong();
         boolean more = turn.get().work().step(verifier);
-        done(turn.get(), more, cpuNanos.getAsLong() - begun);
+        long usedNanos = cpuNanos.getAsLong() - chargedNanos;
+        chargedNanos += usedNanos;
+        done(turn.get(), more, usedNanos);
         turn = next();
       }
     } catch (InterruptedException e) {

@@ -20,7 +20,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -65,9 +64,9 @@ public final class ActorSystemRun implements AutoCloseable {
     time = ManualTime.get(kit.system());
   }
 
-  /** Returns an executor that runs each task once {@link #time} has advanced by this delay. */
-  public Executor after(Duration delay) {
-    return task -> kit.scheduler().scheduleOnce(delay, task, kit.system().executionContext());
+  /** Runs the task once {@link #time} has advanced by this delay. */
+  public void after(Duration delay, Runnable task) {
+    kit.scheduler().scheduleOnce(delay, task, kit.system().executionContext());
   }
 
   /** Returns an actor system with real timers, for tests with sockets. */

@@ -128,11 +128,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   record Overdue(List<TransactionTracker.Offer> offers) implements News {}
 
   /**
-   * Reports transactions that were just added to the mempool. {@code alone} is true if the mempool
-   * was empty before they arrived.
+   * Reports transactions that were just added to the mempool. {@code backlog} is the number of
+   * transactions that were pending before they arrived.
    */
-  record Fresh(List<SignedTransaction> transactions, Source source, boolean alone)
-      implements News {}
+  record Fresh(List<SignedTransaction> transactions, Source source, int backlog) implements News {}
 
   /** Sets how long the proposer waits after a block before it builds an empty block. */
   record SetEmptyBlockInterval(Duration duration) implements Command {}
@@ -366,10 +365,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       }
     }
     if (!fresh.isEmpty()) {
-      boolean alone = pool.orElseThrow().size() == fresh.size();
+      int backlog = pool.orElseThrow().size() - fresh.size();
       waitingSinceMillis =
-          alone ? Math.max(clock.millis(), waitingSinceMillis) : waitingSinceMillis;
-      listener.ifPresent(to -> to.tell(new Fresh(fresh, batch.source(), alone)));
+          backlog == 0 ? Math.max(clock.millis(), waitingSinceMillis) : waitingSinceMillis;
+      listener.ifPresent(to -> to.tell(new Fresh(fresh, batch.source(), backlog)));
       gathering.ifPresent(this::gather);
     }
     return checks;

@@ -236,7 +236,7 @@ record OpenChain(
                   head.chain(),
                   blocks.mempool(),
                   environment.node(),
-                  TransactionRelay.GOSSIP_TIMER),
+                  TransactionRelay.Timer.PRECISE),
               "relay",
               kind,
               "adn-serving-dispatcher"));

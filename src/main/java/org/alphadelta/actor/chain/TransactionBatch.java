@@ -1,7 +1,9 @@
 package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Rejection;
@@ -9,6 +11,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.ledger.pool.TransactionPool.Source;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.Limits;
 import org.alphadelta.wire.PeerClass;
 
 /**
@@ -41,12 +44,35 @@ sealed interface TransactionBatch {
   /** Called by the {@link TransactionRelay} when it has finished with this batch. */
   void done();
 
-  /** Transactions that a peer gossiped. */
-  record Gossiped(PeerConnection.Received message, List<SignedTransaction> transactions)
+  /** Transactions that a peer gossiped, in one or more messages on one connection. */
+  record Gossiped(List<PeerConnection.Received> messages, List<SignedTransaction> transactions)
       implements TransactionBatch {
+    /**
+     * Returns this batch followed by {@code next}, or empty if they came on different connections
+     * or together hold more transactions than one message may.
+     */
+    Optional<Gossiped> joinedWith(Gossiped next) {
+      if (!connection().equals(next.connection())
+          || transactions.size() + next.transactions.size() > Limits.MAX_GOSSIPED_TRANSACTIONS) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          new Gossiped(concat(messages, next.messages), concat(transactions, next.transactions)));
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+      List<T> both = new ArrayList<>(first);
+      both.addAll(second);
+      return both;
+    }
+
+    private PeerConnection connection() {
+      return messages.getFirst().connection();
+    }
+
     @Override
     public String queue() {
-      return message.connection().name();
+      return connection().name();
     }
 
     @Override
@@ -56,7 +82,7 @@ sealed interface TransactionBatch {
 
     @Override
     public PeerClass from() {
-      return message.connection().peerClass();
+      return connection().peerClass();
     }
 
     @Override
@@ -68,12 +94,12 @@ sealed interface TransactionBatch {
      */
     @Override
     public void invalid(Rejection reason) {
-      message.connection().close(GoodbyeReason.MISBEHAVED, reason.sentence());
+      connection().close(GoodbyeReason.MISBEHAVED, reason.sentence());
     }
 
     @Override
     public void done() {
-      message.done();
+      messages.forEach(PeerConnection.Received::done);
     }
   }
 

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.actor.CommandResult;
@@ -85,18 +84,32 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   static final Duration GOSSIP_INTERVAL = Duration.ofMillis(4);
 
   /**
-   * Runs a task after {@link #GOSSIP_INTERVAL}. An Akka timer would fire after 10 to 20 ms, because
-   * its scheduler ticks every 10 ms, and faster ticks would keep an idle node busy.
+   * With this many pending transactions, the next block takes so long that larger messages save
+   * more time than they lose. Gossip is then collected for {@link #BUSY_GOSSIP_INTERVAL}.
    */
-  static final Executor GOSSIP_TIMER =
-      CompletableFuture.delayedExecutor(
-          GOSSIP_INTERVAL.toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
+  static final int LONG_BACKLOG = 100;
+
+  static final Duration BUSY_GOSSIP_INTERVAL = Duration.ofMillis(20);
+
+  /** Runs a task after a delay. */
+  interface Timer {
+    /**
+     * The JDK's timer. Akka's would take 10 to 20 ms for a delay of 4 ms, because it ticks every 10
+     * ms, and faster ticks would keep an idle node busy.
+     */
+    Timer PRECISE =
+        (delay, task) ->
+            CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(task);
+
+    void after(Duration delay, Runnable task);
+  }
 
   private final ChainId chain;
   private final ActorRef<Mempool.Command> mempool;
   private final SignatureChecks checks;
   private final MempoolMetrics metrics;
-  private final Executor gossipTimer;
+  private final Timer timer;
   private final ActorRef<Mempool.Screened> screened;
   private final Map<String, PeerConnection> connections = new LinkedHashMap<>();
   private final Map<String, Deque<TransactionBatch>> queues = new LinkedHashMap<>();
@@ -122,19 +135,17 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** Whether a {@link GossipDue} is on its way. */
   private boolean collecting;
 
-  /** Creates the actor. {@code gossipTimer} is {@link #GOSSIP_TIMER}, or a test's substitute. */
+  /** The number of pending transactions when the newest ones arrived. */
+  private int backlog;
+
   static Behavior<Command> create(
-      ChainId chain,
-      ActorRef<Mempool.Command> mempool,
-      NodeEnvironment node,
-      Executor gossipTimer) {
-    return Behaviors.setup(
-        context -> new TransactionRelay(context, gossipTimer, chain, mempool, node));
+      ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node, Timer timer) {
+    return Behaviors.setup(context -> new TransactionRelay(context, timer, chain, mempool, node));
   }
 
   private TransactionRelay(
       ActorContext<Command> context,
-      Executor gossipTimer,
+      Timer timer,
       ChainId chain,
       ActorRef<Mempool.Command> mempool,
       NodeEnvironment node) {
@@ -143,7 +154,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     this.mempool = mempool;
     this.checks = node.checks();
     this.metrics = node.metrics().mempool();
-    this.gossipTimer = gossipTimer;
+    this.timer = timer;
     this.screened = context.messageAdapter(Mempool.Screened.class, Screened::new);
     mempool.tell(new Mempool.Listen(context.messageAdapter(Mempool.News.class, News::new)));
   }
@@ -184,7 +195,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
         if (received.message() instanceof TransactionGossip gossip) {
           gossiped(
               new TransactionBatch.Gossiped(
-                  received,
+                  List.of(received),
                   gossip.transactions().stream()
                       .filter(t -> t.transaction().chain().kind() == chain.kind())
                       .toList()));
@@ -222,12 +233,24 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     }
   }
 
+  /**
+   * Queues a batch. Gossip that waits behind the batch in progress is joined, so a busy node takes
+   * fewer and larger batches through the three steps.
+   */
   private void take(TransactionBatch batch) {
     Deque<TransactionBatch> queue =
         queues.computeIfAbsent(batch.queue(), key -> new ArrayDeque<>());
-    queue.add(batch);
-    if (queue.size() == 1) {
+    if (queue.isEmpty()) {
+      queue.add(batch);
       screen(batch);
+    } else if (queue.size() > 1
+        && queue.getLast() instanceof TransactionBatch.Gossiped waiting
+        && batch instanceof TransactionBatch.Gossiped next) {
+      Optional<TransactionBatch.Gossiped> joined = waiting.joinedWith(next);
+      joined.ifPresent(both -> queue.removeLast());
+      queue.add(joined.orElse(next));
+    } else {
+      queue.add(batch);
     }
   }
 
@@ -369,7 +392,8 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (!listeners(news.source()).isEmpty()) {
       fresh.computeIfAbsent(news.source(), key -> new ArrayList<>()).addAll(news.transactions());
     }
-    if (news.alone() || !collecting) {
+    backlog = news.backlog();
+    if (backlog == 0 || !collecting) {
       gossipFresh();
     }
   }
@@ -378,6 +402,13 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (fresh.isEmpty()) {
       return;
     }
+    if (!collecting) {
+      collecting = true;
+      ActorRef<Command> self = getContext().getSelf();
+      timer.after(
+          backlog < LONG_BACKLOG ? GOSSIP_INTERVAL : BUSY_GOSSIP_INTERVAL,
+          () -> self.tell(new GossipDue()));
+    }
     fresh.forEach(
         (source, transactions) -> {
           List<PeerConnection> others = listeners(source);
@@ -385,11 +416,6 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
               .forEach(batch -> PeerConnection.broadcast(others, batch));
         });
     fresh.clear();
-    if (!collecting) {
-      collecting = true;
-      ActorRef<Command> self = getContext().getSelf();
-      gossipTimer.execute(() -> self.tell(new GossipDue()));
-    }
   }
 
   /**

@@ -95,10 +95,7 @@ class ChainLedgerTest extends ActorSystemTest {
     store.initialize(origin);
     head = ChainHead.genesis(origin);
     mempool = life.kit.spawn(Mempool.create(environment, Duration.ofMillis(400)));
-    relay =
-        life.kit.spawn(
-            TransactionRelay.create(
-                head.chain(), mempool, node, life.after(TransactionRelay.GOSSIP_INTERVAL)));
+    relay = life.kit.spawn(TransactionRelay.create(head.chain(), mempool, node, life::after));
     ledger =
         life.kit.spawn(
             ChainLedger.create(

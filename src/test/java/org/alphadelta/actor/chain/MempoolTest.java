@@ -74,9 +74,7 @@ class MempoolTest extends ActorSystemTest {
     environment = new ChainEnvironment(node, settings);
     mempool = life.kit.spawn(Mempool.create(environment, INTERVAL));
     relay =
-        life.kit.spawn(
-            TransactionRelay.create(
-                chains.alpha.chain(), mempool, node, life.after(TransactionRelay.GOSSIP_INTERVAL)));
+        life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
     advance();
   }
 
@@ -135,10 +133,7 @@ class MempoolTest extends ActorSystemTest {
     relay =
         life.kit.spawn(
             TransactionRelay.create(
-                chains.alpha.chain(),
-                pool.getRef(),
-                environment.node(),
-                life.after(TransactionRelay.GOSSIP_INTERVAL)));
+                chains.alpha.chain(), pool.getRef(), environment.node(), life::after));
     return pool;
   }
 
@@ -566,6 +561,42 @@ class MempoolTest extends ActorSystemTest {
       left -= batches;
     }
     assertThat(questions).as("what waits is asked about together").isLessThan(10);
+  }
+
+  @Test
+  void joinsAPeersWaitingMessagesUpToTheSizeOfOneMessage() {
+    TestProbe<Mempool.Command> busy = relayToProbe();
+    busy.expectMessageClass(Mempool.Listen.class);
+    FakePeer peer = peer("peer", PeerClass.STRANGER);
+    int messages = Limits.MAX_GOSSIPED_TRANSACTIONS + 3;
+    List<SignedTransaction> sent = LongStream.range(0, messages).mapToObj(i -> pay(2, i)).toList();
+    sent.forEach(transaction -> peer.says(gossip(transaction)));
+
+    for (var expected :
+        List.of(
+            sent.subList(0, 1),
+            sent.subList(1, messages - 2),
+            sent.subList(messages - 2, messages))) {
+      Mempool.Screen asked = busy.expectMessageClass(Mempool.Screen.class);
+      assertThat(asked.batches().getFirst().transactions()).isEqualTo(expected);
+      asked.replyTo().tell(new Mempool.Screened(List.of(List.of())));
+    }
+    peer.isHandled(messages);
+  }
+
+  @Test
+  void collectsGossipForLongerWhileManyTransactionsArePending() {
+    ActorRef<Mempool.News> news =
+        relayToProbe().expectMessageClass(Mempool.Listen.class).listener();
+    FakePeer peer = peer("peer");
+    news.tell(new Mempool.Fresh(List.of(pay(2, 0)), Mempool.PORT, TransactionRelay.LONG_BACKLOG));
+    news.tell(new Mempool.Fresh(List.of(pay(2, 1)), Mempool.PORT, TransactionRelay.LONG_BACKLOG));
+    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
+    peer.hearsNothing();
+    life.time.timePasses(TransactionRelay.GOSSIP_INTERVAL);
+    peer.hearsNothing();
+    life.time.timePasses(TransactionRelay.BUSY_GOSSIP_INTERVAL);
+    assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1)));
   }
 
   @Test

@@ -54,9 +54,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     mempool =
         life.kit.spawn(Mempool.create(new ChainEnvironment(node, settings), Duration.ofSeconds(1)));
     relay =
-        life.kit.spawn(
-            TransactionRelay.create(
-                chains.alpha.chain(), mempool, node, life.after(TransactionRelay.GOSSIP_INTERVAL)));
+        life.kit.spawn(TransactionRelay.create(chains.alpha.chain(), mempool, node, life::after));
     advance();
     settle();
   }
