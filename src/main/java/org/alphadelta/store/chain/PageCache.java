@@ -26,38 +26,40 @@ final class PageCache {
   /** The memory that an entry takes besides the content of its page, in bytes. */
   private static final int ENTRY_BYTES = 112;
 
-  /** Names a record by the index of its tree and its number. */
-  private record Key(int mapping, long number) {}
-
   private final Part upper = new Part(MAX_UPPER_BYTES);
   private final Part lower = new Part(MAX_LOWER_BYTES);
 
   synchronized @Nullable PackedPage get(int mapping, long number) {
-    Key key = new Key(mapping, number);
+    Long key = key(mapping, number);
     PackedPage page = upper.pages.get(key);
     return page != null ? page : lower.pages.get(key);
   }
 
   synchronized void put(int mapping, long number, PackedPage page) {
-    (page.hasLeaves() ? lower : upper).put(new Key(mapping, number), page);
+    (page.hasLeaves() ? lower : upper).put(key(mapping, number), page);
   }
 
   synchronized void remove(int mapping, long number) {
-    Key key = new Key(mapping, number);
+    Long key = key(mapping, number);
     upper.release(upper.pages.remove(key));
     lower.release(lower.pages.remove(key));
   }
 
+  /** Joins the index of a tree and the number of a record. No tree has 2^56 records. */
+  private static long key(int mapping, long number) {
+    return (long) mapping << 56 ^ number;
+  }
+
   /** The pages under one limit, least recently used first. */
   private static final class Part {
-    private final SequencedMap<Key, PackedPage> pages = new LinkedHashMap<>(16, 0.75f, true);
+    private final SequencedMap<Long, PackedPage> pages = new LinkedHashMap<>(16, 0.75f, true);
     private int freeBytes;
 
     Part(int maxBytes) {
       this.freeBytes = maxBytes;
     }
 
-    void put(Key key, PackedPage page) {
+    void put(Long key, PackedPage page) {
       freeBytes -= ENTRY_BYTES + page.size();
       release(pages.put(key, page));
       while (freeBytes < 0) {
