@@ -436,7 +436,7 @@ def show(given: argparse.Namespace) -> bool:
 
 
 def measure(given: argparse.Namespace) -> bool:
-    """measure catching up, links with a delay and the floor, on this checkout only (about 5 minutes)"""
+    """measure catching up, links with a delay and the floor, on this checkout only (about 6 minutes)"""
     prepare(ROOT)
     succeeded = [record(given.results / "measure.jsonl", ROOT, MEASURED[run], run=run, side="new") for run in given.only]
     summary = summarize(given.results)
