@@ -116,6 +116,7 @@ final class AgreementBench extends Benchmark {
 
   @Override
   Report measure() throws IOException {
+    new Training(this::say).beforeBenchmark();
     List<Baseline> floors = new ArrayList<>();
     if (floorSeconds > 0) {
       for (Load one : loads()) {

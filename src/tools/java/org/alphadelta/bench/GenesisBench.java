@@ -86,6 +86,7 @@ final class GenesisBench extends Benchmark {
 
   @Override
   Map<String, List<Report>> measure() throws IOException {
+    new Training(this::say).beforeBenchmark();
     List<Report> reports = new ArrayList<>();
     for (int count : accounts) {
       reports.add(measure(count));
