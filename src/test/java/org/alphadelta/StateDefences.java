@@ -136,7 +136,7 @@ final class StateDefences {
               "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
               edit(
                   "ledger.StateSnapshot",
-                  "|| !Block.transactionRoot(block.block().transactions()).equals(header.transactionRoot())",
+                  "|| !block.block().transactionRoot().equals(header.transactionRoot())",
                   "")),
           row(
               "SNAPSHOT_OF_DELTA",

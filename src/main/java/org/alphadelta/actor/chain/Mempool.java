@@ -128,10 +128,14 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   record Overdue(List<TransactionTracker.Offer> offers) implements News {}
 
   /**
-   * Reports transactions that were just added to the mempool. {@code backlog} is the number of
-   * transactions that were pending before they arrived.
+   * Reports transactions that were just added to the mempool.
+   *
+   * @param alone whether the mempool was empty before they arrived
+   * @param blockTime the time between the last two blocks
    */
-  record Fresh(List<SignedTransaction> transactions, Source source, int backlog) implements News {}
+  record Fresh(
+      List<SignedTransaction> transactions, Source source, boolean alone, Duration blockTime)
+      implements News {}
 
   /** Sets how long the proposer waits after a block before it builds an empty block. */
   record SetEmptyBlockInterval(Duration duration) implements Command {}
@@ -163,8 +167,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /**
    * Under load, a proposer waits briefly for more transactions before it builds a block. It waits
-   * for half the time between the last two blocks, but never longer than this.
+   * for at most this share of the time between the last two blocks. A busy network spends about two
+   * thirds of that time on admitting the next block's transactions.
    */
+  static final int LINGER_PERCENT = 80;
+
+  /** The longest wait for more transactions, however slow the last block was. */
   static final Duration MAX_LINGER = Duration.ofMillis(100);
 
   /**
@@ -186,7 +194,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private Optional<Gather> gathering = Optional.empty();
   private Duration emptyBlockInterval;
   private long advancedAtMillis;
-  private long lingerMillis;
+
+  /** The time between the last two blocks. */
+  private Duration blockTime = Duration.ZERO;
 
   /** Whether this validator has left the chain, or the chain has ended. */
   private boolean over;
@@ -365,10 +375,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       }
     }
     if (!fresh.isEmpty()) {
-      int backlog = pool.orElseThrow().size() - fresh.size();
+      boolean alone = pool.orElseThrow().size() == fresh.size();
       waitingSinceMillis =
-          backlog == 0 ? Math.max(clock.millis(), waitingSinceMillis) : waitingSinceMillis;
-      listener.ifPresent(to -> to.tell(new Fresh(fresh, batch.source(), backlog)));
+          alone ? Math.max(clock.millis(), waitingSinceMillis) : waitingSinceMillis;
+      listener.ifPresent(to -> to.tell(new Fresh(fresh, batch.source(), alone, blockTime)));
       gathering.ifPresent(this::gather);
     }
     return checks;
@@ -377,6 +387,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private void gather(Gather gather) {
     gathering = Optional.of(gather);
     int waiting = pool.map(PendingTransactions::size).orElse(0);
+    long lingerMillis =
+        Math.min(MAX_LINGER.toMillis(), blockTime.toMillis() * LINGER_PERCENT / 100);
     long most =
         waiting == 0
             ? emptyBlockInterval.toMillis()
@@ -424,7 +436,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     // After a restart, skip the wait: the other validators' propose timers are already running.
     boolean resumed = next.isEmpty() && advanced.next().height() > 1;
     next = Optional.of(advanced.next());
-    lingerMillis = Math.min(MAX_LINGER.toMillis(), (clock.millis() - advancedAtMillis) / 2);
+    blockTime = Duration.ofMillis(clock.millis() - advancedAtMillis);
     waitingSinceMillis =
         clock.millis()
             + ChainSettings.minBlockIntervalMillis(

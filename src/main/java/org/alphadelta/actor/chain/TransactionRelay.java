@@ -77,19 +77,16 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private record GossipDue() implements Command {}
 
   /**
-   * New transactions are collected for this long and then gossiped in one message. A transaction is
-   * gossiped immediately if nothing was gossiped recently or the mempool was empty, because a
-   * proposer may be waiting for it.
+   * New transactions are collected for an interval and then gossiped in one message. The interval
+   * is the time between the last two blocks, divided by this number. A fast chain then does not
+   * wait for gossip, and a busy one does not pay for many small messages. A transaction is gossiped
+   * immediately if nothing was gossiped recently or the mempool was empty, because a proposer may
+   * be waiting for it.
    */
-  static final Duration GOSSIP_INTERVAL = Duration.ofMillis(4);
+  private static final int GOSSIPS_PER_BLOCK = 8;
 
-  /**
-   * With this many pending transactions, the next block takes so long that larger messages save
-   * more time than they lose. Gossip is then collected for {@link #BUSY_GOSSIP_INTERVAL}.
-   */
-  static final int LONG_BACKLOG = 100;
-
-  static final Duration BUSY_GOSSIP_INTERVAL = Duration.ofMillis(20);
+  static final Duration MIN_GOSSIP_INTERVAL = Duration.ofMillis(4);
+  static final Duration MAX_GOSSIP_INTERVAL = Duration.ofMillis(20);
 
   /** Runs a task after a delay. */
   interface Timer {
@@ -135,8 +132,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   /** Whether a {@link GossipDue} is on its way. */
   private boolean collecting;
 
-  /** The number of pending transactions when the newest ones arrived. */
-  private int backlog;
+  private Duration gossipInterval = MIN_GOSSIP_INTERVAL;
 
   static Behavior<Command> create(
       ChainId chain, ActorRef<Mempool.Command> mempool, NodeEnvironment node, Timer timer) {
@@ -392,8 +388,13 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (!listeners(news.source()).isEmpty()) {
       fresh.computeIfAbsent(news.source(), key -> new ArrayList<>()).addAll(news.transactions());
     }
-    backlog = news.backlog();
-    if (backlog == 0 || !collecting) {
+    gossipInterval =
+        Duration.ofMillis(
+            Math.clamp(
+                news.blockTime().toMillis() / GOSSIPS_PER_BLOCK,
+                MIN_GOSSIP_INTERVAL.toMillis(),
+                MAX_GOSSIP_INTERVAL.toMillis()));
+    if (news.alone() || !collecting) {
       gossipFresh();
     }
   }
@@ -405,9 +406,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     if (!collecting) {
       collecting = true;
       ActorRef<Command> self = getContext().getSelf();
-      timer.after(
-          backlog < LONG_BACKLOG ? GOSSIP_INTERVAL : BUSY_GOSSIP_INTERVAL,
-          () -> self.tell(new GossipDue()));
+      timer.after(gossipInterval, () -> self.tell(new GossipDue()));
     }
     fresh.forEach(
         (source, transactions) -> {

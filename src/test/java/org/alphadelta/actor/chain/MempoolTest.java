@@ -124,7 +124,7 @@ class MempoolTest extends ActorSystemTest {
   /** Waits until the relay has handled all earlier messages and gossiped the new transactions. */
   private void settle() {
     add(pay(2, 99));
-    life.time.timePasses(TransactionRelay.GOSSIP_INTERVAL);
+    life.time.timePasses(TransactionRelay.MAX_GOSSIP_INTERVAL);
   }
 
   /** Starts another relay, whose mempool is a probe. */
@@ -342,7 +342,7 @@ class MempoolTest extends ActorSystemTest {
     add(pay(2, 1));
     add(pay(3, 0));
     peer.hearsNothing();
-    life.time.timePasses(TransactionRelay.GOSSIP_INTERVAL);
+    life.time.timePasses(TransactionRelay.MAX_GOSSIP_INTERVAL);
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1), pay(3, 0)));
   }
 
@@ -584,18 +584,19 @@ class MempoolTest extends ActorSystemTest {
     peer.isHandled(messages);
   }
 
-  @Test
-  void collectsGossipForLongerWhileManyTransactionsArePending() {
+  @ParameterizedTest
+  @CsvSource({"0, 4", "80, 10", "1000, 20"})
+  void collectsGossipForLongerOnASlowerChain(long blockMillis, long intervalMillis) {
     ActorRef<Mempool.News> news =
         relayToProbe().expectMessageClass(Mempool.Listen.class).listener();
     FakePeer peer = peer("peer");
-    news.tell(new Mempool.Fresh(List.of(pay(2, 0)), Mempool.PORT, TransactionRelay.LONG_BACKLOG));
-    news.tell(new Mempool.Fresh(List.of(pay(2, 1)), Mempool.PORT, TransactionRelay.LONG_BACKLOG));
+    Duration blockTime = Duration.ofMillis(blockMillis);
+    news.tell(new Mempool.Fresh(List.of(pay(2, 0)), Mempool.PORT, false, blockTime));
+    news.tell(new Mempool.Fresh(List.of(pay(2, 1)), Mempool.PORT, false, blockTime));
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 0)));
+    life.time.timePasses(Duration.ofMillis(intervalMillis - 1));
     peer.hearsNothing();
-    life.time.timePasses(TransactionRelay.GOSSIP_INTERVAL);
-    peer.hearsNothing();
-    life.time.timePasses(TransactionRelay.BUSY_GOSSIP_INTERVAL);
+    life.time.timePasses(Duration.ofMillis(1));
     assertThat(peer.hears(TransactionGossip.class)).isEqualTo(gossip(pay(2, 1)));
   }
 
