@@ -131,11 +131,13 @@ final class PairLauncher {
     started.run();
   }
 
-  /** A store with inherited accounts is created before the upgrade starts Delta. */
+  /** A store with inherited or stored accounts is created before the upgrade starts Delta. */
   private boolean deltaWasStarted(GenesisPair pair) {
     Path blocks = environment.home().blocks(pair.id(), ChainKind.DELTA);
+    boolean createdEarly =
+        pair.delta().header().inherits() || pair.delta().parameters().stored().isPresent();
     return new FileTree(environment.disk(), blocks).isUsed()
-        && (!pair.delta().header().inherits()
+        && (!createdEarly
             || environment
                 .disk()
                 .exists(environment.home().consensusLog(pair.id(), ChainKind.DELTA))
