@@ -52,6 +52,8 @@ final class Entry {
     }
     if (node) {
       add(command, "-XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 -Xmx512m");
+      add(command, "-XX:Tier4InvocationThreshold=1500 -XX:Tier4MinInvocationThreshold=200");
+      add(command, "-XX:Tier4CompileThreshold=5000");
       if (!chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
         command.addAll(classData(build));
       }
