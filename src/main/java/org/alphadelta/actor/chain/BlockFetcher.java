@@ -250,7 +250,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         connection.close(GoodbyeReason.MALFORMED, malformed.rejection().sentence());
       }
       case Decoded.Ok<List<CertifiedBlock>> ok -> {
-        if (ok.value().isEmpty()) {
+        if (ok.value().isEmpty() && sync.next(head).isEmpty()) {
           warnMissingBlock(connection);
         }
         List<CertifiedBlock> buffered = sync.answered(connection, ok.value(), head, clock.millis());

@@ -167,12 +167,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   /**
    * Under load, a proposer waits briefly for more transactions before it builds a block. It waits
-   * for at most this share of the time between the last two blocks. A busy network spends about two
-   * thirds of that time on admitting the next block's transactions.
+   * for at most the time between the last two blocks, and never longer than this.
    */
-  static final int LINGER_PERCENT = 80;
-
-  /** The longest wait for more transactions, however slow the last block was. */
   static final Duration MAX_LINGER = Duration.ofMillis(100);
 
   /**
@@ -387,8 +383,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private void gather(Gather gather) {
     gathering = Optional.of(gather);
     int waiting = pool.map(PendingTransactions::size).orElse(0);
-    long lingerMillis =
-        Math.min(MAX_LINGER.toMillis(), blockTime.toMillis() * LINGER_PERCENT / 100);
+    long lingerMillis = Math.min(MAX_LINGER.toMillis(), blockTime.toMillis());
     long most =
         waiting == 0
             ? emptyBlockInterval.toMillis()

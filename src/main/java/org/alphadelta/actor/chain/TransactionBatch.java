@@ -113,7 +113,7 @@ sealed interface TransactionBatch {
 
     @Override
     public String queue() {
-      return "port " + transaction.transaction().sender().hex();
+      return (isLocal ? "local " : "port ") + transaction.transaction().sender().hex();
     }
 
     @Override
