@@ -44,7 +44,13 @@ class NoTestSwitchTest {
   /** What a user or the launcher sets, or the JDK tells. */
   private static final List<String> READERS_OF_PROPERTIES =
       List.of(
-          "Commands", "Launcher", "LevelEngine", "NativeLibrary", "ProgressLine", "VersionCommand");
+          "Commands",
+          "Launcher",
+          "LevelEngine",
+          "NativeEd25519",
+          "NativeLibrary",
+          "ProgressLine",
+          "VersionCommand");
 
   @Test
   void noTestOrToolExtendsAClassOfTheProduct() throws URISyntaxException {

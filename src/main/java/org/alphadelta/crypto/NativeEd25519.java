@@ -9,6 +9,7 @@ import java.security.Signature;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Ed25519 in native code: AWS-LC, through the Amazon Corretto Crypto Provider. It is only a fast
@@ -30,24 +31,24 @@ final class NativeEd25519 {
   private static final ThreadLocal<Signature> VERIFYING = new ThreadLocal<>();
   private static final ThreadLocal<Signature> SIGNING = new ThreadLocal<>();
 
-  private static volatile boolean loaded;
+  private static final AtomicBoolean LOADED = new AtomicBoolean();
 
   private NativeEd25519() {}
 
   /** See {@link Ed25519#loadNative}. */
   static synchronized boolean load(Path folder) {
-    if (!loaded
+    if (!LOADED.get()
         && "Linux".equals(System.getProperty("os.name"))
         && "amd64".equals(System.getProperty("os.arch"))) {
       System.setProperty("com.amazon.corretto.crypto.provider.tmpdir", folder.toString());
       try {
         engine(VERIFYING); // Fails unless the library is loaded and has passed its self-tests.
-        loaded = true;
+        LOADED.set(true);
       } catch (GeneralSecurityException | RuntimeException | LinkageError unavailable) {
         return false;
       }
     }
-    return loaded;
+    return LOADED.get();
   }
 
   /**
@@ -92,7 +93,7 @@ final class NativeEd25519 {
   }
 
   private static boolean handles(byte[] message) {
-    return loaded && message.length <= MOST_MESSAGE_BYTES;
+    return LOADED.get() && message.length <= MOST_MESSAGE_BYTES;
   }
 
   private static Signature engine(ThreadLocal<Signature> ofThread) throws GeneralSecurityException {

@@ -50,7 +50,7 @@ class ProductJarIT {
 
   /**
    * Signed jars slow down startup, because the JVM leaves their classes out of the class-data
-   * archive.
+   * archive. Corretto's few classes stay signed, because some JDKs run only signed providers.
    */
   @Test
   void everyLibraryThatItNamesIsThereAndNotSigned() throws IOException {
@@ -61,7 +61,7 @@ class ProductJarIT {
         try (JarFile library = new JarFile(Path.of(jar.getName()).resolveSibling(name).toFile())) {
           assertThat(library.stream().map(e -> e.getName()))
               .as(name)
-              .noneMatch(e -> e.endsWith(".SF"));
+              .noneMatch(e -> e.endsWith(".SF") && !name.contains("Corretto"));
         }
       }
     }

@@ -140,6 +140,8 @@ enum MicroPart {
             .signed();
     NativeLibrary.unpack(Ed25519::loadNative);
     SignatureVerifier verifier = Ed25519.verifier();
-    return new Work(1, () -> signed.verify(verifier));
+    PublicKey sender = signed.transaction().sender();
+    Bytes message = signed.transaction().signingBytes();
+    return new Work(1, () -> verifier.verify(sender, message, signed.signature()));
   }
 }
