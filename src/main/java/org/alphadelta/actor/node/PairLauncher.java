@@ -3,7 +3,6 @@ package org.alphadelta.actor.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -23,7 +22,7 @@ import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
-import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.chain.GenesisStores;
 import org.alphadelta.store.disk.FileTree;
 
 /**
@@ -127,21 +126,12 @@ final class PairLauncher {
       open(pair, gate.attestations(pair.id()), true);
     }
     run(id);
-    open(start.pair(), gate.attestations(id), !start.upgraded() || deltaWasStarted(start.pair()));
+    GenesisStores stores = new GenesisStores(environment.disk(), environment.home());
+    open(
+        start.pair(),
+        gate.attestations(id),
+        !start.upgraded() || stores.deltaWasStarted(start.pair()));
     started.run();
-  }
-
-  /** A store with inherited or stored accounts is created before the upgrade starts Delta. */
-  private boolean deltaWasStarted(GenesisPair pair) {
-    Path blocks = environment.home().blocks(pair.id(), ChainKind.DELTA);
-    boolean createdEarly =
-        pair.delta().header().inherits() || pair.delta().parameters().stored().isPresent();
-    return new FileTree(environment.disk(), blocks).isUsed()
-        && (!createdEarly
-            || environment
-                .disk()
-                .exists(environment.home().consensusLog(pair.id(), ChainKind.DELTA))
-            || StoredBlocks.height(blocks) > 0);
   }
 
   /**

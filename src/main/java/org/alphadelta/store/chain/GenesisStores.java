@@ -1,5 +1,6 @@
 package org.alphadelta.store.chain;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -37,6 +38,20 @@ public record GenesisStores(Disk disk, HomeLayout home) {
       Runnable building = () -> build(pair.id(), files.trees(), accounts.get().root());
       staging(ChainKind.ALPHA).exclusively(() -> staging(ChainKind.DELTA).exclusively(building));
     }
+  }
+
+  /**
+   * Returns whether this node has run the pair's Delta chain. A store with stored or inherited
+   * accounts does not show that, because it is created before an upgrade starts Delta.
+   */
+  public boolean deltaWasStarted(GenesisPair pair) {
+    Path blocks = home.blocks(pair.id(), ChainKind.DELTA);
+    boolean createdEarly =
+        pair.delta().header().inherits() || pair.delta().parameters().stored().isPresent();
+    return new FileTree(disk, blocks).isUsed()
+        && (!createdEarly
+            || disk.exists(home.consensusLog(pair.id(), ChainKind.DELTA))
+            || StoredBlocks.height(blocks) > 0);
   }
 
   private boolean canMove(GenesisPairId pair, ChainKind kind) {

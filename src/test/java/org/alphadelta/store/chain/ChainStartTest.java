@@ -129,6 +129,17 @@ class ChainStartTest {
   }
 
   @Test
+  void aPreparedStoreDoesNotMeanThatDeltaWasStarted() {
+    GenesisPair pair = pair(accounts());
+    HomeLayout home = new HomeLayout(directory);
+    GenesisStores stores = new GenesisStores(new FileDisk(), home);
+    stores.prepare(pair);
+    assertThat(stores.deltaWasStarted(pair)).isFalse();
+    new FileDisk().mkdirs(home.consensusLog(pair.id(), ChainKind.DELTA));
+    assertThat(stores.deltaWasStarted(pair)).isTrue();
+  }
+
+  @Test
   @Tag("slow")
   void bothChainsStartAfterACrashAtAnyChangeOfTheirDirectories() {
     StateOutline accounts = StatePartitioner.divide(List.of(leaf(7)).iterator(), files()::write);
