@@ -7,7 +7,9 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.Mode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("counts the child processes of this JVM")
 class RealRunIT {
   @Test
   void anEquivocatorAPartitionLostVotesAndAKillLeaveTheNetworkValid() {
