@@ -3,6 +3,7 @@ package org.alphadelta.actor;
 import java.util.Optional;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.metrics.NodeMetrics;
@@ -14,7 +15,7 @@ import org.alphadelta.store.disk.HomeLayout;
  *
  * @param verifier verifies signatures and caches the valid signatures
  * @param checks verifies the signatures of gossiped data on a background thread
- * @param validator the validator key, or empty if this node is not a validator
+ * @param keys the validator's keys, or empty if this node is not a validator
  * @param pins the operator's trust settings: the network to join and the validators that may vouch
  *     for its genesis
  * @param budget limits the resources that an upgrade proposal may use
@@ -25,7 +26,7 @@ public record NodeEnvironment(
     HomeLayout home,
     SignatureVerifier verifier,
     SignatureChecks checks,
-    Optional<Signer> validator,
+    Optional<ValidatorKeys> keys,
     Pins pins,
     ProposalBudget budget,
     NodeMetrics metrics,
@@ -42,25 +43,27 @@ public record NodeEnvironment(
         home,
         verifier,
         new SignatureChecks(verifier),
-        validator,
+        validator.map(ValidatorKeys::of),
         pins,
         ProposalBudget.STANDARD,
         new NodeMetrics(),
         Gateways.NONE);
   }
 
+  /** Returns the validator's current key. A rotation changes it, so do not keep the result. */
+  public Optional<Signer> validator() {
+    return keys.map(ValidatorKeys::current);
+  }
+
   public NodeEnvironment with(ProposalBudget other) {
-    return new NodeEnvironment(
-        disk, home, verifier, checks, validator, pins, other, metrics, gateways);
+    return new NodeEnvironment(disk, home, verifier, checks, keys, pins, other, metrics, gateways);
   }
 
   public NodeEnvironment with(NodeMetrics other) {
-    return new NodeEnvironment(
-        disk, home, verifier, checks, validator, pins, budget, other, gateways);
+    return new NodeEnvironment(disk, home, verifier, checks, keys, pins, budget, other, gateways);
   }
 
   public NodeEnvironment with(Gateways other) {
-    return new NodeEnvironment(
-        disk, home, verifier, checks, validator, pins, budget, metrics, other);
+    return new NodeEnvironment(disk, home, verifier, checks, keys, pins, budget, metrics, other);
   }
 }

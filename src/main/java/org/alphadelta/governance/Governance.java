@@ -23,7 +23,7 @@ import org.alphadelta.governance.GovernanceOutcome.Refused;
  *   <li>OPEN to WITHDRAWN: its proposer withdraws it before voting ends.
  *   <li>OPEN to APPROVED: every {@link Approval} rule holds at its activation height.
  *   <li>OPEN to REJECTED: a rule fails at its activation height.
- *   <li>OPEN to LAPSED: another proposal is approved first.
+ *   <li>OPEN to LAPSED: another proposal, or a validator change, is approved first.
  * </ul>
  */
 public final class Governance {
@@ -68,6 +68,7 @@ public final class Governance {
     Hash id = terms.id(context.chain(), proposer, sequence);
     Optional<Rejection> refused =
         checkProposer(context, state, proposer)
+            .or(() -> ChangeRules.checkSettled(context, state.changes()))
             .or(() -> checkIdFree(state, id))
             .or(
                 () ->
@@ -217,7 +218,8 @@ public final class Governance {
     return new Closed(after, Optional.empty());
   }
 
-  private static GovernanceState lapseOthers(GovernanceState state, long height) {
+  /** Closes all open upgrade proposals as lapsed. */
+  static GovernanceState lapseOthers(GovernanceState state, long height) {
     GovernanceState after = state;
     for (Proposal proposal : state.open()) {
       after = after.closed(proposal, ProposalStatus.LAPSED, height);

@@ -4,6 +4,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.pcollections.PSortedMap;
 
@@ -11,8 +12,7 @@ import org.pcollections.PSortedMap;
  * The upgrade proposals and votes of an Alpha chain after its latest block, with the chain data
  * needed to evaluate them.
  *
- * @param source the committee that runs the chain from its genesis until an upgrade activates
- * @param next the committee of the next height
+ * @param committees the committee of every height up to the next one
  * @param closingBlocks the hashes of the blocks in which proposals were closed, by height
  */
 public record GovernanceSnapshot(
@@ -20,10 +20,24 @@ public record GovernanceSnapshot(
     long height,
     ChainParameters parameters,
     long deltaMinAlphaBlocks,
-    Committee source,
-    Committee next,
+    CommitteeHistory committees,
     GovernanceState state,
     PSortedMap<Long, Hash> closingBlocks) {
+  /** Returns the committee of the next height. */
+  public Committee next() {
+    return committees.current();
+  }
+
+  /** Returns the committee that votes on upgrades, or that voted on the approved upgrade. */
+  public Committee source() {
+    return state.approved().map(this::voters).orElseGet(this::next);
+  }
+
+  /** Returns the committee that votes or voted on a proposal. */
+  public Committee voters(Proposal proposal) {
+    return committees.at(proposal.createdAtHeight());
+  }
+
   /** Returns Alpha's genesis hash. */
   public Hash chain() {
     return pair.alpha();
@@ -35,6 +49,6 @@ public record GovernanceSnapshot(
    */
   public GovernanceContext nextBlock() {
     return new GovernanceContext(
-        pair.chain(ChainKind.ALPHA), parameters, next, height + 1, deltaMinAlphaBlocks);
+        pair.chain(ChainKind.ALPHA), parameters, next(), height + 1, deltaMinAlphaBlocks);
   }
 }

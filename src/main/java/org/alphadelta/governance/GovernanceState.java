@@ -17,9 +17,9 @@ import org.alphadelta.core.PublicKey;
 import org.pcollections.TreePMap;
 
 /**
- * The immutable governance state of a chain: upgrade proposals, votes, readiness attestations and
- * the heights at which proposals were closed. {@link Governance} decides which changes are allowed.
- * An update takes logarithmic time, because the maps share structure.
+ * The immutable governance state of a chain: upgrade proposals, votes, readiness attestations, the
+ * heights at which proposals were closed, and the validator changes. {@link Governance} decides
+ * which changes are allowed. An update takes logarithmic time, because the maps share structure.
  *
  * <p>A closed proposal and its votes never change again, and their number has no limit. Code that
  * runs for each block must therefore use {@link #open}, {@link #closedSince} and {@link
@@ -27,33 +27,41 @@ import org.pcollections.TreePMap;
  */
 public final class GovernanceState {
   public static final GovernanceState EMPTY =
-      new GovernanceState(
-          TreePMap.empty(),
-          TreePMap.empty(),
-          TreePMap.empty(),
-          TreePMap.empty(),
-          ProposalIndex.EMPTY);
+      new GovernanceState(Upgrades.EMPTY, ValidatorChanges.EMPTY);
+
+  /** The state of the upgrade proposals. */
+  private record Upgrades(
+      TreePMap<Hash, Proposal> proposals,
+      TreePMap<VoteKey, CastBallot> votes,
+      TreePMap<VoteKey, Readiness> readiness,
+      TreePMap<Hash, Closure> closures,
+      ProposalIndex index) {
+    static final Upgrades EMPTY =
+        new Upgrades(
+            TreePMap.empty(),
+            TreePMap.empty(),
+            TreePMap.empty(),
+            TreePMap.empty(),
+            ProposalIndex.EMPTY);
+  }
 
   private final TreePMap<Hash, Proposal> proposals;
   private final TreePMap<VoteKey, CastBallot> votes;
   private final TreePMap<VoteKey, Readiness> readiness;
   private final TreePMap<Hash, Closure> closures;
   private final ProposalIndex index;
+  private final ValidatorChanges changes;
 
-  private GovernanceState(
-      TreePMap<Hash, Proposal> proposals,
-      TreePMap<VoteKey, CastBallot> votes,
-      TreePMap<VoteKey, Readiness> readiness,
-      TreePMap<Hash, Closure> closures,
-      ProposalIndex index) {
-    this.proposals = proposals;
-    this.votes = votes;
-    this.readiness = readiness;
-    this.closures = closures;
-    this.index = index;
+  private GovernanceState(Upgrades upgrades, ValidatorChanges changes) {
+    this.proposals = upgrades.proposals();
+    this.votes = upgrades.votes();
+    this.readiness = upgrades.readiness();
+    this.closures = upgrades.closures();
+    this.index = upgrades.index();
+    this.changes = changes;
   }
 
-  /** Creates a state from copies of the given maps. */
+  /** Creates a state from copies of the given maps, with no validator changes. */
   public static GovernanceState of(
       SortedMap<Hash, Proposal> proposals,
       SortedMap<VoteKey, CastBallot> votes,
@@ -65,11 +73,13 @@ public final class GovernanceState {
       index = closure == null ? index.with(proposal) : index.closed(proposal, closure.height());
     }
     return new GovernanceState(
-        TreePMap.from(proposals),
-        TreePMap.from(votes),
-        TreePMap.from(readiness),
-        TreePMap.from(closures),
-        index);
+        new Upgrades(
+            TreePMap.from(proposals),
+            TreePMap.from(votes),
+            TreePMap.from(readiness),
+            TreePMap.from(closures),
+            index),
+        ValidatorChanges.EMPTY);
   }
 
   public SortedMap<Hash, Proposal> proposals() {
@@ -194,17 +204,37 @@ public final class GovernanceState {
     return found;
   }
 
+  public ValidatorChanges changes() {
+    return changes;
+  }
+
+  public GovernanceState with(ValidatorChanges next) {
+    return new GovernanceState(new Upgrades(proposals, votes, readiness, closures, index), next);
+  }
+
+  public GovernanceState with(ChangeProposal change) {
+    return with(changes.with(change));
+  }
+
   public GovernanceState with(Proposal proposal) {
     return new GovernanceState(
-        proposals.plus(proposal.id(), proposal), votes, readiness, closures, index.with(proposal));
+        new Upgrades(
+            proposals.plus(proposal.id(), proposal),
+            votes,
+            readiness,
+            closures,
+            index.with(proposal)),
+        changes);
   }
 
   public GovernanceState with(VoteKey key, CastBallot cast) {
-    return new GovernanceState(proposals, votes.plus(key, cast), readiness, closures, index);
+    return new GovernanceState(
+        new Upgrades(proposals, votes.plus(key, cast), readiness, closures, index), changes);
   }
 
   public GovernanceState with(VoteKey key, Readiness attested) {
-    return new GovernanceState(proposals, votes, readiness.plus(key, attested), closures, index);
+    return new GovernanceState(
+        new Upgrades(proposals, votes, readiness.plus(key, attested), closures, index), changes);
   }
 
   /**
@@ -213,22 +243,26 @@ public final class GovernanceState {
    */
   GovernanceState forgotten(Hash proposal, long height) {
     return new GovernanceState(
-        proposals.minus(proposal),
-        votes.minusAll(votesOn(proposal).keySet()),
-        readiness.minusAll(readinessOn(proposal).keySet()),
-        closures.plus(proposal, new Closure(height)),
-        index.without(proposal));
+        new Upgrades(
+            proposals.minus(proposal),
+            votes.minusAll(votesOn(proposal).keySet()),
+            readiness.minusAll(readinessOn(proposal).keySet()),
+            closures.plus(proposal, new Closure(height)),
+            index.without(proposal)),
+        changes);
   }
 
   /** Returns this state with the proposal closed at {@code height} in the given status. */
   public GovernanceState closed(Proposal proposal, ProposalStatus status, long height) {
     Proposal closed = proposal.withStatus(status);
     return new GovernanceState(
-        proposals.plus(proposal.id(), closed),
-        votes,
-        readiness,
-        closures.plus(proposal.id(), new Closure(height)),
-        index.closed(closed, height));
+        new Upgrades(
+            proposals.plus(proposal.id(), closed),
+            votes,
+            readiness,
+            closures.plus(proposal.id(), new Closure(height)),
+            index.closed(closed, height)),
+        changes);
   }
 
   @Override
@@ -238,12 +272,13 @@ public final class GovernanceState {
             && proposals.equals(state.proposals)
             && votes.equals(state.votes)
             && readiness.equals(state.readiness)
-            && closures.equals(state.closures));
+            && closures.equals(state.closures)
+            && changes.equals(state.changes));
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(proposals, votes, readiness, closures);
+    return Objects.hash(proposals, votes, readiness, closures, changes);
   }
 
   @Override

@@ -10,7 +10,8 @@ import org.pcollections.TreePSet;
  * Lets a {@link GovernanceState} answer the chain's rules without reading its closed proposals. The
  * index is derived from the state and is not stored.
  *
- * @param lastClosed for each proposer, the height at which its most recent proposal was closed
+ * @param lastClosed for each proposer, the height at which its most recent proposal was closed. A
+ *     lapse is not the proposer's doing and does not count.
  */
 record ProposalIndex(
     TreePMap<Hash, Proposal> open,
@@ -45,7 +46,9 @@ record ProposalIndex(
     return new ProposalIndex(
             open,
             approved,
-            lastClosed.plus(proposal.proposer(), last),
+            proposal.status() == ProposalStatus.LAPSED
+                ? lastClosed
+                : lastClosed.plus(proposal.proposer(), last),
             closings.plus(new Closing(height, proposal.id())))
         .with(proposal);
   }

@@ -86,21 +86,18 @@ public final class ProposalRules {
   /**
    * Checks the timing of an upgrade proposal that is included at height {@code created}. Activation
    * must be at least {@code notice} blocks after voting ends, and at most {@code horizon} blocks
-   * after {@code created}. The chain's parameters must also leave at least one block per committee
-   * member between the end of voting and the deadline for readiness reports: {@code notice >=
-   * freeze + members}. Heights that overflow are rejected.
+   * after {@code created}. There must also be one block per committee member between the end of
+   * voting and the deadline for readiness reports. If the committee has outgrown {@code notice -
+   * freeze}, both limits move up by the difference. Heights that overflow are rejected.
    */
   public static Optional<Rejection> checkHeights(
       long activation, long created, ChainParameters parameters, int members) {
     try {
       long least = Math.addExact(parameters.freeze(), members);
-      if (parameters.notice() < least) {
-        return impossible(
-            "notice", parameters.notice(), "at least freeze + committee size = " + least);
-      }
+      long extra = Math.max(0, least - parameters.notice());
       long ends = Math.addExact(created, parameters.votingPeriod());
-      long earliest = Math.addExact(ends, parameters.notice());
-      long latest = Math.addExact(created, parameters.horizon());
+      long earliest = Math.addExact(ends, parameters.notice() + extra);
+      long latest = Math.addExact(Math.addExact(created, parameters.horizon()), extra);
       if (activation < earliest || activation > latest) {
         return impossible(
             "activation_height", activation, "a height from " + earliest + " to " + latest);

@@ -5,8 +5,8 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
 
 /**
- * The status of an upgrade proposal. {@code LAPSED} means that another proposal was approved first.
- * {@link Governance} lists the legal transitions.
+ * The status of an upgrade proposal. {@code LAPSED} means that another proposal, or a validator
+ * change, was approved first. {@link Governance} lists the legal transitions.
  */
 public enum ProposalStatus implements Numbered, Labeled {
   OPEN,

@@ -67,7 +67,7 @@ public record Tally(
   /**
    * Computes the progress of an upgrade proposal towards approval, as of block {@code height}.
    *
-   * @param committee the committee that votes, which is Alpha's genesis committee
+   * @param committee the committee that votes
    * @param freeze how many blocks before activation validators must have reported that they are
    *     ready
    */

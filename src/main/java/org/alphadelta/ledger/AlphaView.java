@@ -5,8 +5,8 @@ import java.util.OptionalLong;
 
 /**
  * Gives the Delta chain read access to the executed, final blocks of the Alpha chain. Reads may
- * block. A block that was returned once never changes, but {@link #newest} and {@link #activation}
- * change as Alpha grows.
+ * block. A block that was returned once never changes, but {@link #newest} and {@link
+ * #nextChangeAfter} change as Alpha grows.
  */
 public interface AlphaView {
   /** Returns the executed block at a height (the genesis at 0), or empty above {@link #newest}. */
@@ -21,8 +21,8 @@ public interface AlphaView {
   AlphaView snapshot();
 
   /**
-   * Returns the height of the Alpha block that activated an upgrade, or empty if no such block has
-   * been executed.
+   * Returns the height of the first executed Alpha block above {@code height} that changes the
+   * committee, by a validator change or an upgrade.
    */
-  OptionalLong activation();
+  OptionalLong nextChangeAfter(long height);
 }

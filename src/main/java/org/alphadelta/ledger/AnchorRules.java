@@ -1,7 +1,6 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Header;
@@ -13,8 +12,9 @@ import org.alphadelta.core.chain.Header;
  *   <li>The anchor's height never decreases from one Delta block to the next. It may repeat, and it
  *       need not be recent.
  *   <li>The anchor of Delta's first block is at height {@code delta_min_alpha_blocks} or above.
- *   <li>If Alpha activates an upgrade, one Delta block must refer to exactly the activation block
- *       before any refers to a later Alpha block.
+ *   <li>If an Alpha block changes the committee, by a validator change or an upgrade, one Delta
+ *       block must refer to exactly that block before any refers to a later one. This <em>closing
+ *       block</em> makes the same change on Delta.
  * </ul>
  */
 final class AnchorRules {
@@ -38,10 +38,9 @@ final class AnchorRules {
     if (header.height() == 1 && anchor.height() < gate) {
       return new Outcome.Breaks(LedgerRejections.belowGate(anchor.height(), gate));
     }
-    OptionalLong activation = alpha.activation();
-    if (activation.isPresent() && anchor.height() > cap(parent, activation.getAsLong())) {
-      return new Outcome.Breaks(
-          LedgerRejections.anchorPassesActivation(anchor.height(), activation.getAsLong()));
+    long cap = cap(parent, alpha);
+    if (anchor.height() > cap) {
+      return new Outcome.Breaks(LedgerRejections.anchorPassesActivation(anchor.height(), cap));
     }
     Optional<AlphaBlock> executed = alpha.at(anchor.height());
     if (executed.isEmpty()) {
@@ -60,15 +59,13 @@ final class AnchorRules {
   static Optional<AlphaBlock> choose(ChainHead head, AlphaView alpha) {
     Anchor parent = head.anchor().orElseThrow();
     long newest = alpha.newest().height();
-    OptionalLong activation = alpha.activation();
-    long height =
-        activation.isPresent() ? Math.min(newest, cap(parent, activation.getAsLong())) : newest;
+    long height = Math.min(newest, cap(parent, alpha));
     long least =
         head.height() == 0 ? head.origin().genesis().deltaMinAlphaBlocks() : parent.height();
     return height < least ? Optional.empty() : alpha.at(height);
   }
 
-  private static long cap(Anchor parent, long activation) {
-    return parent.height() < activation ? activation : Long.MAX_VALUE;
+  private static long cap(Anchor parent, AlphaView alpha) {
+    return alpha.nextChangeAfter(parent.height()).orElse(Long.MAX_VALUE);
   }
 }

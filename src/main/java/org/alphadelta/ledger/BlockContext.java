@@ -1,6 +1,7 @@
 package org.alphadelta.ledger;
 
 import java.util.Optional;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -8,8 +9,8 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.GovernanceContext;
 
 /**
- * The context in which a block executes: its chain and parameters, its height and committee, and
- * for a Delta block the Alpha block that it refers to.
+ * The context in which a block executes: its chain and parameters, its height and committee, the
+ * hash of its parent, and for a Delta block the Alpha block that it refers to.
  */
 public record BlockContext(
     ChainId chain,
@@ -17,6 +18,7 @@ public record BlockContext(
     long deltaMinAlphaBlocks,
     Committee committee,
     long height,
+    Hash previous,
     Optional<AlphaBlock> anchor) {
   public BlockContext {
     if (anchor.isPresent() != (chain.kind() == ChainKind.DELTA)) {

@@ -3,6 +3,7 @@ package org.alphadelta.ledger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
@@ -99,6 +100,19 @@ public interface BlockStore {
   default Optional<SplitProof> split() {
     return Optional.empty();
   }
+
+  /**
+   * Returns the proofs of all validator changes up to the latest block, oldest first. They are
+   * never pruned, and a store that began from a snapshot has the earlier ones too. The {@link
+   * #split} is not among them.
+   */
+  List<CommitteeChange> changes();
+
+  /**
+   * Returns the height of the first block above {@code height} that changes the committee, by a
+   * validator change or an upgrade. This is cheap enough to call for every block.
+   */
+  OptionalLong nextChangeAfter(long height);
 
   /** Returns the committee with this hash, if the genesis or a stored block refers to it. */
   Optional<Committee> committee(Hash hash);

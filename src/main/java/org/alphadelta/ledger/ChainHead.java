@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
 
 /**
@@ -21,11 +23,10 @@ import org.alphadelta.core.chain.Header;
  *
  * @param hash the hash of the latest block, or of the genesis header
  * @param timeMillis the timestamp of the latest block, or 0 at the genesis
- * @param committee the committee of the next height; empty if all validators have left in an
- *     upgrade
+ * @param committees the committee of every height up to the next one
  * @param anchor the Alpha block that the latest block refers to; present only for Delta
- * @param split the height of the last block before an upgrade changed the committee, or empty if it
- *     has not changed; on Alpha this is the upgrade's activation height
+ * @param split the height of the last block before an upgrade changed the committee, or empty if no
+ *     upgrade has; on Alpha this is the upgrade's activation height
  */
 public record ChainHead(
     ChainOrigin origin,
@@ -33,7 +34,7 @@ public record ChainHead(
     Hash hash,
     long timeMillis,
     ChainState state,
-    Committee committee,
+    CommitteeHistory committees,
     Optional<Anchor> anchor,
     OptionalLong split) {
   public static ChainHead genesis(ChainOrigin origin) {
@@ -43,7 +44,7 @@ public record ChainHead(
         origin.genesis().hash(),
         0,
         origin.state(),
-        origin.founders(),
+        CommitteeHistory.of(origin.founders()),
         origin.genesis().anchor(),
         OptionalLong.empty());
   }
@@ -66,29 +67,43 @@ public record ChainHead(
               "the block store is damaged: expected state root %s at height %s, found %s",
               header.stateRoot(), header.height(), state.root()));
     }
+    CommitteeHistory committees = CommitteeHistory.of(origin.founders());
+    for (CommitteeChange change : store.changes()) {
+      committees = committees.after(change.header().height(), change.next());
+    }
+    OptionalLong split = store.nextChangeAfter(committees.lastChange());
+    if (split.isPresent()) {
+      committees =
+          committees.after(
+              split.getAsLong(), StoredAlphaView.committee(store, header.nextCommittee()));
+    }
+    checkArgument(
+        committees.current().hash().equals(header.nextCommittee()),
+        "the block store is damaged: its validator changes do not lead to the committee after height %s",
+        header.height());
     return new ChainHead(
         origin,
         header.height(),
         header.hash(),
         header.timeMillis(),
         state,
-        StoredAlphaView.committee(store, header.nextCommittee()),
+        committees,
         header.anchor(),
-        StoredAlphaView.split(origin.founders().hash(), store, store.height()));
+        split);
   }
 
   /** Returns the new chain head after a block that this node has validated and executed. */
   public ChainHead after(Header header, Executed executed) {
-    boolean splits = split.isEmpty() && !executed.nextCommittee().equals(origin.founders());
+    Committee next = executed.nextCommittee();
     return new ChainHead(
         origin,
         header.height(),
         header.hash(),
         header.timeMillis(),
         executed.state(),
-        executed.nextCommittee(),
+        next.equals(committee()) ? committees : committees.after(header.height(), next),
         header.anchor(),
-        splits ? OptionalLong.of(header.height()) : split);
+        executed.upgrade().isPresent() ? OptionalLong.of(header.height()) : split);
   }
 
   /**
@@ -96,7 +111,17 @@ public record ChainHead(
    * content but reads it from the block store on demand. Used after the block has been stored.
    */
   ChainHead in(ChainState stored) {
-    return new ChainHead(origin, height, hash, timeMillis, stored, committee, anchor, split);
+    return new ChainHead(origin, height, hash, timeMillis, stored, committees, anchor, split);
+  }
+
+  /** Returns the committee of the next height; empty if all validators have left in an upgrade. */
+  public Committee committee() {
+    return committees.current();
+  }
+
+  /** Returns the committee that approved an upgrade, or the current one if none is approved. */
+  public Committee lastBeforeSplit() {
+    return committees.at(split.orElse(Long.MAX_VALUE));
   }
 
   public ChainId chain() {
@@ -122,22 +147,17 @@ public record ChainHead(
 
   /** Returns whether the chain has ended because all its validators left in an upgrade. */
   public boolean concluded() {
-    return committee.isEmpty();
+    return committee().isEmpty();
   }
 
-  /**
-   * Returns the keys of the validators that left the committee in an upgrade, or an empty set if
-   * there has been no upgrade.
-   */
+  /** Returns the keys that have left the committee, by a validator change or an upgrade. */
   public SortedSet<PublicKey> departed() {
-    SortedSet<PublicKey> departed = new TreeSet<>(origin.founders().keys());
-    departed.removeIf(key -> !departed(key));
-    return departed;
+    return new TreeSet<>(committees.departed().keySet());
   }
 
-  /** Returns whether a key left the committee in an upgrade. */
+  /** Returns whether a key has left the committee, by a validator change or an upgrade. */
   public boolean departed(PublicKey key) {
-    return split.isPresent() && origin.founders().contains(key) && !committee.contains(key);
+    return committees.leftAfter(key).isPresent();
   }
 
   /**
@@ -149,8 +169,9 @@ public record ChainHead(
         chain(),
         parameters(),
         origin.genesis().deltaMinAlphaBlocks(),
-        committee,
+        committee(),
         nextHeight(),
+        hash,
         alpha);
   }
 

@@ -20,6 +20,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.ledger.tree.StateKey;
@@ -229,6 +230,9 @@ public final class ChainState {
         new TreeMap<>(Map.of(Mappings.ACCOUNT, accounts));
     for (Proposal proposal : next.changedSince(governance())) {
       putGovernance(proposal, next, changes);
+    }
+    for (ChangeProposal change : next.changes().changedSince(governance().changes())) {
+      put(changes, Mappings.change(change.id()), change);
     }
     List<StateTree> after = new ArrayList<>();
     List<String> names = Mappings.of(kind);

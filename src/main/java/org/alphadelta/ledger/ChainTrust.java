@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
@@ -11,7 +12,6 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 
@@ -45,7 +45,7 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
     boolean splits =
         header.nextCommittee().equals(stayers.hash())
             && !stayers.equals(founders)
-            && header.upgrade().isPresent() == (chain.kind() == ChainKind.ALPHA);
+            && header.upgrade().isPresent();
     return checkChain(header)
         .or(
             () ->

@@ -6,6 +6,6 @@ import org.alphadelta.core.chain.Committee;
 
 /**
  * The result of executing a block: the new state, the committee of the next height, and the upgrade
- * approved in the block, if any.
+ * for which the block changes the committee, if any.
  */
 public record Executed(ChainState state, Committee nextCommittee, Optional<Hash> upgrade) {}

@@ -6,10 +6,12 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.Closure;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Readiness;
+import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.governance.VoteKey;
 
 /** Rebuilds a {@link GovernanceState} from the entries of a chain's state trees. */
@@ -19,14 +21,15 @@ final class GovernanceReader {
   private final SortedMap<VoteKey, CastBallot> votes = new TreeMap<>();
   private final SortedMap<VoteKey, Readiness> readiness = new TreeMap<>();
   private final SortedMap<Hash, Closure> closures = new TreeMap<>();
+  private ValidatorChanges changes = ValidatorChanges.EMPTY;
 
   GovernanceReader(NetworkId network) {
     this.network = network;
   }
 
   /**
-   * Decodes one entry of chain state (a proposal, vote, readiness report or closure) and adds it to
-   * the governance state being rebuilt.
+   * Decodes one entry of chain state (a proposal, vote, readiness report, closure or validator
+   * change) and adds it to the governance state being rebuilt.
    *
    * @throws IllegalArgumentException if the entry cannot be decoded
    */
@@ -40,6 +43,7 @@ final class GovernanceReader {
           readiness.put(Mappings.voteKey(network, key), Readiness.CODEC.decode(value).orThrow());
       case Mappings.CLOSURES ->
           closures.put(Hash.ofHex(key), Closure.CODEC.decode(value).orThrow());
+      case Mappings.CHANGES -> changes = changes.with(ChangeProposal.CODEC.decode(value).orThrow());
       default ->
           throw new IllegalArgumentException(
               "found mapping " + mapping + ", expected a governance mapping");
@@ -47,6 +51,6 @@ final class GovernanceReader {
   }
 
   GovernanceState state() {
-    return GovernanceState.of(proposals, votes, readiness, closures);
+    return GovernanceState.of(proposals, votes, readiness, closures).with(changes);
   }
 }

@@ -38,8 +38,7 @@ public final class GovernanceSnapshots {
         head.height(),
         head.parameters(),
         head.origin().genesis().deltaMinAlphaBlocks(),
-        head.origin().founders(),
-        head.committee(),
+        head.committees(),
         state,
         closing);
   }

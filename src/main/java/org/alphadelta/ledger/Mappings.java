@@ -48,8 +48,14 @@ public final class Mappings {
    */
   public static final String CLOSURES = "upgrade_closures";
 
+  /**
+   * The name of the state table that maps the id of a validator change to its {@link
+   * org.alphadelta.governance.ChangeProposal}.
+   */
+  public static final String CHANGES = "validator_changes";
+
   private static final List<String> OF_ALPHA =
-      List.of(ACCOUNT, PROPOSALS, VOTES, READINESS, CLOSURES);
+      List.of(ACCOUNT, PROPOSALS, VOTES, READINESS, CLOSURES, CHANGES);
 
   private Mappings() {}
 
@@ -114,6 +120,10 @@ public final class Mappings {
     return new StateKey(program(kind), PROPOSALS, id.hex());
   }
 
+  public static StateKey change(Hash id) {
+    return new StateKey(program(ChainKind.ALPHA), CHANGES, id.hex());
+  }
+
   static StateKey closure(ChainKind kind, Hash id) {
     return new StateKey(program(kind), CLOSURES, id.hex());
   }
@@ -135,7 +145,7 @@ public final class Mappings {
   public static String normalKey(NetworkId network, StateKey at) {
     return switch (at.mapping()) {
       case ACCOUNT -> Address.parse(network, at.key()).toString();
-      case PROPOSALS, CLOSURES -> Hash.ofHex(at.key()).hex();
+      case PROPOSALS, CLOSURES, CHANGES -> Hash.ofHex(at.key()).hex();
       case VOTES, READINESS -> text(network, voteKey(network, at.key()));
       default -> throw new IllegalArgumentException("there is no mapping " + at.mapping());
     };

@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
@@ -12,6 +13,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
 
 /** The operation that a transaction performs. Delta accepts only {@link TransferPublic}. */
 public sealed interface Payload extends Canonical {
@@ -23,6 +25,9 @@ public sealed interface Payload extends Canonical {
           .with(6, "withdraw_proposal", WithdrawProposal.class, WithdrawProposal.CODEC)
           .with(7, "cast_vote", CastVote.class, CastVote.CODEC)
           .with(8, "attest_readiness", AttestReadiness.class, AttestReadiness.CODEC)
+          .with(9, "propose_change", ProposeChange.class, ProposeChange.CODEC)
+          .with(10, "vote_on_change", VoteOnChange.class, VoteOnChange.CODEC)
+          .with(11, "confirm_sync", ConfirmSync.class, ConfirmSync.CODEC)
           .complete();
 
   /**
@@ -120,6 +125,57 @@ public sealed interface Payload extends Canonical {
             Field.of(2, "alpha", FieldType.HASH, AttestReadiness::alpha),
             Field.of(3, "delta", FieldType.HASH, AttestReadiness::delta),
             AttestReadiness::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** A governor's proposal to change the committee, or a validator's request to rotate or leave. */
+  record ProposeChange(ValidatorChange change) implements Payload {
+    public static final Codec<ProposeChange> CODEC =
+        Codec.of(
+            "propose change",
+            Codec.SMALL_BYTES,
+            Field.of(1, "change", ValidatorChange.CODEC, ProposeChange::change),
+            ProposeChange::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** A governor's Yes or No on the validator change with this id. */
+  record VoteOnChange(Hash change, Ballot ballot) implements Payload {
+    public static final Codec<VoteOnChange> CODEC =
+        Codec.of(
+            "vote on change",
+            Codec.SMALL_BYTES,
+            Field.of(1, "change", FieldType.HASH, VoteOnChange::change),
+            Field.of(2, "ballot", Ballot.TYPE, VoteOnChange::ballot),
+            VoteOnChange::new);
+
+    public VoteOnChange {
+      checkArgument(ballot != Ballot.ABSTAIN, "a vote on a validator change must be yes or no");
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** Shows that the node of a change's incoming key, the sender, has seen a recent Alpha block. */
+  record ConfirmSync(Hash change, Anchor block) implements Payload {
+    public static final Codec<ConfirmSync> CODEC =
+        Codec.of(
+            "confirm sync",
+            Codec.SMALL_BYTES,
+            Field.of(1, "change", FieldType.HASH, ConfirmSync::change),
+            Field.of(2, "block", Anchor.CODEC, ConfirmSync::block),
+            ConfirmSync::new);
 
     @Override
     public Bytes canonical() {

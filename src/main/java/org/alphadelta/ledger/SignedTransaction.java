@@ -9,6 +9,7 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.governance.ValidatorChange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,19 +69,27 @@ public final class SignedTransaction implements Canonical {
   }
 
   /**
-   * Returns whether the signature is the sender's. A verifier that has accepted this object is not
-   * asked again, because it would give the same answer. Any other verifier is asked.
+   * Returns whether the signature is the sender's, and any application inside is its key's. A
+   * verifier that has accepted this object is not asked again, because it would give the same
+   * answer. Any other verifier is asked.
    */
   @SuppressWarnings("ReferenceEquality")
   public boolean verify(SignatureVerifier verifier) {
     if (acceptedBy == verifier) {
       return true;
     }
-    boolean valid = verifier.verify(transaction.sender(), transaction.signingBytes(), signature);
+    boolean valid =
+        verifier.verify(transaction.sender(), transaction.signingBytes(), signature)
+            && verifyApplication(verifier);
     if (valid) {
       acceptedBy = verifier;
     }
     return valid;
+  }
+
+  private boolean verifyApplication(SignatureVerifier verifier) {
+    return !(transaction.payload() instanceof Payload.ProposeChange(ValidatorChange change))
+        || change.incoming().stream().allMatch(one -> one.verify(transaction.chain(), verifier));
   }
 
   @Override

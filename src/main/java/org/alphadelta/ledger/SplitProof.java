@@ -39,10 +39,13 @@ public record SplitProof(
     trees = List.copyOf(trees);
   }
 
-  /** Returns the proof for a block that changes the committee, or empty for any other block. */
+  /**
+   * Returns the proof for the last block before an upgrade changes the committee, or empty for any
+   * other block.
+   */
   public static Optional<SplitProof> of(CertifiedBlock block, Committee next, ChainState after) {
     Header header = block.block().header();
-    return header.committee().equals(header.nextCommittee())
+    return header.upgrade().isEmpty()
         ? Optional.empty()
         : Optional.of(new SplitProof(header, block.certificate(), next, after.roots()));
   }

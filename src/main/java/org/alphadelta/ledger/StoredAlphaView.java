@@ -51,34 +51,10 @@ public final class StoredAlphaView implements AlphaView {
   }
 
   @Override
-  public OptionalLong activation() {
-    return split(origin.founders().hash(), store, height.getAsLong());
-  }
-
-  /**
-   * Finds the last height of the chain's first committee, if an upgrade has changed the committee.
-   * Binary search works because the committee changes once and never changes back.
-   */
-  static OptionalLong split(Hash founders, BlockStore store, long height) {
-    long high = height;
-    if (high == 0 || stays(founders, store, high)) {
-      return OptionalLong.empty();
-    }
-    // A store that started from a snapshot after the split has only this proof of it.
-    Optional<SplitProof> proof = store.split();
-    if (proof.isPresent()) {
-      return OptionalLong.of(proof.get().header().height());
-    }
-    long low = 1;
-    while (low < high) {
-      long middle = low + (high - low) / 2;
-      if (stays(founders, store, middle)) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return OptionalLong.of(low);
+  public OptionalLong nextChangeAfter(long after) {
+    long newest = height.getAsLong();
+    OptionalLong next = store.nextChangeAfter(after);
+    return next.isPresent() && next.getAsLong() <= newest ? next : OptionalLong.empty();
   }
 
   static Committee committee(BlockStore store, Hash hash) {
@@ -87,15 +63,6 @@ public final class StoredAlphaView implements AlphaView {
         .orElseThrow(
             () ->
                 new IllegalArgumentException("the block store has no committee with hash " + hash));
-  }
-
-  /**
-   * Returns whether the genesis committee is still the committee at {@code height + 1}. It also
-   * returns true if the header at {@code height} is missing because the node started from a later
-   * state snapshot.
-   */
-  private static boolean stays(Hash founders, BlockStore store, long height) {
-    return store.header(height).map(Header::nextCommittee).orElse(founders).equals(founders);
   }
 
   private AlphaBlock block(Header header) {

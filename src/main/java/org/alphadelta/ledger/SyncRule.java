@@ -45,7 +45,8 @@ public final class SyncRule {
       PublicKey key = signature.validator();
       if (head.departed(key)) {
         return Optional.of(
-            LedgerRejections.departedSigner(key, certificate.height(), head.split().getAsLong()));
+            LedgerRejections.departedSigner(
+                key, certificate.height(), head.committees().leftAfter(key).orElseThrow()));
       }
     }
     Optional<Rejection> bad =
@@ -61,7 +62,7 @@ public final class SyncRule {
 
   /**
    * Returns evidence of misbehaviour found in a commit certificate: valid signatures from
-   * validators that had already left the chain in an upgrade.
+   * validators that had already left the chain.
    */
   public static List<DepartedSignature> evidence(
       ChainHead head, CommitCertificate certificate, SignatureVerifier verifier) {
@@ -73,15 +74,15 @@ public final class SyncRule {
 
   /**
    * Returns evidence of misbehaviour if the vote is validly signed by a validator that left the
-   * chain in an upgrade before the vote's height.
+   * chain before the vote's height.
    */
   public static Optional<DepartedSignature> evidence(
       ChainHead head, SignedVote signed, SignatureVerifier verifier) {
     PublicKey key = signed.vote().validator();
-    boolean late = head.departed(key) && signed.vote().height() > head.split().getAsLong();
-    return late
+    long last = head.committees().leftAfter(key).orElse(Long.MAX_VALUE);
+    return signed.vote().height() > last
             && verifier.verify(key, signed.vote().signingBytes(head.chain()), signed.signature())
-        ? Optional.of(new DepartedSignature(head.chain(), signed, head.split().getAsLong()))
+        ? Optional.of(new DepartedSignature(head.chain(), signed, last))
         : Optional.empty();
   }
 }

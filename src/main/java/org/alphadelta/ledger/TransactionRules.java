@@ -5,6 +5,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.ChangeRules;
 import org.alphadelta.governance.Governance;
 import org.alphadelta.governance.GovernanceContext;
 import org.alphadelta.governance.GovernanceOutcome;
@@ -66,11 +67,11 @@ public final class TransactionRules {
 
   /**
    * Returns the governance state that the next block's first transaction will see. In that state,
-   * the upgrade proposals that are due at the block's height are already approved or rejected.
+   * the upgrade proposals and validator changes that are due at its height are already decided.
    */
   public static GovernanceState opening(BlockContext context, GovernanceState state) {
     return context.chain().kind() == ChainKind.ALPHA
-        ? Governance.closeAt(context.governance(), state).state()
+        ? WorkingState.decide(context, state).governance()
         : state;
   }
 
@@ -88,6 +89,12 @@ public final class TransactionRules {
           Governance.vote(rules, state, sender, vote.proposal(), vote.ballot(), transaction.id());
       case Payload.AttestReadiness ready ->
           Governance.attest(rules, state, sender, ready.proposal(), ready.alpha(), ready.delta());
+      case Payload.ProposeChange propose ->
+          ChangeRules.propose(rules, state, sender, transaction.sequence(), propose.change());
+      case Payload.VoteOnChange vote ->
+          ChangeRules.vote(rules, state, sender, vote.change(), vote.ballot());
+      case Payload.ConfirmSync confirm ->
+          ChangeRules.confirm(rules, state, sender, confirm.change(), confirm.block());
     };
   }
 }

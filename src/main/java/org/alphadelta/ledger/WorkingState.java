@@ -10,6 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.governance.ChangeSchedule;
 import org.alphadelta.governance.Governance;
 import org.alphadelta.governance.GovernanceContext;
 import org.alphadelta.governance.GovernanceOutcome;
@@ -38,12 +39,8 @@ final class WorkingState {
     this.verifier = verifier;
     Start start =
         switch (context.chain().kind()) {
-          case ALPHA -> closeDueProposals(rules, before.governance());
-          case DELTA ->
-              new Start(
-                  before.governance(),
-                  Optional.empty(),
-                  context.anchor().orElseThrow().nextCommittee());
+          case ALPHA -> decide(context, before.governance());
+          case DELTA -> follow(context, before.governance());
         };
     this.governance = start.governance();
     this.upgrade = start.upgrade();
@@ -51,22 +48,33 @@ final class WorkingState {
   }
 
   /**
-   * The result of deciding the upgrade proposals that are due at a block's height, which happens
-   * before its first transaction runs. It holds the resulting governance state, the id of the
-   * approved proposal if any, and the committee of the next height.
+   * What a block decides before its first transaction runs: the governance state, the upgrade for
+   * which the block changes the committee, if any, and the committee of the next height.
    */
-  private record Start(
-      GovernanceState governance, Optional<Hash> upgrade, Committee nextCommittee) {}
+  record Start(GovernanceState governance, Optional<Hash> upgrade, Committee nextCommittee) {}
 
-  private static Start closeDueProposals(GovernanceContext rules, GovernanceState state) {
+  /**
+   * Decides the upgrade proposals and then the validator changes that are due in an Alpha block.
+   */
+  static Start decide(BlockContext context, GovernanceState state) {
+    GovernanceContext rules = context.governance();
     Governance.Closed closed = Governance.closeAt(rules, state);
+    ChangeSchedule.Advanced changed =
+        ChangeSchedule.advance(rules, context.previous(), closed.state());
     return new Start(
-        closed.state(),
+        changed.state(),
         closed.approved(),
         closed
             .approved()
             .map(id -> Split.stayers(rules.committee(), closed.state().yesVoters(id)))
-            .orElse(rules.committee()));
+            .orElse(changed.next()));
+  }
+
+  /** Delta takes the committee of its anchor. Only the closing block names the anchor's upgrade. */
+  private static Start follow(BlockContext context, GovernanceState state) {
+    AlphaBlock anchor = context.anchor().orElseThrow();
+    Committee next = anchor.nextCommittee();
+    return new Start(state, anchor.upgrade().filter(id -> !next.equals(context.committee())), next);
   }
 
   /** Applies a transaction whose encoding has {@code size} bytes, or returns why it is rejected. */

@@ -216,6 +216,9 @@ public final class FakeNode implements NodePort {
               world.transfer.id());
       case Payload.CastVote p -> throw new AssertionError(p);
       case Payload.AttestReadiness p -> throw new AssertionError(p);
+      case Payload.ProposeChange p -> throw new AssertionError(p);
+      case Payload.VoteOnChange p -> throw new AssertionError(p);
+      case Payload.ConfirmSync p -> throw new AssertionError(p);
     };
   }
 

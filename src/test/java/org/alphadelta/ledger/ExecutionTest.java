@@ -268,7 +268,8 @@ class ExecutionTest {
   void aBlockHoldsOneProposalOfEachMember() {
     ChainParameters noPause = Records.with(TestChains.PARAMETERS, "resubmissionPause", 0L);
     BlockContext context =
-        new BlockContext(head.chain(), noPause, 0, head.committee(), 1, Optional.empty());
+        new BlockContext(
+            head.chain(), noPause, 0, head.committee(), 1, head.hash(), Optional.empty());
     ProposalTerms terms = TermsBuilder.from(head.chain(), committee(4, 1)).activation(40).build();
     Payload submit = new Payload.SubmitProposal(terms);
     Payload withdraw = new Payload.WithdrawProposal(terms.id(head.chain(), v(1), 0));

@@ -178,7 +178,7 @@ class LedgerTest {
     }
     assertThat(view.newest()).isEqualTo(chains.view.newest());
     store.headersRead = 0;
-    assertThat(view.activation()).hasValue(20);
+    assertThat(view.nextChangeAfter(0)).hasValue(20);
     assertThat(store.headersRead).isLessThan(10);
   }
 
@@ -197,16 +197,16 @@ class LedgerTest {
       store.append(block, head.committee(), head.state());
     }
     assertThat(live.newest().height()).isEqualTo(21);
-    assertThat(live.activation()).hasValue(20);
+    assertThat(live.nextChangeAfter(0)).hasValue(20);
     assertThat(snapshot.newest().height()).isEqualTo(19);
     assertThat(snapshot.at(20)).isEmpty();
-    assertThat(snapshot.activation()).isEmpty();
+    assertThat(snapshot.nextChangeAfter(0)).isEmpty();
   }
 
   @Test
   void beforeTheSplitTheStoredViewKnowsNoActivation() {
     chains.alphaTo(10);
-    assertThat(new StoredAlphaView(chains.alpha.origin(), stored()).activation()).isEmpty();
+    assertThat(new StoredAlphaView(chains.alpha.origin(), stored()).nextChangeAfter(0)).isEmpty();
   }
 
   private MemoryStore stored() {

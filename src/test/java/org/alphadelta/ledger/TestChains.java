@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.Vote;
@@ -80,10 +81,10 @@ public final class TestChains {
     }
 
     @Override
-    public OptionalLong activation() {
-      return blocks.stream()
-          .filter(b -> b.upgrade().isPresent())
-          .mapToLong(AlphaBlock::height)
+    public OptionalLong nextChangeAfter(long height) {
+      return IntStream.range((int) height + 1, blocks.size())
+          .filter(h -> !blocks.get(h).nextCommittee().equals(blocks.get(h - 1).nextCommittee()))
+          .asLongStream()
           .findFirst();
     }
   }

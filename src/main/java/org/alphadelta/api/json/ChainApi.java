@@ -24,7 +24,9 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
@@ -267,7 +269,10 @@ public interface ChainApi {
     @JsonSubTypes.Type(name = "submit_proposal", value = SubmitProposalJson.class),
     @JsonSubTypes.Type(name = "withdraw_proposal", value = WithdrawProposalJson.class),
     @JsonSubTypes.Type(name = "cast_vote", value = CastVoteJson.class),
-    @JsonSubTypes.Type(name = "attest_readiness", value = AttestReadinessJson.class)
+    @JsonSubTypes.Type(name = "attest_readiness", value = AttestReadinessJson.class),
+    @JsonSubTypes.Type(name = "propose_change", value = ProposeChangeJson.class),
+    @JsonSubTypes.Type(name = "vote_on_change", value = VoteOnChangeJson.class),
+    @JsonSubTypes.Type(name = "confirm_sync", value = ConfirmSyncJson.class)
   })
   sealed interface PayloadJson {
     private static PayloadJson of(NetworkId network, Payload payload) {
@@ -282,6 +287,12 @@ public interface ChainApi {
         case Payload.CastVote p -> new CastVoteJson(p.proposal(), p.ballot());
         case Payload.AttestReadiness p ->
             new AttestReadinessJson(p.proposal(), p.alpha(), p.delta());
+        case Payload.ProposeChange(ValidatorChange change) ->
+            new ProposeChangeJson(
+                change.kind(), change.member(), change.incoming().map(Application::key));
+        case Payload.VoteOnChange p -> new VoteOnChangeJson(p.change(), p.ballot());
+        case Payload.ConfirmSync p ->
+            new ConfirmSyncJson(p.change(), p.block().height(), p.block().hash());
       };
     }
   }
@@ -296,6 +307,13 @@ public interface ChainApi {
   record CastVoteJson(Hash proposal, Ballot ballot) implements PayloadJson {}
 
   record AttestReadinessJson(Hash proposal, Hash alpha, Hash delta) implements PayloadJson {}
+
+  record ProposeChangeJson(String kind, Optional<PublicKey> validator, Optional<PublicKey> newKey)
+      implements PayloadJson {}
+
+  record VoteOnChangeJson(Hash change, Ballot ballot) implements PayloadJson {}
+
+  record ConfirmSyncJson(Hash change, long height, Hash block) implements PayloadJson {}
 
   /**
    * Formats the number of Byzantine validators that a committee tolerates. Zero is written as

@@ -17,10 +17,13 @@ import org.alphadelta.actor.node.NodeFeed.Chain;
 import org.alphadelta.api.json.ChainApi.AttestReadinessJson;
 import org.alphadelta.api.json.ChainApi.CastVoteJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.ConfirmSyncJson;
 import org.alphadelta.api.json.ChainApi.PayloadJson;
+import org.alphadelta.api.json.ChainApi.ProposeChangeJson;
 import org.alphadelta.api.json.ChainApi.SubmitProposalJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransferJson;
+import org.alphadelta.api.json.ChainApi.VoteOnChangeJson;
 import org.alphadelta.api.json.ChainApi.WithdrawProposalJson;
 import org.alphadelta.api.json.EventApi.HeadEventJson;
 import org.alphadelta.api.json.EventApi.TransactionEventJson;
@@ -263,6 +266,11 @@ final class BlockEvents implements EventSource {
       case WithdrawProposalJson p -> "withdrew proposal " + p.proposal().brief();
       case CastVoteJson p -> "voted " + p.ballot() + " on proposal " + p.proposal().brief();
       case AttestReadinessJson p -> "reported readiness for proposal " + p.proposal().brief();
+      case ProposeChangeJson p -> "asked for a validator change (" + p.kind() + ")";
+      case VoteOnChangeJson p ->
+          "voted " + p.ballot() + " on validator change " + p.change().brief();
+      case ConfirmSyncJson p ->
+          "confirmed block " + p.height() + " for validator change " + p.change().brief();
     };
   }
 

@@ -16,7 +16,8 @@ import org.alphadelta.core.codec.FieldType;
  * @param timeMillis milliseconds since the Unix epoch; informational, but greater than the parent's
  *     time
  * @param previous the parent's header hash, or the genesis hash at height 1
- * @param upgrade the id of the approved upgrade proposal; present only in its activation block
+ * @param upgrade the id of the approved upgrade proposal; present only in its activation block on
+ *     Alpha, and in its closing block on Delta
  * @param anchor the Alpha block that this block refers to; present only for Delta
  * @param inherited the root of the accounts tree that the chain took over from its predecessor;
  *     present exactly in block 1 of a chain that {@linkplain GenesisHeader#inherits inherits}

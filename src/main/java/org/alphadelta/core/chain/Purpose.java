@@ -14,7 +14,8 @@ public enum Purpose {
   TRANSACTION("adn/sign/transaction"),
   ATTESTATION("adn/sign/attestation"),
   HANDSHAKE("adn/sign/handshake"),
-  ENDPOINT("adn/sign/endpoint");
+  ENDPOINT("adn/sign/endpoint"),
+  APPLICATION("adn/sign/application");
 
   private final String tag;
 

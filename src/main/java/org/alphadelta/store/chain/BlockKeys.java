@@ -21,6 +21,9 @@ final class BlockKeys {
    */
   static final byte[] SPLIT = {'m', 's'};
 
+  /** The key of the number of {@linkplain #change validator changes} that the store holds. */
+  static final byte[] CHANGES = {'m', 'c'};
+
   /** The key of the proof with which a store began, if it holds inherited accounts at height 0. */
   static final byte[] INHERITANCE = {'m', 'i'};
 
@@ -99,6 +102,11 @@ final class BlockKeys {
     last[0] = 't';
     last[1] = (byte) toByte;
     return List.of(new byte[] {'t', (byte) fromByte}, last);
+  }
+
+  /** Returns the key of the proof of a validator change. The first change has the index 0. */
+  static byte[] change(long index) {
+    return numbered('v', index);
   }
 
   static byte[] committee(Hash hash) {

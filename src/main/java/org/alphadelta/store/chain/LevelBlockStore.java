@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
@@ -21,6 +24,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TransactionLocation;
@@ -28,6 +32,8 @@ import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePSet;
 
 /**
  * Stores one chain's blocks and recent states in LevelDB. A block and its state changes are written
@@ -42,6 +48,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final LevelState state;
   private final BlockPruning pruning;
   private volatile long height;
+
+  /** The heights of the blocks that change the committee; null until they are first needed. */
+  private @Nullable TreePSet<Long> changeHeights;
 
   private LevelBlockStore(CheckedRecords database, Retention retention) {
     this.database = database;
@@ -182,10 +191,14 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
           putBlock(batch, block);
           putCommittee(batch, next);
           SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
+          CommitteeChange.of(block, next).ifPresent(change -> putChanges(batch, List.of(change)));
           state.put(batch, header.height(), after);
           pruning.put(batch, header.height());
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
         });
+    if (!header.nextCommittee().equals(header.committee())) {
+      noteChange(header.height());
+    }
     height = header.height();
     return after.in(state.trees(height));
   }
@@ -254,6 +267,43 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   @Override
   public Optional<SplitProof> split() {
     return read(BlockKeys.SPLIT, SplitProof.CODEC);
+  }
+
+  @Override
+  public List<CommitteeChange> changes() {
+    return LongStream.range(0, changeCount()).mapToObj(this::change).toList();
+  }
+
+  private long changeCount() {
+    return get(BlockKeys.CHANGES).map(BlockKeys::number).orElse(0L);
+  }
+
+  private CommitteeChange change(long index) {
+    byte[] key = BlockKeys.change(index);
+    return read(key, CommitteeChange.CODEC).orElseThrow(() -> database.damaged(key, "is missing"));
+  }
+
+  @Override
+  public OptionalLong nextChangeAfter(long after) {
+    Long next = changeHeights().higher(after);
+    return next == null ? OptionalLong.empty() : OptionalLong.of(next);
+  }
+
+  private synchronized TreePSet<Long> changeHeights() {
+    if (changeHeights == null) {
+      changeHeights =
+          TreePSet.from(
+              Stream.concat(
+                      changes().stream().map(CommitteeChange::header),
+                      split().map(SplitProof::header).stream())
+                  .map(Header::height)
+                  .toList());
+    }
+    return changeHeights;
+  }
+
+  private synchronized void noteChange(long at) {
+    changeHeights = changeHeights().plus(at);
   }
 
   /**
@@ -373,6 +423,16 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     batch.put(BlockKeys.SPLIT, split.canonical().toArray());
     batch.put(BlockKeys.header(split.header().height()), split.header().canonical().toArray());
     putCommittee(batch, split.stayers());
+  }
+
+  /** Appends proofs to those that the store holds. A batch may hold only one such call. */
+  private void putChanges(WriteBatch batch, List<CommitteeChange> changes) {
+    long count = changeCount();
+    for (CommitteeChange change : changes) {
+      batch.put(BlockKeys.change(count++), change.canonical().toArray());
+      putCommittee(batch, change.next());
+    }
+    batch.put(BlockKeys.CHANGES, BlockKeys.number(count));
   }
 
   private static void putCommittee(WriteBatch batch, Committee committee) {

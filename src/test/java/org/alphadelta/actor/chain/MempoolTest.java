@@ -442,7 +442,8 @@ class MempoolTest extends ActorSystemTest {
     BlockContext next = chains.alpha.next(Optional.empty());
     ChainParameters slow = new ChainParameters(2_000, 5, 20, 2, 100, 3, 1, 1_900, 0, 0);
     BlockContext paused =
-        new BlockContext(next.chain(), slow, 0, next.committee(), next.height(), next.anchor());
+        new BlockContext(
+            next.chain(), slow, 0, next.committee(), next.height(), next.previous(), next.anchor());
     mempool.tell(new Mempool.Advanced(chains.alpha.state(), paused, List.of()));
     aBurstOfOneAccountIsTakenInItsOrderHoweverManyMessagesItNeeds();
 

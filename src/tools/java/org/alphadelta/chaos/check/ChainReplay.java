@@ -83,7 +83,7 @@ final class ChainReplay implements AlphaView {
       }
     }
     Committee following = head.map(ChainHead::committee).orElse(committee);
-    if (split.isEmpty() && !following.equals(committee)) {
+    if (split.isEmpty() && head.filter(after -> after.split().isPresent()).isPresent()) {
       split = OptionalLong.of(block.height());
     }
     blocks.add(next.block());
@@ -130,7 +130,11 @@ final class ChainReplay implements AlphaView {
   }
 
   @Override
-  public OptionalLong activation() {
+  public OptionalLong nextChangeAfter(long height) {
+    return head.map(after -> after.committees().nextChangeAfter(height)).orElse(split);
+  }
+
+  OptionalLong activation() {
     return split;
   }
 }

@@ -3,8 +3,10 @@ package org.alphadelta.chaos.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
@@ -13,6 +15,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.TransactionLocation;
 
 /**
@@ -22,10 +25,14 @@ import org.alphadelta.ledger.TransactionLocation;
 public class SimStore implements BlockStore {
   private final List<CertifiedBlock> blocks = new ArrayList<>();
   private final SortedMap<Hash, Committee> committees = new TreeMap<>();
+  private final List<CommitteeChange> changes = new ArrayList<>();
+  private final TreeSet<Long> changeHeights = new TreeSet<>();
 
   @Override
   public ChainOrigin initialize(ChainOrigin origin) {
     blocks.clear();
+    changes.clear();
+    changeHeights.clear();
     committees.put(origin.founders().hash(), origin.founders());
     return origin;
   }
@@ -37,6 +44,10 @@ public class SimStore implements BlockStore {
           "expected height " + (height() + 1) + ", found " + block.block().height());
     }
     blocks.add(block);
+    CommitteeChange.of(block, next).ifPresent(changes::add);
+    if (!block.block().header().committee().equals(block.block().header().nextCommittee())) {
+      changeHeights.add(height());
+    }
     committees.put(block.block().header().nextCommittee(), next);
     return state;
   }
@@ -77,6 +88,16 @@ public class SimStore implements BlockStore {
   public ChainState state() {
     throw new IllegalStateException(
         "the simulated store keeps no state; replay its blocks instead");
+  }
+
+  @Override
+  public List<CommitteeChange> changes() {
+    return List.copyOf(changes);
+  }
+
+  @Override
+  public OptionalLong nextChangeAfter(long height) {
+    return changeHeights.tailSet(height, false).stream().mapToLong(Long::longValue).findFirst();
   }
 
   @Override

@@ -1,0 +1,88 @@
+package org.alphadelta.crypto;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.chain.Committee;
+
+/**
+ * The keys that one validator holds, oldest first. It has several after a rotation, and signs each
+ * height with the key that the chain names there. Keys are only ever added. Thread-safe.
+ */
+public final class ValidatorKeys {
+  private final List<Signer> keys;
+  private final List<Consumer<Signer>> listeners = new CopyOnWriteArrayList<>();
+  private volatile Signer current;
+  private volatile KeyRotation rotation =
+      () -> {
+        throw new SignerRefused(
+            Rejection.of("rotation-unavailable", "This node has no place to store a new key."));
+      };
+
+  public ValidatorKeys(List<? extends Signer> keys) {
+    checkArgument(!keys.isEmpty(), "a validator needs at least one key");
+    this.keys = new CopyOnWriteArrayList<>(keys);
+    this.current = keys.getFirst();
+  }
+
+  public static ValidatorKeys of(Signer only) {
+    return new ValidatorKeys(List.of(only));
+  }
+
+  /** Returns the oldest key. It names the signing states, which all keys share. */
+  public PublicKey identity() {
+    return keys.getFirst().publicKey();
+  }
+
+  public List<Signer> all() {
+    return List.copyOf(keys);
+  }
+
+  public boolean holds(PublicKey key) {
+    return keys.stream().anyMatch(held -> held.publicKey().equals(key));
+  }
+
+  /** Returns the key that is a member of this committee, if any. */
+  public Optional<Signer> in(Committee committee) {
+    return keys.stream().filter(held -> committee.contains(held.publicKey())).findFirst();
+  }
+
+  /** Returns the key that Alpha named last, or the oldest key if Alpha has named none. */
+  public Signer current() {
+    return current;
+  }
+
+  /** Makes the key that is in Alpha's next committee the current key, if there is one. */
+  public void follow(Committee committee) {
+    in(committee).ifPresent(named -> current = named);
+  }
+
+  /** Adds a key, unless it is already held, and runs the listeners on the calling thread. */
+  public synchronized void add(Signer key) {
+    if (!holds(key.publicKey())) {
+      keys.add(key);
+      listeners.forEach(listener -> listener.accept(key));
+    }
+  }
+
+  /** Registers a listener for keys that are added later. It must not block. */
+  public void onAdded(Consumer<Signer> listener) {
+    listeners.add(listener);
+  }
+
+  public KeyRotation rotation() {
+    return rotation;
+  }
+
+  /** Sets the source of next keys. Whoever loads the keys does this before the node starts. */
+  public void rotateWith(KeyRotation source) {
+    rotation = source;
+  }
+}

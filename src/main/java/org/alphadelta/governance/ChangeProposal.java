@@ -1,0 +1,146 @@
+package org.alphadelta.governance;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+
+/**
+ * A validator change as stored in chain state. All heights are Alpha's. Its votes were cast by the
+ * committee of {@code createdAtHeight}, because a proposal does not outlive that committee.
+ *
+ * @param change the change, naming its member by the key that it had at {@code createdAtHeight}
+ * @param votingEndsHeight the last height that accepts a vote; it means nothing for a request
+ * @param votes in the order of their inclusion
+ * @param challenges the recent blocks of which the incoming key must sign one, oldest first
+ * @param confirmedAtHeight the height that included that signature, or 0
+ * @param closedAtHeight the height at which the change ceased to be open, or 0
+ */
+public record ChangeProposal(
+    Hash id,
+    ValidatorChange change,
+    PublicKey proposer,
+    long createdAtHeight,
+    long votingEndsHeight,
+    List<ChangeVote> votes,
+    List<Anchor> challenges,
+    long confirmedAtHeight,
+    ChangeStatus status,
+    long closedAtHeight)
+    implements Canonical {
+  private static final int MAX_CHALLENGES = 2;
+
+  public static final Codec<ChangeProposal> CODEC =
+      Codec.of(
+          "change proposal",
+          Committee.MAX_BYTES,
+          Field.of(1, "id", FieldType.HASH, ChangeProposal::id),
+          Field.of(2, "change", ValidatorChange.CODEC, ChangeProposal::change),
+          Field.of(3, "proposer", FieldType.PUBLIC_KEY, ChangeProposal::proposer),
+          Field.of(4, "created_at_height", FieldType.UINT64, ChangeProposal::createdAtHeight),
+          Field.of(5, "voting_ends_height", FieldType.UINT64, ChangeProposal::votingEndsHeight),
+          Field.list(6, "votes", Committee.MAX_MEMBERS, ChangeVote.CODEC, ChangeProposal::votes),
+          Field.list(7, "challenges", MAX_CHALLENGES, Anchor.CODEC, ChangeProposal::challenges),
+          Field.of(8, "confirmed_at_height", FieldType.UINT64, ChangeProposal::confirmedAtHeight),
+          Field.of(9, "status", ChangeStatus.TYPE, ChangeProposal::status),
+          Field.of(10, "closed_at_height", FieldType.UINT64, ChangeProposal::closedAtHeight),
+          ChangeProposal::new);
+
+  public ChangeProposal {
+    votes = List.copyOf(votes);
+    challenges = List.copyOf(challenges);
+  }
+
+  /** Returns the first height that the new committee signs, once the change has been approved. */
+  public Optional<Long> effectiveHeight() {
+    return status.isApproved()
+        ? Optional.of(closedAtHeight + ChangeRules.DELAY_BLOCKS)
+        : Optional.empty();
+  }
+
+  public Optional<ChangeVote> vote(PublicKey voter) {
+    return votes.stream().filter(vote -> vote.voter().equals(voter)).findFirst();
+  }
+
+  public long count(Ballot ballot) {
+    return votes.stream().filter(vote -> vote.ballot() == ballot).count();
+  }
+
+  /** Returns whether the incoming key has yet to show that its node is in sync. */
+  public boolean awaitsConfirmation() {
+    return change.needsConfirmation() && confirmedAtHeight == 0;
+  }
+
+  ChangeProposal with(ChangeVote vote) {
+    List<ChangeVote> all = Stream.concat(votes.stream(), Stream.of(vote)).toList();
+    return new ChangeProposal(
+        id,
+        change,
+        proposer,
+        createdAtHeight,
+        votingEndsHeight,
+        all,
+        challenges,
+        confirmedAtHeight,
+        status,
+        closedAtHeight);
+  }
+
+  /** Adds a challenge. The one before it stays valid, for a confirmation that is on its way. */
+  ChangeProposal challenged(Anchor block) {
+    List<Anchor> recent =
+        challenges.isEmpty() ? List.of(block) : List.of(challenges.getLast(), block);
+    return new ChangeProposal(
+        id,
+        change,
+        proposer,
+        createdAtHeight,
+        votingEndsHeight,
+        votes,
+        recent,
+        confirmedAtHeight,
+        status,
+        closedAtHeight);
+  }
+
+  ChangeProposal confirmed(Anchor block, long height) {
+    return new ChangeProposal(
+        id,
+        change,
+        proposer,
+        createdAtHeight,
+        votingEndsHeight,
+        votes,
+        List.of(block),
+        height,
+        status,
+        closedAtHeight);
+  }
+
+  ChangeProposal closed(ChangeStatus next, long height) {
+    return new ChangeProposal(
+        id,
+        change,
+        proposer,
+        createdAtHeight,
+        votingEndsHeight,
+        votes,
+        challenges,
+        confirmedAtHeight,
+        next,
+        height);
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

@@ -1,0 +1,159 @@
+package org.alphadelta.governance;
+
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Committee;
+
+/** Creates the rejections of {@link ChangeRules}. The codes that callers test for are constants. */
+public final class ChangeRejections {
+  public static final String CHANGE_SCHEDULED = "change-scheduled";
+  public static final String UNKNOWN_CHANGE = "unknown-change";
+  public static final String NOT_OPEN = "change-not-open";
+  public static final String ALREADY_OPEN = "change-already-open";
+  public static final String ALREADY_VOTED = "already-voted";
+  public static final String NOT_IN_SYNC = "not-in-sync";
+
+  private ChangeRejections() {}
+
+  static Rejection changeScheduled(long effectiveHeight) {
+    return Rejection.of(
+        CHANGE_SCHEDULED,
+        "The committee changes at Alpha height "
+            + effectiveHeight
+            + ". Try again then, so that the new committee decides.");
+  }
+
+  static Rejection upgradeScheduled(long activationHeight) {
+    return Rejection.of(
+        "upgrade-scheduled",
+        "The upgrade at Alpha height "
+            + activationHeight
+            + " fixes this chain's committee. Change the validators on the new chains instead.");
+  }
+
+  static Rejection alreadyOpen(ChangeProposal open) {
+    return Rejection.of(
+        ALREADY_OPEN,
+        "This validator's change "
+            + open.id()
+            + " is still "
+            + open.status()
+            + (open.change().isRequest()
+                ? ". Wait for it to take effect."
+                : ". Wait for the result, or withdraw it by voting No."));
+  }
+
+  static Rejection notAGovernor(PublicKey key) {
+    return Rejection.of(
+        "not-a-governor",
+        "Key "
+            + key.hex()
+            + " is not a governor. Only governors propose validator changes and vote on them.");
+  }
+
+  static Rejection notTheValidator(PublicKey sender) {
+    return Rejection.of(
+        "not-the-validator", "Key " + sender.hex() + " can rotate or leave only for itself.");
+  }
+
+  static Rejection rotatesTooOften(long nextHeight) {
+    return Rejection.of(
+        "too-many-rotations",
+        "A validator may rotate its key "
+            + ChangeRules.MAX_ROTATIONS
+            + " times in one voting period. Try again at Alpha height "
+            + nextHeight
+            + ", or ask the governors to replace the key.");
+  }
+
+  static Rejection unknownValidator(PublicKey key) {
+    return Rejection.of(
+        "unknown-validator",
+        "Key "
+            + key.hex()
+            + " belongs to no current validator. Run `adn validator list` to see them.");
+  }
+
+  static Rejection sameRole(ValidatorChange.SetRole change) {
+    return Rejection.of(
+        "same-role",
+        "Validator " + change.validator().hex() + " already has the role " + change.role() + ".");
+  }
+
+  static Rejection committeeFull() {
+    return Rejection.of(
+        "committee-full",
+        "The committee already has the maximum of "
+            + Committee.MAX_MEMBERS
+            + " members. Remove one first.");
+  }
+
+  static Rejection noGovernor() {
+    return Rejection.of(
+        "no-governor-left",
+        "This change would leave no governor. Make another validator a governor first.");
+  }
+
+  static Rejection alreadyMember(PublicKey key) {
+    return Rejection.of("already-a-member", "Key " + key.hex() + " is already in the committee.");
+  }
+
+  static Rejection keyRetired(PublicKey key) {
+    return Rejection.of(
+        "key-retired",
+        "Key " + key.hex() + " has left the committee and can never return. Apply with a new key.");
+  }
+
+  static Rejection otherApplication(PublicKey key) {
+    return Rejection.of(
+        "other-application",
+        "Key "
+            + key.hex()
+            + " did not apply for this kind of change. Ask its operator for the output of `adn validator apply`.");
+  }
+
+  static Rejection unknownChange(Hash id) {
+    return Rejection.of(
+        UNKNOWN_CHANGE,
+        "This chain has no validator change "
+            + id
+            + ". Run `adn validator history` to see its changes.");
+  }
+
+  static Rejection notOpen(ChangeProposal proposal) {
+    return Rejection.of(
+        NOT_OPEN,
+        "Change " + proposal.id() + " is no longer open; its status is " + proposal.status() + ".");
+  }
+
+  static Rejection needsNoVotes(Hash id) {
+    return Rejection.of(
+        "needs-no-votes", "Change " + id + " is a validator's own request, so nobody votes on it.");
+  }
+
+  static Rejection alreadyVoted(ChangeVote vote) {
+    return Rejection.of(
+        ALREADY_VOTED,
+        "This validator voted "
+            + vote.ballot()
+            + " at height "
+            + vote.height()
+            + ", and a vote on a validator change is final.");
+  }
+
+  static Rejection confirmationNotAwaited(Hash id, PublicKey sender) {
+    return Rejection.of(
+        "confirmation-not-awaited",
+        "Change " + id + " awaits no confirmation from key " + sender.hex() + ".");
+  }
+
+  static Rejection notInSync(Anchor block) {
+    return Rejection.of(
+        NOT_IN_SYNC,
+        "Block "
+            + block.height()
+            + " is not one of the recent blocks that the chain asks for. Let the node catch up.");
+  }
+}

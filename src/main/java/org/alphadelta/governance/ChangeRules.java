@@ -1,0 +1,257 @@
+package org.alphadelta.governance;
+
+import com.google.common.math.LongMath;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.GovernanceOutcome.Accepted;
+import org.alphadelta.governance.GovernanceOutcome.Refused;
+
+/**
+ * The on-chain rules for proposing validator changes, voting on them and confirming that a newcomer
+ * is in sync ({@code docs/change-validators.md}). {@link ChangeSchedule} decides them. All methods
+ * are pure. The caller verifies sequence numbers and signatures, including that of an {@link
+ * Application}.
+ *
+ * <p>A new change is {@code OPEN}. These are the legal transitions, and every other status is
+ * final:
+ *
+ * <ul>
+ *   <li>OPEN to SCHEDULED: 67 % of the governors voted Yes and any newcomer has confirmed, or it is
+ *       the turn of a validator's own request.
+ *   <li>SCHEDULED to EFFECTIVE: the block before the effective height names the new committee.
+ *   <li>OPEN to REJECTED: so many governors voted No that 67 % cannot be reached.
+ *   <li>OPEN to WITHDRAWN: its proposer voted No.
+ *   <li>OPEN to EXPIRED: the voting period has ended.
+ *   <li>OPEN to LAPSED: another change or an upgrade was approved first. A request has no votes, so
+ *       it outlives another change unless that change makes it invalid.
+ * </ul>
+ */
+public final class ChangeRules {
+  /** The number of Alpha blocks from the approval of a change to its effective height. */
+  public static final long DELAY_BLOCKS = 10;
+
+  /** How often one validator may get a new key within one voting period by rotating. */
+  public static final int MAX_ROTATIONS = 3;
+
+  private ChangeRules() {}
+
+  /** Opens a governor's proposal or a validator's own request. */
+  public static GovernanceOutcome propose(
+      GovernanceContext context,
+      GovernanceState state,
+      PublicKey sender,
+      long sequence,
+      ValidatorChange asked) {
+    ValidatorChanges changes = state.changes();
+    ValidatorChange change = asked.naming(changes::newestKey);
+    Optional<Rejection> refused =
+        checkSender(context, state, sender, change)
+            .or(() -> checkTime(context, state))
+            .or(
+                () ->
+                    change.isRequest()
+                        ? checkRequest(context, changes, sender, change)
+                        : checkProposal(context, changes, sender))
+            .or(() -> check(change, context.committee(), changes));
+    if (refused.isPresent()) {
+      return new Refused(refused.get());
+    }
+    long height = context.height();
+    return accepted(
+        state,
+        new ChangeProposal(
+            asked.id(context.chain(), sender, sequence),
+            change,
+            sender,
+            height,
+            LongMath.saturatedAdd(height, context.parameters().votingPeriod()),
+            List.of(),
+            List.of(),
+            0,
+            ChangeStatus.OPEN,
+            0));
+  }
+
+  /** Checks that a change can be applied to a committee, whoever asks for it and whenever. */
+  public static Optional<Rejection> check(
+      ValidatorChange change, Committee committee, ValidatorChanges changes) {
+    Optional<PublicKey> stranger = change.member().filter(key -> !committee.contains(key));
+    if (stranger.isPresent()) {
+      return Optional.of(ChangeRejections.unknownValidator(stranger.get()));
+    }
+    if (change instanceof ValidatorChange.SetRole set
+        && committee.role(set.validator()).orElseThrow() == set.role()) {
+      return Optional.of(ChangeRejections.sameRole(set));
+    }
+    if (change instanceof ValidatorChange.Add && committee.size() == Committee.MAX_MEMBERS) {
+      return Optional.of(ChangeRejections.committeeFull());
+    }
+    return change
+        .incoming()
+        .flatMap(application -> checkApplication(application, change, committee, changes))
+        .or(
+            () ->
+                change.applyTo(committee).keys(Role.GOVERNOR).isEmpty()
+                    ? Optional.of(ChangeRejections.noGovernor())
+                    : Optional.empty());
+  }
+
+  /** Records a governor's Yes or No, which is final. The proposer's No withdraws the proposal. */
+  public static GovernanceOutcome vote(
+      GovernanceContext context, GovernanceState state, PublicKey voter, Hash id, Ballot ballot) {
+    Optional<Rejection> refused = checkOpen(state, id).or(() -> checkGovernor(context, voter));
+    if (refused.isPresent()) {
+      return new Refused(refused.get());
+    }
+    ChangeProposal proposal = state.changes().get(id).orElseThrow();
+    if (proposal.change().isRequest()) {
+      return new Refused(ChangeRejections.needsNoVotes(id));
+    }
+    if (ballot == Ballot.NO && voter.equals(proposal.proposer())) {
+      return accepted(state, proposal.closed(ChangeStatus.WITHDRAWN, context.height()));
+    }
+    Optional<ChangeVote> before = proposal.vote(voter);
+    return before.isPresent()
+        ? new Refused(ChangeRejections.alreadyVoted(before.get()))
+        : accepted(state, proposal.with(new ChangeVote(voter, ballot, context.height())));
+  }
+
+  /** Records that the incoming key of a change has signed one of its recent {@code challenges}. */
+  public static GovernanceOutcome confirm(
+      GovernanceContext context, GovernanceState state, PublicKey sender, Hash id, Anchor block) {
+    Optional<Rejection> refused = checkOpen(state, id);
+    if (refused.isPresent()) {
+      return new Refused(refused.get());
+    }
+    ChangeProposal proposal = state.changes().get(id).orElseThrow();
+    if (!proposal.awaitsConfirmation()
+        || !proposal.change().incoming().orElseThrow().key().equals(sender)) {
+      return new Refused(ChangeRejections.confirmationNotAwaited(id, sender));
+    }
+    return proposal.challenges().contains(block)
+        ? accepted(state, proposal.confirmed(block, context.height()))
+        : new Refused(ChangeRejections.notInSync(block));
+  }
+
+  /** Refuses a proposal of any kind while its voters are about to be replaced. */
+  static Optional<Rejection> checkSettled(GovernanceContext context, ValidatorChanges changes) {
+    long effective = changes.lastEffectiveHeight();
+    return context.height() < effective
+        ? Optional.of(ChangeRejections.changeScheduled(effective))
+        : Optional.empty();
+  }
+
+  private static Optional<Rejection> checkSender(
+      GovernanceContext context, GovernanceState state, PublicKey sender, ValidatorChange change) {
+    if (context.chain().kind() != ChainKind.ALPHA) {
+      return Optional.of(GovernanceRejections.notAlpha(context.chain().kind()));
+    }
+    if (!context.committee().contains(sender)) {
+      return Optional.of(GovernanceRejections.notAMember(sender));
+    }
+    ValidatorChanges changes = state.changes();
+    return Stream.concat(
+            changes.open().stream(),
+            changes.scheduled().filter(one -> one.change().isRequest()).stream())
+        .filter(
+            one -> one.proposer().equals(sender) && one.change().isRequest() == change.isRequest())
+        .findFirst()
+        .map(ChangeRejections::alreadyOpen)
+        .or(() -> change.isRequest() ? Optional.empty() : checkGovernor(context, sender));
+  }
+
+  /** Delta's first block must be free to refer to a block of the genesis committee. */
+  private static Optional<Rejection> checkTime(GovernanceContext context, GovernanceState state) {
+    return context.height() <= context.deltaMinAlphaBlocks()
+        ? Optional.of(
+            GovernanceRejections.tooEarly(context.height(), context.deltaMinAlphaBlocks()))
+        : ChangeSchedule.upgradeHeight(context, state).map(ChangeRejections::upgradeScheduled);
+  }
+
+  private static Optional<Rejection> checkProposal(
+      GovernanceContext context, ValidatorChanges changes, PublicKey sender) {
+    return checkSettled(context, changes)
+        .or(
+            () ->
+                changes
+                    .lastRefusedOf(sender)
+                    .map(
+                        closed ->
+                            LongMath.saturatedAdd(closed, context.parameters().resubmissionPause()))
+                    .filter(next -> context.height() < next)
+                    .map(next -> GovernanceRejections.pausing(context.height(), next)));
+  }
+
+  /** Rotations are free, and every verifier must follow them. Their rate is therefore limited. */
+  private static Optional<Rejection> checkRequest(
+      GovernanceContext context,
+      ValidatorChanges changes,
+      PublicKey sender,
+      ValidatorChange change) {
+    if (!change.member().orElseThrow().equals(sender)) {
+      return Optional.of(ChangeRejections.notTheValidator(sender));
+    }
+    if (changes.effective().containsKey(context.height() + 1)) {
+      // This block has already named the next committee, and checked the older requests against it.
+      return checkSettled(context, changes);
+    }
+    Optional<PublicKey> earlier =
+        Optional.of(sender).filter(key -> change instanceof ValidatorChange.Rotate);
+    for (int i = 1; i < MAX_ROTATIONS; i++) {
+      earlier =
+          earlier.filter(key -> rotationTo(key, changes).isPresent()).flatMap(changes::predecessor);
+    }
+    return earlier
+        .flatMap(key -> rotationTo(key, changes))
+        .flatMap(ChangeProposal::effectiveHeight)
+        .map(since -> LongMath.saturatedAdd(since, context.parameters().votingPeriod()))
+        .filter(next -> context.height() < next)
+        .map(ChangeRejections::rotatesTooOften);
+  }
+
+  private static Optional<ChangeProposal> rotationTo(PublicKey key, ValidatorChanges changes) {
+    return changes.entered(key).filter(entry -> entry.change() instanceof ValidatorChange.Rotate);
+  }
+
+  private static Optional<Rejection> checkApplication(
+      Application application,
+      ValidatorChange change,
+      Committee committee,
+      ValidatorChanges changes) {
+    PublicKey key = application.key();
+    if (committee.contains(key)) {
+      return Optional.of(ChangeRejections.alreadyMember(key));
+    }
+    if (changes.ended(key).isPresent()) {
+      return Optional.of(ChangeRejections.keyRetired(key));
+    }
+    return application.rotates().equals(change.member().filter(old -> change.isRequest()))
+        ? Optional.empty()
+        : Optional.of(ChangeRejections.otherApplication(key));
+  }
+
+  private static Optional<Rejection> checkGovernor(GovernanceContext context, PublicKey key) {
+    return context.committee().role(key).equals(Optional.of(Role.GOVERNOR))
+        ? Optional.empty()
+        : Optional.of(ChangeRejections.notAGovernor(key));
+  }
+
+  private static Optional<Rejection> checkOpen(GovernanceState state, Hash id) {
+    Optional<ChangeProposal> proposal = state.changes().get(id);
+    return proposal.isEmpty()
+        ? Optional.of(ChangeRejections.unknownChange(id))
+        : proposal.filter(one -> one.status() != ChangeStatus.OPEN).map(ChangeRejections::notOpen);
+  }
+
+  private static GovernanceOutcome accepted(GovernanceState state, ChangeProposal proposal) {
+    return new Accepted(state.with(proposal));
+  }
+}

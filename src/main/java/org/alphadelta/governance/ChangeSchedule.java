@@ -1,0 +1,177 @@
+package org.alphadelta.governance;
+
+import com.google.common.math.LongMath;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
+
+/**
+ * Decides validator changes at the start of each Alpha block, after any upgrade that is due and
+ * before the block's transactions (ADR 121). All methods are pure.
+ *
+ * <ol>
+ *   <li>Approving a change lapses every other open proposal, for a change or for an upgrade, and no
+ *       proposal is accepted until the change is effective. A vote is therefore only ever counted
+ *       for the committee in which it was cast.
+ *   <li>The governors can approve a change until an upgrade is certain, which it is from its freeze
+ *       height on.
+ *   <li>A validator's own request waits while a proposal can still pass, but for at most two voting
+ *       periods, counted from the request or from the last change. So a proposal cannot block a
+ *       rotation for ever, and no rotation can lapse a proposal that was made within one voting
+ *       period after the last change.
+ *   <li>A request never lapses an upgrade that has won its vote.
+ * </ol>
+ */
+public final class ChangeSchedule {
+  /** The number of blocks after which a newcomer is asked to sign a newer block. */
+  static final long CHALLENGE_BLOCKS = 32;
+
+  /** The number of blocks after a change in which no request is approved, so proposals get in. */
+  static final long GAP_BLOCKS = 10;
+
+  private ChangeSchedule() {}
+
+  /** The result of {@link #advance}: the new state, and the committee of the next height. */
+  public record Advanced(GovernanceState state, Committee next) {}
+
+  /**
+   * Applies, approves and closes the changes that are due at {@code context.height()}.
+   *
+   * @param previous the hash of the block before that height
+   */
+  public static Advanced advance(GovernanceContext context, Hash previous, GovernanceState state) {
+    Committee committee = context.committee();
+    if (state.approved().isPresent()) {
+      return new Advanced(lapse(state, context.height(), proposal -> true), committee);
+    }
+    Optional<ChangeProposal> scheduled = state.changes().scheduled();
+    if (scheduled.isPresent()) {
+      return scheduled.get().effectiveHeight().orElseThrow() == context.height() + 1
+          ? takeEffect(context, state, scheduled.get())
+          : new Advanced(state, committee);
+    }
+    List<ChangeProposal> open = state.changes().open();
+    Optional<ChangeProposal> voted =
+        open.stream().filter(proposal -> hasPassed(proposal, context, state)).findFirst();
+    if (voted.isPresent()) {
+      return new Advanced(approve(state, voted.get(), context.height()), committee);
+    }
+    GovernanceState reviewed = review(context, previous, state);
+    return new Advanced(
+        dueRequest(context, reviewed)
+            .map(request -> approve(reviewed, request, context.height()))
+            .orElse(reviewed),
+        committee);
+  }
+
+  /** Returns the number of Yes votes that a change needs from this committee's governors. */
+  public static long votesNeeded(Committee committee) {
+    return Math.max(1, Quorum.governanceNeeded(committee.keys(Role.GOVERNOR).size()));
+  }
+
+  /**
+   * Returns the last height at which proposals can hold back a request, unless another change comes
+   * first or an upgrade wins its vote.
+   */
+  public static long patienceEndsHeight(
+      ChangeProposal request, ValidatorChanges changes, ChainParameters parameters) {
+    long since = Math.max(request.createdAtHeight(), changes.lastEffectiveHeight());
+    return LongMath.saturatedAdd(since, LongMath.saturatedMultiply(2, parameters.votingPeriod()));
+  }
+
+  /** Returns the activation height of an upgrade that was certain before this block. */
+  static Optional<Long> upgradeHeight(GovernanceContext context, GovernanceState state) {
+    return ScheduledActivation.of(
+        state, context.parameters(), context.committee(), context.height() - 1);
+  }
+
+  private static boolean hasPassed(
+      ChangeProposal proposal, GovernanceContext context, GovernanceState state) {
+    return proposal.count(Ballot.YES) >= votesNeeded(context.committee())
+        && !proposal.awaitsConfirmation()
+        && upgradeHeight(context, state).isEmpty();
+  }
+
+  /** Closes the proposals that can no longer pass, and renews the challenges of the others. */
+  private static GovernanceState review(
+      GovernanceContext context, Hash previous, GovernanceState state) {
+    GovernanceState after = state;
+    long height = context.height();
+    for (ChangeProposal proposal : state.changes().open()) {
+      if (proposal.change().isRequest()) {
+        continue;
+      }
+      long possible = context.committee().keys(Role.GOVERNOR).size() - proposal.count(Ballot.NO);
+      if (possible < votesNeeded(context.committee())) {
+        after = after.with(proposal.closed(ChangeStatus.REJECTED, height));
+      } else if (height > proposal.votingEndsHeight()) {
+        after = after.with(proposal.closed(ChangeStatus.EXPIRED, height));
+      } else if (proposal.awaitsConfirmation()
+          && (height - 1 - proposal.createdAtHeight()) % CHALLENGE_BLOCKS == 0) {
+        after = after.with(proposal.challenged(new Anchor(height - 1, previous)));
+      }
+    }
+    return after;
+  }
+
+  /** Returns the oldest request, if it need not wait any longer. */
+  private static Optional<ChangeProposal> dueRequest(
+      GovernanceContext context, GovernanceState state) {
+    ValidatorChanges changes = state.changes();
+    long height = context.height();
+    long last = changes.lastEffectiveHeight();
+    Optional<ChangeProposal> oldest =
+        changes.open().stream().filter(one -> one.change().isRequest()).findFirst();
+    if (oldest.isEmpty() || (last > 0 && height < last + GAP_BLOCKS)) {
+      return Optional.empty();
+    }
+    long freeze = context.parameters().freeze();
+    List<Proposal> upgrades =
+        state.open().stream()
+            .filter(one -> Tally.canStillPass(one, state, context.committee(), freeze, height - 1))
+            .toList();
+    if (upgrades.stream().anyMatch(upgrade -> height > upgrade.votingEndsHeight())) {
+      return Optional.empty();
+    }
+    boolean voting =
+        !upgrades.isEmpty() || changes.open().stream().anyMatch(one -> !one.change().isRequest());
+    return oldest.filter(
+        request -> !voting || height > patienceEndsHeight(request, changes, context.parameters()));
+  }
+
+  private static GovernanceState approve(
+      GovernanceState state, ChangeProposal approved, long height) {
+    GovernanceState scheduled = state.with(approved.closed(ChangeStatus.SCHEDULED, height));
+    return Governance.lapseOthers(
+        lapse(scheduled, height, other -> !other.change().isRequest()), height);
+  }
+
+  private static Advanced takeEffect(
+      GovernanceContext context, GovernanceState state, ChangeProposal scheduled) {
+    Committee next = scheduled.change().applyTo(context.committee());
+    GovernanceState after =
+        state.with(scheduled.closed(ChangeStatus.EFFECTIVE, scheduled.closedAtHeight()));
+    return new Advanced(
+        lapse(
+            after,
+            context.height(),
+            request -> ChangeRules.check(request.change(), next, after.changes()).isPresent()),
+        next);
+  }
+
+  private static GovernanceState lapse(
+      GovernanceState state, long height, Predicate<ChangeProposal> lapses) {
+    GovernanceState after = state;
+    for (ChangeProposal proposal : state.changes().open()) {
+      after =
+          lapses.test(proposal) ? after.with(proposal.closed(ChangeStatus.LAPSED, height)) : after;
+    }
+    return after;
+  }
+}

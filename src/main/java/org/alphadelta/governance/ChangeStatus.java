@@ -1,0 +1,30 @@
+package org.alphadelta.governance;
+
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
+
+/** The status of a validator change. {@link ChangeRules} lists the legal transitions. */
+public enum ChangeStatus implements Numbered, Labeled {
+  OPEN,
+  SCHEDULED,
+  EFFECTIVE,
+  REJECTED,
+  WITHDRAWN,
+  EXPIRED,
+  LAPSED;
+
+  /** Encodes this enum as a field of a {@code Codec}. */
+  public static final FieldType<ChangeStatus> TYPE =
+      Numbered.type("change status", ChangeStatus.class);
+
+  /** Returns whether the change has been approved, so that it has an effective height. */
+  public boolean isApproved() {
+    return this == SCHEDULED || this == EFFECTIVE;
+  }
+
+  @Override
+  public String toString() {
+    return label();
+  }
+}

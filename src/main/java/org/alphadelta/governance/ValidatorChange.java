@@ -1,0 +1,202 @@
+package org.alphadelta.governance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.CanonicalWriter;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Family;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+
+/**
+ * A change of one member of the committee. Governors vote on {@link Add}, {@link Remove}, {@link
+ * Replace} and {@link SetRole}. A validator requests its own {@link Rotate} or {@link Leave}, which
+ * needs no votes.
+ */
+public sealed interface ValidatorChange extends Canonical {
+  Codec<ValidatorChange> CODEC =
+      Codec.of(
+          "validator change",
+          Codec.SMALL_BYTES,
+          Field.<ValidatorChange, ValidatorChange>oneOf(
+              Family.of(ValidatorChange.class)
+                  .with(1, "add", Add.class, Add.codec())
+                  .with(2, "remove", Remove.class, Remove.codec())
+                  .with(3, "replace", Replace.class, Replace.codec())
+                  .with(4, "set_role", SetRole.class, SetRole.codec())
+                  .with(5, "rotate", Rotate.class, Rotate.codec())
+                  .with(6, "leave", Leave.class, Leave.codec())
+                  .complete(),
+              change -> change),
+          change -> change);
+
+  /** Adds a new validator. */
+  record Add(Application application, Role role) implements ValidatorChange {
+    private static Codec<Add> codec() {
+      return Codec.of(
+          "add validator",
+          Codec.SMALL_BYTES,
+          Field.of(1, "application", Application.CODEC, Add::application),
+          Field.of(2, "role", Role.TYPE, Add::role),
+          Add::new);
+    }
+  }
+
+  /** Removes a validator. */
+  record Remove(PublicKey validator) implements ValidatorChange {
+    private static Codec<Remove> codec() {
+      return Codec.of(
+          "remove validator",
+          Codec.SMALL_BYTES,
+          Field.of(1, "validator", FieldType.PUBLIC_KEY, Remove::validator),
+          Remove::new);
+    }
+  }
+
+  /** Gives a validator a new key without the consent of its old key. It keeps its role. */
+  record Replace(PublicKey validator, Application application) implements ValidatorChange {
+    private static Codec<Replace> codec() {
+      return Codec.of(
+          "replace validator key",
+          Codec.SMALL_BYTES,
+          Field.of(1, "validator", FieldType.PUBLIC_KEY, Replace::validator),
+          Field.of(2, "application", Application.CODEC, Replace::application),
+          Replace::new);
+    }
+  }
+
+  /** Makes a validator a governor or a public validator. */
+  record SetRole(PublicKey validator, Role role) implements ValidatorChange {
+    private static Codec<SetRole> codec() {
+      return Codec.of(
+          "set validator role",
+          Codec.SMALL_BYTES,
+          Field.of(1, "validator", FieldType.PUBLIC_KEY, SetRole::validator),
+          Field.of(2, "role", Role.TYPE, SetRole::role),
+          SetRole::new);
+    }
+  }
+
+  /** Gives the sender a new key. */
+  record Rotate(PublicKey validator, Application application) implements ValidatorChange {
+    private static Codec<Rotate> codec() {
+      return Codec.of(
+          "rotate validator key",
+          Codec.SMALL_BYTES,
+          Field.of(1, "validator", FieldType.PUBLIC_KEY, Rotate::validator),
+          Field.of(2, "application", Application.CODEC, Rotate::application),
+          Rotate::new);
+    }
+  }
+
+  /** Removes the sender. */
+  record Leave(PublicKey validator) implements ValidatorChange {
+    private static Codec<Leave> codec() {
+      return Codec.of(
+          "leave committee",
+          Codec.SMALL_BYTES,
+          Field.of(1, "validator", FieldType.PUBLIC_KEY, Leave::validator),
+          Leave::new);
+    }
+  }
+
+  /** Returns the word for this kind of change in commands, JSON and the journal. */
+  default String kind() {
+    return switch (this) {
+      case Add add -> "add";
+      case Remove remove -> "remove";
+      case Replace replace -> "replace";
+      case SetRole role -> "role";
+      case Rotate rotate -> "rotate";
+      case Leave leave -> "leave";
+    };
+  }
+
+  /** Returns whether the validator asks for this change itself, so that nobody votes on it. */
+  default boolean isRequest() {
+    return this instanceof Rotate || this instanceof Leave;
+  }
+
+  /** Returns whether the incoming key must show on chain that its node is in sync. */
+  default boolean needsConfirmation() {
+    return this instanceof Add || this instanceof Replace;
+  }
+
+  /** Returns the key of the member that this change concerns, or empty for a new validator. */
+  default Optional<PublicKey> member() {
+    return switch (this) {
+      case Add add -> Optional.empty();
+      case Remove remove -> Optional.of(remove.validator());
+      case Replace replace -> Optional.of(replace.validator());
+      case SetRole role -> Optional.of(role.validator());
+      case Rotate rotate -> Optional.of(rotate.validator());
+      case Leave leave -> Optional.of(leave.validator());
+    };
+  }
+
+  /** Returns the application of the key that this change brings into the committee, if any. */
+  default Optional<Application> incoming() {
+    return switch (this) {
+      case Add add -> Optional.of(add.application());
+      case Replace replace -> Optional.of(replace.application());
+      case Rotate rotate -> Optional.of(rotate.application());
+      case Remove remove -> Optional.empty();
+      case SetRole role -> Optional.empty();
+      case Leave leave -> Optional.empty();
+    };
+  }
+
+  /** Returns the same change with the key of its {@link #member} mapped by {@code lookUp}. */
+  default ValidatorChange naming(UnaryOperator<PublicKey> lookUp) {
+    return switch (this) {
+      case Remove remove -> new Remove(lookUp.apply(remove.validator()));
+      case Replace replace -> new Replace(lookUp.apply(replace.validator()), replace.application());
+      case SetRole role -> new SetRole(lookUp.apply(role.validator()), role.role());
+      case Add add -> this;
+      case Rotate rotate -> this;
+      case Leave leave -> this;
+    };
+  }
+
+  /** Returns the committee after this change, which {@link ChangeRules#check} must accept. */
+  default Committee applyTo(Committee committee) {
+    List<Member> members = new ArrayList<>(committee.members());
+    Optional<Member> before = member().flatMap(committee::member);
+    before.ifPresent(members::remove);
+    switch (this) {
+      case Add add -> members.add(new Member(add.application().key(), add.role()));
+      case SetRole role -> members.add(new Member(role.validator(), role.role()));
+      case Replace replace ->
+          members.add(new Member(replace.application().key(), before.orElseThrow().role()));
+      case Rotate rotate ->
+          members.add(new Member(rotate.application().key(), before.orElseThrow().role()));
+      case Remove remove -> {}
+      case Leave leave -> {}
+    }
+    return Committee.of(members);
+  }
+
+  /**
+   * Returns the id that this change gets in the proposer's transaction with this sequence number.
+   */
+  default Hash id(ChainId chain, PublicKey proposer, long sequence) {
+    Bytes by = new CanonicalWriter().bytes(1, proposer.bytes()).uint(2, sequence).toBytes();
+    return Sha256.tagged("adn/validator-change", chain.canonical(), canonical(), by);
+  }
+
+  @Override
+  default Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

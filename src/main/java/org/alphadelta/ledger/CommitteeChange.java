@@ -1,0 +1,45 @@
+package org.alphadelta.ledger;
+
+import java.util.Optional;
+import org.alphadelta.consensus.message.Certificates;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+
+/**
+ * Proves one change of a chain's committee: the header of the last block before the change, the old
+ * committee's certificate for it, and the committee that the header names as the next. The series
+ * of these proofs leads a verifier from the genesis to the committee of any height, like the epoch
+ * change proofs of Diem. An upgrade has a {@link SplitProof} instead.
+ */
+public record CommitteeChange(Header header, CommitCertificate certificate, Committee next)
+    implements Canonical {
+  public static final int MAX_BYTES =
+      Certificates.MAX_BYTES + Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
+
+  public static final Codec<CommitteeChange> CODEC =
+      Codec.of(
+          "committee change",
+          MAX_BYTES,
+          Field.of(1, "header", Header.CODEC, CommitteeChange::header),
+          Field.of(2, "certificate", CommitCertificate.CODEC, CommitteeChange::certificate),
+          Field.of(3, "next", Committee.CODEC, CommitteeChange::next),
+          CommitteeChange::new);
+
+  /** Returns the proof for a block that ends with a validator change, or empty for any other. */
+  public static Optional<CommitteeChange> of(CertifiedBlock block, Committee next) {
+    Header header = block.block().header();
+    return header.upgrade().isPresent() || header.committee().equals(header.nextCommittee())
+        ? Optional.empty()
+        : Optional.of(new CommitteeChange(header, block.certificate(), next));
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}
