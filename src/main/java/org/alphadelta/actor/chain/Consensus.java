@@ -98,6 +98,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     static final Progress UNKNOWN = new Progress(0, Set.of(), List.of(), 0);
   }
 
+  private record SignerDue() implements Command {}
+
   private record Elapsed(Timeout timeout) implements Command {}
 
   private record Gathered(Mempool.Gathered gathered) implements Command {}
@@ -139,6 +141,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    * make this node send every vote to each of them.
    */
   static final int MAX_OBSERVERS = 8;
+
+  /** How often an actor looks for the answer, or the return, of a remote signer. */
+  static final Duration SIGNER_POLL = Duration.ofMillis(10);
 
   private final ChainKind kind;
   private final Engine engine;
@@ -194,6 +199,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
           run(new EngineInput.CommitteeSplit(split.height(), split.departed()));
       case Event event -> onEvent(event.event());
       case AskProgress ask -> ask.replyTo().tell(progress());
+      case SignerDue due -> run(new EngineInput.AskSigner());
       case Elapsed elapsed -> run(new EngineInput.Elapse(elapsed.timeout()));
     }
     return this;
@@ -281,6 +287,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private void run(EngineInput input) {
     engine.handle(input).forEach(this::perform);
     engine.view().ifPresent(rounds::update);
+    if (engine.awaitsSigner() && !timers.isTimerActive(new SignerDue())) {
+      timers.startSingleTimer(new SignerDue(), SIGNER_POLL);
+    }
   }
 
   private void perform(Effect effect) {

@@ -93,9 +93,9 @@ final class EffectWriter {
     switch (output) {
       case DriverOutput.Propose o -> {
         armForOldValue(height, o);
-        propose(height, o);
+        owe(height, o);
       }
-      case DriverOutput.Cast o -> cast(height, o);
+      case DriverOutput.Cast o -> owe(height, o);
       case DriverOutput.GetValue o -> emit(new Effect.BuildBlock(height.number, o.round()));
       case DriverOutput.Arm o -> schedule(height, o.kind(), o.round());
       case DriverOutput.EnteredRound o -> {
@@ -162,25 +162,48 @@ final class EffectWriter {
     }
   }
 
-  private void propose(HeightState height, DriverOutput.Propose o)
-      throws IOException, SafetyViolation {
-    if (height.driver.setup.self().isEmpty()) {
-      return;
+  /** Signs a vote or proposal after all earlier ones, which may still wait for a remote signer. */
+  private void owe(HeightState height, DriverOutput message) throws IOException, SafetyViolation {
+    if (height.driver.setup.self().isPresent()) {
+      height.unsigned.add(message);
+      signOwed(height);
     }
+  }
+
+  /** Signs the messages that are due, in order, until the remote signer keeps one waiting. */
+  void signOwed(HeightState height) throws IOException, SafetyViolation {
+    while (!height.unsigned.isEmpty() && !signer.orElseThrow().isAway()) {
+      DriverOutput next = height.unsigned.getFirst();
+      MessageSigner.Outcome outcome =
+          next instanceof DriverOutput.Propose proposal
+              ? propose(height, proposal)
+              : cast(height, (DriverOutput.Cast) next);
+      switch (outcome) {
+        case MessageSigner.Outcome.Postponed later -> {
+          return;
+        }
+        case MessageSigner.Outcome.Refused refused ->
+            emit(new Effect.SigningRefused(refused.reason()));
+        case MessageSigner.Outcome.Signed signed -> publish(height, signed.message(), next);
+      }
+      height.unsigned.removeFirst();
+    }
+  }
+
+  private MessageSigner.Outcome propose(HeightState height, DriverOutput.Propose o)
+      throws IOException, SafetyViolation {
     settleBeforeSigning(true); // consensus rule 23
     BlockProposal proposal =
         new BlockProposal(
             height.number, o.round(), o.value(), o.validRound(), signer.orElseThrow().key());
-    publish(height, signer.orElseThrow().sign(proposal), o);
+    return signer.orElseThrow().sign(proposal);
   }
 
-  private void cast(HeightState height, DriverOutput.Cast o) throws IOException, SafetyViolation {
-    if (height.driver.setup.self().isEmpty()) {
-      return;
-    }
+  private MessageSigner.Outcome cast(HeightState height, DriverOutput.Cast o)
+      throws IOException, SafetyViolation {
     settleBeforeSigning(locks(o)); // consensus rule 19
     Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), signer.orElseThrow().key());
-    publish(height, signer.orElseThrow().sign(vote), o);
+    return signer.orElseThrow().sign(vote);
   }
 
   /**
@@ -200,25 +223,21 @@ final class EffectWriter {
    *     this validator's own messages is not
    */
   private void settleBeforeSigning(boolean everything) throws IOException {
-    if (everything ? unsynced : unsyncedOwn) {
+    // A remote signer remembers a request that a crash here forgets. The replay must lead to the
+    // same request, because the signer would refuse any other (consensus rule 31).
+    if (everything || signer.orElseThrow().isRemote() ? unsynced : unsyncedOwn) {
       sync();
     }
   }
 
-  private void publish(HeightState height, MessageSigner.Outcome outcome, DriverOutput what)
-      throws IOException, SafetyViolation {
-    switch (outcome) {
-      case MessageSigner.Outcome.Refused refused ->
-          emit(new Effect.SigningRefused(refused.reason()));
-      case MessageSigner.Outcome.Signed signed -> {
-        if (height.own.stream().noneMatch(o -> o.position().equals(signed.message().position()))) {
-          own(height, signed.message());
-        }
-        // No log sync is needed: the signing state holds this message durably, and a restart
-        // restores it from there (consensus rule 24).
-        effects.add(new Effect.Broadcast(OwnMessages.message(height, signed.message(), what)));
-      }
+  private void publish(HeightState height, OwnMessage signed, DriverOutput what)
+      throws IOException {
+    if (height.own.stream().noneMatch(o -> o.position().equals(signed.position()))) {
+      own(height, signed);
     }
+    // No log sync is needed: the signing state holds this message durably, and a restart
+    // restores it from there (consensus rule 24).
+    effects.add(new Effect.Broadcast(OwnMessages.message(height, signed, what)));
   }
 
   /**

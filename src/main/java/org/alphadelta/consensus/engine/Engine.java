@@ -120,6 +120,22 @@ public final class Engine {
         .orElse(List.of());
   }
 
+  /**
+   * Returns whether a vote or proposal waits for the remote signer. The caller must then pass
+   * {@link EngineInput.AskSigner} at short intervals.
+   */
+  public boolean awaitsSigner() {
+    return !stopped
+        && current.filter(h -> h.is(HeightState.Phase.ACTING) && !h.unsigned.isEmpty()).isPresent();
+  }
+
+  private void askSigner() throws IOException, SafetyViolation {
+    if (awaitsSigner()) {
+      writer.signOwed(current.orElseThrow());
+      writer.pump(current.orElseThrow());
+    }
+  }
+
   private List<Effect> stop(String reason) {
     stopped = true;
     return List.of(new Effect.SafetyStop(reason));
@@ -152,6 +168,7 @@ public final class Engine {
         nextHeight.forget(in.name());
         current.ifPresent(height -> height.forget(in.name()));
       }
+      case EngineInput.AskSigner in -> askSigner();
       case EngineInput.Elapse in -> elapse(in.timeout());
       case EngineInput.ValueBuilt in -> valueBuilt(in);
       case EngineInput.ValueValidated in -> valueValidated(in);

@@ -60,6 +60,9 @@ public sealed interface EngineInput {
    */
   record SeeOwn(SignedVote vote) implements EngineInput {}
 
+  /** Asks the remote signer again, if {@link Engine#awaitsSigner} holds. */
+  record AskSigner() implements EngineInput {}
+
   /** A timer from {@link Effect.Schedule} has expired. The engine ignores stale timers. */
   record Elapse(Timeout timeout) implements EngineInput {}
 

@@ -101,7 +101,13 @@ final class HeightState {
   final Committee committee;
   final SortedMap<Hash, Bytes> bodies = new TreeMap<>();
   final Deque<DriverOutput> outputs = new ArrayDeque<>();
+
+  /**
+   * The proposals and votes that are due but not signed, oldest first and at most three per round.
+   * They wait for the end of a replay, or for a remote signer.
+   */
   final List<DriverOutput> unsigned = new ArrayList<>();
+
   final List<OwnMessage> own = new ArrayList<>();
   final SortedMap<Hash, List<PublicKey>> missing = new TreeMap<>();
   final SortedSet<Accusation> accused = new TreeSet<>();

@@ -3,6 +3,7 @@ package org.alphadelta.consensus.signing;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
@@ -10,8 +11,10 @@ import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.message.Vote;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
 
 /**
@@ -27,6 +30,10 @@ public final class MessageSigner {
   private final SignState state;
   private Optional<SignRecord> record = Optional.empty();
   private boolean signed;
+  private final RemoteSigning remote = new RemoteSigning();
+
+  /** Whether the record's last message is a request whose signature this node has never had. */
+  private boolean unanswered;
 
   /** Whether the operator had put the watermark at the start of a height when this node started. */
   private boolean resumes;
@@ -36,6 +43,9 @@ public final class MessageSigner {
     record Signed(OwnMessage message) implements Outcome {}
 
     record Refused(Rejection reason) implements Outcome {}
+
+    /** The remote signer is away or has not answered yet. The caller must ask again. */
+    record Postponed() implements Outcome {}
   }
 
   public MessageSigner(ChainId chain, Signer signer, SignState state) {
@@ -120,21 +130,77 @@ public final class MessageSigner {
         signature -> new OwnMessage.OfVote(new SignedVote(vote, signature)));
   }
 
-  private Outcome sign(OwnMessage unsigned, java.util.function.Function<Signature, OwnMessage> with)
+  private Outcome sign(OwnMessage unsigned, Function<Signature, OwnMessage> with)
       throws IOException, SafetyViolation {
     SignRecord before = open();
+    if (signer instanceof RemoteSigner elsewhere) {
+      return ask(elsewhere, unsigned, with);
+    }
     return switch (before.judge(unsigned)) {
       case SigningVerdict.Refused refused -> new Outcome.Refused(refused.reason());
+      case SigningVerdict.Repeat repeat when repeat.signature().equals(NONE) -> {
+        unanswered = false; // the key was at a remote signer when the record was written
+        yield new Outcome.Signed(with.apply(signer.sign(unsigned.signingBytes(chain))));
+      }
       case SigningVerdict.Repeat repeat -> new Outcome.Signed(with.apply(repeat.signature()));
       case SigningVerdict.Fresh fresh -> {
         OwnMessage message = with.apply(signer.sign(unsigned.signingBytes(chain)));
-        SignRecord after = before.signed(message);
-        state.store(after);
-        record = Optional.of(after);
+        advance(message);
         signed = true;
         yield new Outcome.Signed(message);
       }
     };
+  }
+
+  /**
+   * Records the message without a signature while the remote signer signs it, so that the two syncs
+   * overlap. The signature is released only after both (consensus rule 31).
+   */
+  private Outcome ask(
+      RemoteSigner elsewhere, OwnMessage unsigned, Function<Signature, OwnMessage> with)
+      throws IOException, SafetyViolation {
+    SigningVerdict verdict = open().judge(unsigned);
+    if (verdict instanceof SigningVerdict.Refused refused) {
+      return new Outcome.Refused(refused.reason());
+    }
+    try {
+      Optional<Signature> signature =
+          remote.sign(
+              elsewhere,
+              unsigned.signingBytes(chain),
+              () -> {
+                if (verdict instanceof SigningVerdict.Fresh) {
+                  advance(unsigned);
+                }
+              });
+      if (signature.isEmpty()) {
+        return new Outcome.Postponed();
+      }
+      unanswered = false;
+      signed = true;
+      return new Outcome.Signed(with.apply(signature.get()));
+    } catch (SignerRefused refused) {
+      return new Outcome.Refused(refused.rejection());
+    }
+  }
+
+  /** Stores a new last message. An unanswered request is not in the log, so it is not counted. */
+  private void advance(OwnMessage message) throws IOException {
+    SignRecord before = record.orElseThrow();
+    SignRecord after = (unanswered ? before.withoutLast() : before).signed(message);
+    state.store(after);
+    record = Optional.of(after);
+    unanswered = message.signature().equals(NONE);
+  }
+
+  /** Returns whether the key is at a remote signer. */
+  public boolean isRemote() {
+    return signer instanceof RemoteSigner;
+  }
+
+  /** Returns whether the key is at a remote signer that is not connected. */
+  public boolean isAway() {
+    return signer instanceof RemoteSigner elsewhere && !elsewhere.isConnected();
   }
 
   /**
@@ -196,6 +262,11 @@ public final class MessageSigner {
     }
     Optional<OwnMessage> last = here.last();
     if (here.ordinal() == logged.size() + 1L && end.compareTo(here.watermark()) < 0) {
+      // Without a signature there is nothing to restore. The replayed log asks for it again.
+      unanswered = last.filter(message -> message.signature().equals(NONE)).isPresent();
+      if (unanswered) {
+        return Optional.empty();
+      }
       return last;
     }
     boolean same =

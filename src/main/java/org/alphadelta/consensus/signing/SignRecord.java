@@ -29,7 +29,7 @@ import org.alphadelta.core.codec.FieldType;
  * </ul>
  *
  * @param last the last signed message; absent before the first signature and after the operator
- *     raised the watermark
+ *     raised the watermark. Its signature is all zeros if the key is at a remote signer.
  * @param ordinal the number of messages signed at the watermark's height, used to detect that the
  *     write-ahead log lacks exactly the last message
  * @param lastHeight the terminal mark, if the key has left the chain
@@ -124,6 +124,12 @@ public record SignRecord(
    */
   SignRecord counting(long messages) {
     return new SignRecord(chain, key, watermark, last, messages, lastHeight);
+  }
+
+  /** Returns this record without its last message, which no longer counts. The watermark stays. */
+  SignRecord withoutLast() {
+    long counted = last.isPresent() ? ordinal - 1 : ordinal;
+    return new SignRecord(chain, key, watermark, Optional.empty(), counted, lastHeight);
   }
 
   /** Returns whether the height is above the last height at which this key may ever sign. */

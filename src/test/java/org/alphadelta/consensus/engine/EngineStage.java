@@ -58,6 +58,7 @@ public final class EngineStage {
   private long logHeight;
   private long height = 1;
   private Optional<SignRecord> record;
+  private Optional<Signer> remote = Optional.empty();
   private Engine engine;
   private List<Effect> effects = List.of();
   private boolean failing;
@@ -95,7 +96,13 @@ public final class EngineStage {
         new Engine.Storage(new Log(), new State()),
         (key, message, signature) -> verified.add(key) && VERIFIER.verify(key, message, signature),
         (value, body) -> Sha256.plain(body).equals(value),
-        Optional.of(signer(keys.get(self))));
+        Optional.of(remote.orElseGet(() -> signer(keys.get(self)))));
+  }
+
+  /** Restarts the validator with its key at this signer. */
+  EngineStage signingWith(Signer signer) {
+    remote = Optional.of(signer);
+    return restart();
   }
 
   public static Signature sign(PublicKey key, Bytes message) {

@@ -1,0 +1,33 @@
+package org.alphadelta.core;
+
+import java.util.Optional;
+
+/**
+ * A {@link Signer} whose key is in another process, which has a durable signing state of its own.
+ * {@link #sign} blocks until that process answers, and may throw {@link SignerUnavailable} or
+ * {@link SignerRefused}. Actors use {@link #request} instead.
+ */
+public interface RemoteSigner extends Signer {
+  /** Returns whether a request could be sent now. */
+  boolean isConnected();
+
+  /**
+   * Sends a request without waiting for the answer.
+   *
+   * @param context shows the signer what the message means; empty if it needs no explanation
+   * @throws SignerUnavailable if the request was not sent
+   */
+  Request request(Bytes message, Optional<Bytes> context);
+
+  /** A request that was sent. The signer may have signed even if no answer ever arrives. */
+  interface Request {
+    /**
+     * Returns the verified signature, or empty if it is still on its way. All calls together block
+     * for a few milliseconds at most.
+     *
+     * @throws SignerUnavailable if no answer will arrive; the request may be sent again
+     * @throws SignerRefused if the signer has refused
+     */
+    Optional<Signature> poll();
+  }
+}
