@@ -121,9 +121,9 @@ class ProposalRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"11,true", "12,false"})
-  void noticeCoversFreezeAndOneBlockForEachMember(int members, boolean taken) {
-    assertThat(ProposalRules.checkHeights(100, 10, Polls.PARAMETERS, members).isEmpty())
+  @CsvSource({"11,51,true", "12,51,false", "12,52,true", "12,1011,true", "12,1012,false"})
+  void noticeCoversFreezeAndOneBlockForEachMember(int members, long activation, boolean taken) {
+    assertThat(ProposalRules.checkHeights(activation, 10, Polls.PARAMETERS, members).isEmpty())
         .isEqualTo(taken);
   }
 

@@ -218,7 +218,7 @@ class DeltaAnchorTest {
             head.committee().hash(),
             selection.executed().nextCommittee().hash(),
             head.committee().keys().get(0),
-            Optional.empty(),
+            selection.executed().upgrade(),
             Optional.of(alpha.anchor()),
             head.nextInherited()),
         List.of());

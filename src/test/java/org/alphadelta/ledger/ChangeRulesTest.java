@@ -1,0 +1,392 @@
+package org.alphadelta.ledger;
+
+import static org.alphadelta.governance.Actors.committee;
+import static org.alphadelta.governance.Actors.pair;
+import static org.alphadelta.governance.Actors.v;
+import static org.alphadelta.governance.Ballot.NO;
+import static org.alphadelta.governance.Ballot.YES;
+import static org.alphadelta.ledger.TestChains.PARAMETERS;
+import static org.alphadelta.ledger.TestChains.VERIFIER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeRules;
+import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.governance.ValidatorChange.Add;
+import org.alphadelta.governance.ValidatorChange.Leave;
+import org.alphadelta.governance.ValidatorChange.Remove;
+import org.alphadelta.governance.ValidatorChange.Replace;
+import org.alphadelta.governance.ValidatorChange.Rotate;
+import org.alphadelta.governance.ValidatorChange.SetRole;
+import org.alphadelta.governance.ValidatorChanges;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Validator changes in real blocks. Validators 1 to 4 are governors, and 5 is a public validator.
+ */
+class ChangeRulesTest {
+  private TestChains chains = new TestChains(committee(4, 1), 0);
+
+  @Test
+  void addsAValidatorAtTheStatedHeightOnceItHasConfirmed() {
+    Hash id = propose(1, add(6));
+    vote(id, YES, 1, 2, 3);
+    chains.alphaBlock();
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.OPEN);
+
+    send(6, new Payload.ConfirmSync(id, change(id).challenges().getLast()));
+    chains.alphaBlock();
+    long effective = change(id).effectiveHeight().orElseThrow();
+    chains.alphaTo(effective);
+
+    assertThat(chains.alpha.committees().at(effective - 1)).isEqualTo(committee(4, 1));
+    assertThat(chains.alpha.committees().at(effective)).isEqualTo(committee(4, 2));
+    assertThat(chains.alpha.split()).isEmpty();
+  }
+
+  @Test
+  void acceptsOnlyARecentBlockFromTheIncomingKeyAsConfirmation() {
+    chains = TestChains.with(committee(4, 1), Records.with(PARAMETERS, "votingPeriod", 80L));
+    Hash id = propose(1, add(6));
+    chains.alphaBlock();
+    Anchor first = change(id).challenges().getLast();
+    assertThat(first.hash()).isEqualTo(chains.alphaHeads.get((int) first.height()).hash());
+    assertThat(refusal(1, new Payload.ConfirmSync(id, first)))
+        .isEqualTo("confirmation-not-awaited");
+    assertThat(refusal(6, new Payload.ConfirmSync(id, new Anchor(first.height(), id))))
+        .isEqualTo("not-in-sync");
+
+    chains.alphaTo(first.height() + 64);
+
+    assertThat(refusal(6, new Payload.ConfirmSync(id, first))).isEqualTo("not-in-sync");
+    send(6, new Payload.ConfirmSync(id, change(id).challenges().getLast()));
+  }
+
+  @Test
+  void expiresWithoutSixtySevenPercentOfAllGovernors() {
+    Hash id = propose(1, new Remove(v(5)));
+    vote(id, YES, 1, 2);
+    assertThat(refusal(5, new Payload.VoteOnChange(id, YES))).isEqualTo("not-a-governor");
+    assertThat(refusal(2, new Payload.VoteOnChange(id, YES))).isEqualTo("already-voted");
+    chains.alphaTo(change(id).votingEndsHeight());
+    assertThat(refusal(3, new Payload.VoteOnChange(id, YES))).isEqualTo("change-not-open");
+    chains.alphaBlock();
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.EXPIRED);
+  }
+
+  @Test
+  void countsAVoteInTheLastBlockOfVoting() {
+    Hash id = propose(1, new Remove(v(5)));
+    chains.alphaTo(change(id).votingEndsHeight() - 1);
+    vote(id, YES, 1, 2, 3);
+    chains.alphaBlock();
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.SCHEDULED);
+  }
+
+  @Test
+  void pausesAProposerAfterARejectionOrAWithdrawal() {
+    Hash rejected = propose(1, new Remove(v(5)));
+    Hash withdrawn = propose(2, new Remove(v(5)));
+    assertThat(refusal(1, new Remove(v(4)))).isEqualTo("change-already-open");
+    vote(rejected, NO, 3, 4);
+    vote(withdrawn, NO, 2);
+
+    assertThat(change(rejected).status()).isEqualTo(ChangeStatus.REJECTED);
+    assertThat(change(withdrawn).status()).isEqualTo(ChangeStatus.WITHDRAWN);
+    assertThat(refusal(1, new Remove(v(5)))).isEqualTo("resubmission-pause");
+    assertThat(refusal(2, new Remove(v(5)))).isEqualTo("resubmission-pause");
+  }
+
+  @Test
+  void refusesImpossibleChanges() {
+    Application forged = new Application(v(7), Optional.empty(), application(6).signature());
+    Application elsewhere = Application.sign(chains.delta.chain(), pair(6), Optional.empty());
+
+    assertThat(refusal(5, add(6))).isEqualTo("not-a-governor");
+    assertThat(refusal(6, new Leave(v(6)))).isEqualTo("not-a-member");
+    assertThat(refusal(1, new Leave(v(2)))).isEqualTo("not-the-validator");
+    assertThat(refusal(1, new Remove(v(6)))).isEqualTo("unknown-validator");
+    assertThat(refusal(1, new SetRole(v(5), Role.PUBLIC))).isEqualTo("same-role");
+    assertThat(refusal(1, add(5))).isEqualTo("already-a-member");
+    assertThat(refusal(1, new Rotate(v(1), application(6)))).isEqualTo("other-application");
+    assertThat(refusal(1, new Add(rotation(2, 6).application(), Role.PUBLIC)))
+        .isEqualTo("other-application");
+    assertThat(refusal(1, new Add(forged, Role.PUBLIC))).isEqualTo("bad-signature");
+    assertThat(refusal(1, new Add(elsewhere, Role.PUBLIC))).isEqualTo("bad-signature");
+  }
+
+  @Test
+  void neverLosesItsLastGovernor() {
+    chains = new TestChains(committee(2, 1), 0);
+    Hash first = propose(1, new Leave(v(1)));
+    Hash second = propose(2, new Leave(v(2)));
+    settle(first);
+
+    assertThat(change(second).status()).isEqualTo(ChangeStatus.LAPSED);
+    assertThat(refusal(2, new Leave(v(2)))).isEqualTo("no-governor-left");
+    assertThat(refusal(2, new Remove(v(2)))).isEqualTo("no-governor-left");
+    assertThat(refusal(2, new SetRole(v(2), Role.PUBLIC))).isEqualTo("no-governor-left");
+  }
+
+  @Test
+  void acceptsNoChangeBeforeDeltaMayStart() {
+    chains = new TestChains(committee(4, 1), 3);
+    assertThat(refusal(5, new Leave(v(5)))).isEqualTo("too-early");
+  }
+
+  @Test
+  void keepsIdentityAndRoleAcrossRotationsAndNeverTakesAKeyBack() {
+    settle(propose(4, rotation(4, 6)));
+    settle(propose(6, rotation(6, 7)));
+
+    assertThat(chains.alpha.committee()).isEqualTo(committee(List.of(1, 2, 3, 7), List.of(5)));
+    assertThat(changes().identity(v(7))).isEqualTo(v(4));
+    assertThat(refusal(7, rotation(7, 4))).isEqualTo("key-retired");
+    assertThat(refusal(1, add(6))).isEqualTo("key-retired");
+    assertThat(refusal(4, new Remove(v(1)))).isEqualTo("not-a-member");
+  }
+
+  @Test
+  void limitsTheRateOfRotations() {
+    chains = TestChains.with(committee(1, 0), Records.with(PARAMETERS, "votingPeriod", 60L));
+    for (int key = 1; key <= ChangeRules.MAX_ROTATIONS; key++) {
+      settle(propose(key, rotation(key, key + 1)));
+    }
+    assertThat(refusal(4, rotation(4, 5))).isEqualTo("too-many-rotations");
+    chains.alphaTo(changes().effective().firstKey() + 60);
+    propose(4, rotation(4, 5));
+  }
+
+  @Test
+  void replacesAStolenKeyAlthoughTheThiefRotatesFirst() {
+    chains = TestChains.with(committee(4, 1), Records.with(PARAMETERS, "votingPeriod", 20L));
+    settle(propose(4, rotation(4, 6)));
+    Hash dodge = propose(6, rotation(6, 7));
+    Hash id = propose(1, new Replace(v(4), application(8)));
+    chains.alphaBlock();
+    send(8, new Payload.ConfirmSync(id, change(id).challenges().getLast()));
+    chains.alphaTo(change(id).votingEndsHeight() - 1);
+    vote(id, YES, 1, 2, 3);
+    settle(id);
+
+    assertThat(change(dodge).status()).isEqualTo(ChangeStatus.LAPSED);
+    assertThat(chains.alpha.committee()).isEqualTo(committee(List.of(1, 2, 3, 8), List.of(5)));
+    assertThat(changes().identity(v(8))).isEqualTo(v(4));
+  }
+
+  @Test
+  void leavesAGapForProposalsBetweenRequests() {
+    Hash first = propose(5, rotation(5, 6));
+    propose(4, rotation(4, 7));
+    settle(first);
+    chains.alphaTo(chains.alpha.height() + 5);
+    propose(1, new Remove(v(5)));
+  }
+
+  @Test
+  void doesNotLetProposalsHoldBackARotationForEver() {
+    propose(1, new Remove(v(5)));
+    Hash id = propose(5, rotation(5, 6));
+    long patience = change(id).createdAtHeight() + 2 * PARAMETERS.votingPeriod();
+    for (int governor : List.of(2, 3, 4)) {
+      chains.alphaTo(chains.alpha.height() + 2);
+      propose(governor, new Remove(v(5)));
+    }
+    settle(id);
+    assertThat(change(id).closedAtHeight()).isEqualTo(patience + 1);
+  }
+
+  @Test
+  void countsNoVoteForAnotherCommittee() {
+    Hash upgrade = proposeUpgrade(60, 1, 2, 3, 5);
+    Hash other = propose(2, new SetRole(v(5), Role.GOVERNOR));
+    vote(other, YES, 1, 2);
+    Hash id = propose(1, new Remove(v(4)));
+    vote(id, YES, 1, 2, 3);
+    chains.alphaBlock();
+
+    assertThat(change(other).status()).isEqualTo(ChangeStatus.LAPSED);
+    assertThat(status(upgrade)).isEqualTo(ProposalStatus.LAPSED);
+    long effective = change(id).effectiveHeight().orElseThrow();
+    while (chains.alpha.nextHeight() < effective) {
+      assertThat(refusal(2, new Remove(v(5)))).isEqualTo("change-scheduled");
+      assertThat(refusal(2, new Payload.SubmitProposal(chains.terms(70))))
+          .isEqualTo("change-scheduled");
+      chains.alphaBlock();
+    }
+    propose(2, new Remove(v(5)));
+  }
+
+  @Test
+  void checksNoRequestAgainstACommitteeThatItsBlockHasReplaced() {
+    chains = new TestChains(committee(2, 1), 0);
+    Hash id = propose(1, new Leave(v(1)));
+    chains.alphaBlock();
+    chains.alphaTo(change(id).effectiveHeight().orElseThrow() - 2);
+    assertThat(refusal(2, new Leave(v(2)))).isEqualTo("change-scheduled");
+  }
+
+  @Test
+  void doesNotLetARequestStopAnUpgradeThatHasWonItsVote() {
+    Hash upgrade = proposeUpgrade(40, 1, 2, 3, 5);
+    Hash id = propose(4, rotation(4, 7));
+    chains.alphaTo(40);
+
+    assertThat(status(upgrade)).isEqualTo(ProposalStatus.APPROVED);
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.LAPSED);
+    assertThat(refusal(4, rotation(4, 7))).isEqualTo("upgrade-scheduled");
+  }
+
+  @Test
+  void doesNotLetAFailedUpgradeHoldBackARequest() {
+    Hash upgrade = proposeUpgrade(90, 1);
+    settle(propose(4, rotation(4, 7)));
+    assertThat(status(upgrade)).isEqualTo(ProposalStatus.LAPSED);
+    assertThat(chains.alpha.height()).isLessThan(20);
+  }
+
+  @Test
+  void doesNotLetAChangeStopAnUpgradeThatIsCertain() {
+    Hash upgrade = proposeUpgrade(20, 1, 2, 3, 5);
+    chains.alphaTo(16);
+    Hash id = propose(1, new Remove(v(4)));
+    vote(id, YES, 1, 2, 3);
+    assertThat(refusal(2, new Remove(v(5)))).isEqualTo("upgrade-scheduled");
+    chains.alphaTo(20);
+
+    assertThat(status(upgrade)).isEqualTo(ProposalStatus.APPROVED);
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.LAPSED);
+  }
+
+  @Test
+  void deltaClosesEveryChangeEvenWhenItLags() {
+    chains.deltaBlock();
+    long first = settle(propose(5, new Leave(v(5)))) - 1;
+    long second = settle(propose(4, rotation(4, 6))) - 1;
+    chains.alphaBlock();
+
+    Block skipping =
+        TestChains.edit(
+            chains.build(chains.delta), "anchor", Optional.of(chains.view.newest().anchor()));
+    assertThat(chains.verdict(chains.delta, skipping)).isInstanceOf(BlockVerdict.Invalid.class);
+    assertThat(
+            Stream.generate(chains::deltaBlock)
+                .limit(3)
+                .map(block -> block.block().header().anchor().orElseThrow().height()))
+        .containsExactly(first, second, chains.alpha.height());
+    assertThat(chains.delta.committee()).isEqualTo(chains.alpha.committee());
+    assertThat(chains.delta.committees().leftAfter(v(4))).hasValue(3);
+    assertThat(chains.delta.split()).isEmpty();
+  }
+
+  @Test
+  void restoresTheSameChangesFromAStore() {
+    settle(propose(4, rotation(4, 6)));
+    settle(propose(5, new Leave(v(5))));
+    MemoryStore store = new MemoryStore();
+    chains.storeAlpha(store);
+    ChainState state = chains.alpha.state();
+    ValidatorChanges read =
+        ChainState.of(state.network(), state.kind(), state.trees()).governance().changes();
+
+    assertThat(ChainHead.restore(chains.alpha.origin(), store)).isEqualTo(chains.alpha);
+    assertThat(read).isEqualTo(changes());
+    assertThat(read.effective()).isEqualTo(changes().effective());
+    assertThat(read.newestKey(v(4))).isEqualTo(v(6));
+  }
+
+  private Application application(int key) {
+    return Application.sign(chains.alpha.chain(), pair(key), Optional.empty());
+  }
+
+  private Add add(int key) {
+    return new Add(application(key), Role.PUBLIC);
+  }
+
+  private Rotate rotation(int from, int to) {
+    return new Rotate(
+        v(from), Application.sign(chains.alpha.chain(), pair(to), Optional.of(v(from))));
+  }
+
+  private Hash propose(int sender, ValidatorChange change) {
+    return change.id(
+        chains.alpha.chain(), v(sender), send(sender, new Payload.ProposeChange(change)));
+  }
+
+  private Hash proposeUpgrade(long activation, Integer... yes) {
+    ProposalTerms terms = chains.terms(activation);
+    Hash id = terms.id(chains.alpha.chain(), v(1), send(1, new Payload.SubmitProposal(terms)));
+    sendAll(new Payload.CastVote(id, YES), yes);
+    return id;
+  }
+
+  private void vote(Hash id, Ballot ballot, Integer... voters) {
+    sendAll(new Payload.VoteOnChange(id, ballot), voters);
+  }
+
+  private void sendAll(Payload payload, Integer... senders) {
+    chains.alphaBlock(
+        Stream.of(senders)
+            .map(sender -> TestChains.sign(chains.alpha, pair(sender), payload))
+            .toArray(SignedTransaction[]::new));
+  }
+
+  /** Includes a transaction in a block of its own, and returns its sequence number. */
+  private long send(int sender, Payload payload) {
+    SignedTransaction signed = TestChains.sign(chains.alpha, pair(sender), payload);
+    chains.alphaBlock(signed);
+    return signed.transaction().sequence();
+  }
+
+  /** Adds blocks until a change is effective, and returns its effective height. */
+  private long settle(Hash id) {
+    for (int i = 0; i < 50 && change(id).status() != ChangeStatus.EFFECTIVE; i++) {
+      chains.alphaBlock();
+    }
+    assertThat(change(id).status()).isEqualTo(ChangeStatus.EFFECTIVE);
+    return chains.alpha.nextHeight();
+  }
+
+  private String refusal(int sender, ValidatorChange change) {
+    return refusal(sender, new Payload.ProposeChange(change));
+  }
+
+  /** Returns the code with which the next block would refuse a transaction. */
+  private String refusal(int sender, Payload payload) {
+    SignedTransaction signed = TestChains.sign(chains.alpha, pair(sender), payload);
+    Rejection why =
+        Execution.select(
+                chains.alpha.state(),
+                chains.alpha.next(Optional.empty()),
+                List.of(signed),
+                VERIFIER)
+            .refused()
+            .get(signed.id());
+    return why == null ? "accepted" : why.code();
+  }
+
+  private ValidatorChanges changes() {
+    return chains.alpha.state().governance().changes();
+  }
+
+  private ChangeProposal change(Hash id) {
+    return changes().get(id).orElseThrow();
+  }
+
+  private ProposalStatus status(Hash upgrade) {
+    return chains.alpha.state().governance().proposal(upgrade).orElseThrow().status();
+  }
+}
