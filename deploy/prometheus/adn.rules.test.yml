@@ -8,6 +8,7 @@ tests:
     input_series:
       - {series: 'up{job="adn", instance="a"}', values: 1x30}
       - {series: 'adn_condition{code="database-trouble", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="signer-away", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-network", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-governors", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="swap-blocked", severity="critical"}', values: 0x11 1x5 0x5}
@@ -18,6 +19,7 @@ tests:
       - {series: 'adn_condition{code="heap-low", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="file-descriptors-low", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="clock-wrong", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="approval-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="too-few-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="no-committee-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="genesis-missing", severity="warning"}', values: 0x11 1x5 0x5}
@@ -34,6 +36,7 @@ tests:
         eval_time: 75s
         exp_samples:
           - {labels: '{alertname="AdnDatabaseTrouble", code="database-trouble"}', value: 1}
+          - {labels: '{alertname="AdnSignerAway", code="signer-away"}', value: 1}
           - {labels: '{alertname="AdnOtherNetwork", code="other-network"}', value: 1}
           - {labels: '{alertname="AdnOtherGovernors", code="other-governors"}', value: 1}
           - {labels: '{alertname="AdnSwapBlocked", code="swap-blocked"}', value: 1}
@@ -44,6 +47,7 @@ tests:
           - {labels: '{alertname="AdnHeapLow", code="heap-low"}', value: 1}
           - {labels: '{alertname="AdnFileDescriptorsLow", code="file-descriptors-low"}', value: 1}
           - {labels: '{alertname="AdnClockWrong", code="clock-wrong"}', value: 1}
+          - {labels: '{alertname="AdnApprovalNeeded", code="approval-needed"}', value: 1}
           - {labels: '{alertname="AdnTooFewPeers", code="too-few-peers"}', value: 1}
           - {labels: '{alertname="AdnNoCommitteePeers", code="no-committee-peers"}', value: 1}
           - {labels: '{alertname="AdnGenesisMissing", code="genesis-missing"}', value: 1}

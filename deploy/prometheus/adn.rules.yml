@@ -84,6 +84,14 @@ groups:
           next_step: "Run 'adn cluster status', and check the database server."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/database.md"
 
+      - alert: AdnSignerAway
+        expr: adn_condition{code="signer-away"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has no connection to its signer."
+          next_step: "Check that 'adn signer serve' runs, and that it can reach adn.signer.port."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/signer.md"
+
       - alert: AdnOtherNetwork
         expr: adn_condition{code="other-network"} == 1
         for: 15s
@@ -221,6 +229,14 @@ groups:
           summary: "{{ $labels.instance }} sees a Yes voter that computed a different genesis."
           next_step: "Run 'adn proposal tally ID', and compare versions with the validators that differ. 'adn status' shows the ID."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"
+
+      - alert: AdnApprovalNeeded
+        expr: adn_condition{code="approval-needed"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has asked its signer for something that needs approval."
+          next_step: "If you made the request, approve it on the signer's host. If not, the node may be in other hands."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/signer.md"
 
       - alert: AdnVoteNeeded
         expr: adn_condition{code="vote-needed"} == 1

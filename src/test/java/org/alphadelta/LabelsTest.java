@@ -54,6 +54,7 @@ class LabelsTest {
     assertThat(labels(ConditionCode.values()))
         .containsExactly(
             "database-trouble",
+            "signer-away",
             "other-network",
             "other-governors",
             "swap-blocked",
@@ -71,6 +72,7 @@ class LabelsTest {
             "node-behind",
             "preflight-failed",
             "genesis-differs",
+            "approval-needed",
             "vote-needed",
             "upgrade-scheduled",
             "proposal-open");

@@ -1,5 +1,6 @@
 package org.alphadelta.core;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,9 @@ import java.util.Optional;
 public interface RemoteSigner extends Signer {
   /** Returns whether a request could be sent now. */
   boolean isConnected();
+
+  /** Returns the signer's sentence for each recent request that its operator must approve. */
+  List<String> awaitingApproval();
 
   /**
    * Sends a request without waiting for the answer.

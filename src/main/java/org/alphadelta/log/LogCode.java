@@ -155,6 +155,11 @@ public enum LogCode {
   HTTP_CERTIFICATE_EXPIRED(WARN, FEW, "The public port's certificate has expired. Renew it."),
 
   // Clustered validators
+  SIGNER_CONNECTED(INFO, MANY, "The remote signer has connected."),
+  SIGNER_DISCONNECTED(
+      WARN, MANY, "The connection to the remote signer has ended. Gives the reason."),
+  SIGNER_REJECTED(WARN, FEW, "A connection to the signer port was not from the expected signer."),
+  SIGNER_AWAITED(WARN, FEW, "The node cannot go on until its remote signer signs an attestation."),
   SEAT_TAKEN(INFO, MANY, "This machine holds the seat, and signs."),
   SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),
   SEAT_LOST(WARN, MANY, "This machine has lost the seat. Gives the reason."),

@@ -51,7 +51,8 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     DISK_FAILED(7, "disk-failed"),
     OTHER_BUILD(8, "other-build"),
     HEAP_TOO_SMALL(9, "heap-too-small"),
-    CLOCK_WRONG(10, "clock-wrong");
+    CLOCK_WRONG(10, "clock-wrong"),
+    SIGNER_AWAITED(11, "signer-awaited");
 
     /** Encodes this enum as a field of a {@code Codec}. */
     public static final FieldType<Kind> TYPE = Numbered.type("obstacle", Kind.class);
@@ -143,6 +144,11 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
     return of(Kind.OTHER_ATTESTED, "attestation", earlier.toString(), wanted.toString());
   }
 
+  /** Creates the obstacle for a remote signer that is away or refuses, with its reason. */
+  static Obstacle signer(String reason) {
+    return of(Kind.SIGNER_AWAITED, "attestation", reason, "");
+  }
+
   static Obstacle disk(DiskFailure failure) {
     return of(
         Kind.DISK_FAILED,
@@ -185,7 +191,8 @@ public record Obstacle(Kind kind, String subject, String found, String expected)
           DISK_FAILED,
           OTHER_BUILD,
           HEAP_TOO_SMALL,
-          CLOCK_WRONG ->
+          CLOCK_WRONG,
+          SIGNER_AWAITED ->
           Optional.empty();
     };
   }

@@ -5,11 +5,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -41,9 +42,13 @@ record SigningFiles(NodeEnvironment environment) {
     if (!governor || upgrade.isHandover()) {
       return Optional.empty();
     }
-    Attestation attestation = Attestation.of(pair, key.publicKey());
-    var signed = new SignedAttestation(attestation, key.sign(attestation.signingBytes()));
-    return switch (slot(upgrade.target(), key).record(signed)) {
+    AttestationSlot.Outcome outcome;
+    try {
+      outcome = slot(upgrade.target(), key).attest(pair, key);
+    } catch (SignerUnavailable | SignerRefused notNow) {
+      return Optional.of(Obstacle.signer(String.valueOf(notNow.getMessage())));
+    }
+    return switch (outcome) {
       case AttestationSlot.Recorded recorded -> Optional.empty();
       case AttestationSlot.Refused refused ->
           Optional.of(Obstacle.attested(refused.earlier().attestation().pair(), upgrade.target()));

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
@@ -147,6 +148,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
   private record SweepDue() implements Command {}
 
+  private record SignerDue() implements Command {}
+
   /** The interval at which transactions are expired and offered again. */
   static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
 
@@ -187,6 +190,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private Optional<ActorRef<News>> listener = Optional.empty();
   private Optional<PendingTransactions> pool = Optional.empty();
   private Optional<BlockContext> next = Optional.empty();
+  private final OwnTransactions own = new OwnTransactions(new OwnPool());
   private Optional<Gather> gathering = Optional.empty();
   private Duration emptyBlockInterval;
   private long advancedAtMillis;
@@ -267,6 +271,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         gathering.ifPresent(this::gather);
       }
       case AlphaAdvanced alpha -> keepInStep();
+      case SignerDue due -> signOwn();
       case GatherDue due -> deliver();
       case Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) ->
           replyTo.tell(pool.flatMap(held -> held.fate(id)));
@@ -340,24 +345,38 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private void submit(Submit submit) {
-    CommandResult result =
-        self.isEmpty() || pool.isEmpty()
-            ? CommandResult.notReady(
-                "This node cannot sign: it has no validator key, or the chain is not open yet.")
-            : submit(self.get(), pool.get(), submit.payload());
-    submit.replyTo().ifPresent(to -> to.tell(result));
+    Optional<Signer> signer = self;
+    if (signer.isEmpty() || pool.isEmpty()) {
+      String why = "This node cannot sign: it has no validator key, or the chain is not open yet.";
+      submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));
+      return;
+    }
+    own.submit(signer.get(), submit);
+    signOwn();
   }
 
-  private CommandResult submit(Signer signer, PendingTransactions held, Payload payload) {
-    SignedTransaction signed =
-        SignedTransaction.sign(
-            new Transaction(
-                next.orElseThrow().chain(),
-                signer.publicKey(),
-                held.available(signer.publicKey()).nextSequence(),
-                payload),
-            signer);
-    return result(signed, add(new Batch(List.of(signed), OWN)).getFirst());
+  private void signOwn() {
+    if (own.proceed()) {
+      timers.startSingleTimer(new SignerDue(), Consensus.SIGNER_POLL);
+    }
+  }
+
+  private final class OwnPool implements OwnTransactions.Pool {
+    @Override
+    public Transaction draft(Signer sender, Payload payload) {
+      long sequence = pool.orElseThrow().available(sender.publicKey()).nextSequence();
+      return new Transaction(next.orElseThrow().chain(), sender.publicKey(), sequence, payload);
+    }
+
+    @Override
+    public Optional<Bytes> context(Payload payload) {
+      return Optional.empty();
+    }
+
+    @Override
+    public CommandResult add(SignedTransaction signed) {
+      return result(signed, Mempool.this.add(new Batch(List.of(signed), OWN)).getFirst());
+    }
   }
 
   private List<Check> add(Batch batch) {

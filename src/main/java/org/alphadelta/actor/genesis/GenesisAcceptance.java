@@ -44,6 +44,9 @@ final class GenesisAcceptance {
   /** The genesis conflicts with a genesis that this node accepted or attested earlier. */
   record Refused(String reason) implements Outcome {}
 
+  /** The remote signer has not attested the genesis yet. The caller must try again. */
+  record Postponed(String reason) implements Outcome {}
+
   /** The result of reading the genesis cache at startup. */
   sealed interface Cached {}
 
@@ -129,6 +132,7 @@ final class GenesisAcceptance {
       case GenesisCommand.Decision.Decided decided ->
           switch (attester.prepare(candidate.pair(), state.hasAccepted(candidate.pair().id()))) {
             case GenesisAttester.Refused refused -> new Refused(refused.reason());
+            case GenesisAttester.Postponed later -> new Postponed(later.reason());
             case GenesisAttester.Prepared prepared ->
                 cached(candidate, decided.events(), prepared.attestation(), state);
           };

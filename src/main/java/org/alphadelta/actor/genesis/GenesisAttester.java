@@ -5,6 +5,8 @@ import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -30,6 +32,9 @@ final class GenesisAttester {
 
   /** The files on disk show that it is unsafe for this validator to sign for the genesis pair. */
   record Refused(String reason) implements Outcome {}
+
+  /** The remote signer is away, or awaits its operator's approval of the attestation. */
+  record Postponed(String reason) implements Outcome {}
 
   private final NodeEnvironment environment;
 
@@ -92,6 +97,14 @@ final class GenesisAttester {
   }
 
   private Outcome attest(GenesisPair pair, Signer governor) {
+    try {
+      return store(pair, governor);
+    } catch (SignerUnavailable | SignerRefused notNow) {
+      return new Postponed(String.valueOf(notNow.getMessage()));
+    }
+  }
+
+  private Outcome store(GenesisPair pair, Signer governor) {
     GenesisPairId id = pair.id();
     AttestationSlot slot =
         new AttestationSlot(

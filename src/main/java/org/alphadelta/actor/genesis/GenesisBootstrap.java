@@ -95,6 +95,9 @@ final class GenesisBootstrap {
    */
   private boolean verifyingCertificates;
 
+  /** A verified genesis that waits for the remote signer's attestation. */
+  private Optional<GenesisCandidate> postponed = Optional.empty();
+
   GenesisBootstrap(
       ActorContext<Command> context, TimerScheduler<Command> timers, Joiner joiner, Links links) {
     this.context = context;
@@ -135,7 +138,10 @@ final class GenesisBootstrap {
   }
 
   Step tick(GenesisState journal) {
-    return verified || verifyingCertificates ? Step.NONE : found(journal, search.tick());
+    if (verified || verifyingCertificates) {
+      return Step.NONE;
+    }
+    return postponed.isPresent() ? accept(journal, postponed.get()) : found(journal, search.tick());
   }
 
   void findState(GenesisPair upgraded) {
@@ -201,6 +207,7 @@ final class GenesisBootstrap {
       search.begin(succession.joined(), journal.contradictions().all());
       verified = false;
       forUpgraded = false;
+      postponed = Optional.empty();
       state.forget();
       fetch("upgrade certificates lead to " + succession.joined().newest().orElseThrow());
     }
@@ -319,9 +326,16 @@ final class GenesisBootstrap {
   }
 
   private Step accept(GenesisState journal, GenesisCandidate candidate) {
+    postponed = Optional.empty();
     return switch (acceptance.accept(candidate, journal)) {
       case GenesisAcceptance.Refused(String reason) ->
           Step.run(() -> links.node().tell(new Contradicted(reason)));
+      case GenesisAcceptance.Postponed(String reason) -> {
+        LogCode.SIGNER_AWAITED.log("cannot attest the genesis yet: {}", reason);
+        postponed = Optional.of(candidate);
+        timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
+        yield Step.NONE;
+      }
       case GenesisAcceptance.Accepted accepted ->
           new Step(
               accepted.events(),

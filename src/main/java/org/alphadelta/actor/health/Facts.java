@@ -127,7 +127,11 @@ public record Facts(
       boolean dropsBalances) {}
 
   /** The resources of this machine. {@code heap} is in MiB, measured after garbage collection. */
-  public record Machine(List<Volume> volumes, Usage heap, Usage descriptors) {}
+  public record Machine(
+      List<Volume> volumes, Usage heap, Usage descriptors, Optional<Signer> signer) {}
+
+  /** The remote signer of this machine, with a sentence for each request that needs approval. */
+  public record Signer(boolean connected, List<String> awaitingApproval) {}
 
   /** A volume with the node's data, named by one folder on it. */
   public record Volume(String folder, long freeMib, long warnBelowMib) {}

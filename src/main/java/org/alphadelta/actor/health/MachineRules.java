@@ -20,7 +20,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 
-/** The conditions of the machine: its disks, heap, file descriptors, clock and database. */
+/** The conditions of the machine: its disks, heap, file descriptors, clock, database and signer. */
 public final class MachineRules {
   private static final int LOW_PERCENT = 90;
   private static final int ENOUGH_PERCENT = 80;
@@ -50,7 +50,21 @@ public final class MachineRules {
     }
     clock(facts).ifPresent(found::add);
     facts.seat().flatMap(seat -> seat(seat, now)).ifPresent(found::add);
+    facts.machine().signer().flatMap(signer -> signer(signer, now)).ifPresent(found::add);
     return found.stream();
+  }
+
+  private static Optional<Condition> signer(Facts.Signer signer, long now) {
+    if (!signer.connected()) {
+      return Optional.of(
+          Condition.of(ConditionCode.SIGNER_AWAY, NODE, now, "the remote signer is not connected"));
+    }
+    List<String> requests = signer.awaitingApproval();
+    return requests.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Condition.of(ConditionCode.APPROVAL_NEEDED, NODE, now, requests.getLast())
+                .with("requests", requests.size()));
   }
 
   /** Judges one volume. This is the only rule that also applies to a stopped node. */

@@ -12,6 +12,7 @@ import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.health.MachineGauges;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -44,7 +45,11 @@ final class NodeFacts {
   }
 
   Facts.Machine machine() {
-    return new Facts.Machine(MachineGauges.volumes(setup.room()), heap, descriptors);
+    Optional<Facts.Signer> signer =
+        setup.environment().validator().orElse(null) instanceof RemoteSigner remote
+            ? Optional.of(new Facts.Signer(remote.isConnected(), remote.awaitingApproval()))
+            : Optional.empty();
+    return new Facts.Machine(MachineGauges.volumes(setup.room()), heap, descriptors, signer);
   }
 
   Optional<Facts.Seat> seat() {

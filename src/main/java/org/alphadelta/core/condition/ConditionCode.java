@@ -20,6 +20,13 @@ public enum ConditionCode implements Labeled {
       "database",
       "The database of a clustered validator does not respond, or does not allow signing.",
       "Run 'adn cluster status', and check the database server."),
+  SIGNER_AWAY(
+      CRITICAL,
+      3,
+      0,
+      "signer",
+      "This validator's remote signer is not connected, so the validator signs nothing.",
+      "Check that 'adn signer serve' runs, and that it can reach adn.signer.port."),
   OTHER_NETWORK(
       CRITICAL,
       3,
@@ -148,6 +155,14 @@ public enum ConditionCode implements Labeled {
       "open-proposal",
       "A Yes voter computed a genesis that differs from the one in an open proposal.",
       "Run 'adn proposal tally ID', and compare versions with the validators that differ."),
+  APPROVAL_NEEDED(
+      WARNING,
+      0,
+      0,
+      "signer",
+      "The remote signer has refused a recent request, because its operator has not approved it.",
+      "If you made the request, approve it on the signer's host. If not, the node may be in other"
+          + " hands."),
   VOTE_NEEDED(
       WARNING,
       0,

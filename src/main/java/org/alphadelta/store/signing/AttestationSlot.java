@@ -73,11 +73,12 @@ public final class AttestationSlot {
   public Outcome attest(GenesisPair pair, Signer governor) {
     Attestation unsigned = Attestation.of(pair, governor.publicKey());
     Optional<SignedAttestation> earlier = read();
-    return record(
-        earlier
-            .filter(e -> e.attestation().equals(unsigned))
-            .orElseGet(
-                () -> new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes()))));
+    if (earlier.isPresent()) {
+      return earlier.get().attestation().equals(unsigned)
+          ? new Recorded(earlier.get())
+          : new Refused(earlier.get());
+    }
+    return record(new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));
   }
 
   public Outcome record(SignedAttestation signed) {

@@ -50,7 +50,8 @@ public final class SampleFacts {
           new Facts.Machine(
               List.of(new Facts.Volume("/data", 1_050, 1_000)),
               new Usage(80, 100),
-              new Usage(80, 100)),
+              new Usage(80, 100),
+              Optional.of(new Facts.Signer(true, List.of()))),
           Optional.of(new Facts.Seat(true, Optional.empty())));
 
   static final Facts.Proposal UNVOTED =
@@ -67,10 +68,16 @@ public final class SampleFacts {
 
   private SampleFacts() {}
 
+  private static Facts signer(Facts.Signer signer) {
+    return with(HEALTHY, "machine", with(HEALTHY.machine(), "signer", Optional.of(signer)));
+  }
+
   /** Returns facts that cause this condition. Only a proposal's conditions come with another. */
   public static Facts causing(ConditionCode code) {
     return switch (code) {
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
+      case SIGNER_AWAY -> signer(new Facts.Signer(false, List.of()));
+      case APPROVAL_NEEDED -> signer(new Facts.Signer(true, List.of("a transfer needs approval")));
       case OTHER_NETWORK ->
           with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
       case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));

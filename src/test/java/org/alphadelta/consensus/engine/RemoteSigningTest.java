@@ -56,6 +56,11 @@ class RemoteSigningTest {
     }
 
     @Override
+    public List<String> awaitingApproval() {
+      return List.of();
+    }
+
+    @Override
     public Request request(Bytes message, Optional<Bytes> context) {
       asked.add(message);
       stage.order.add("request");

@@ -1,0 +1,96 @@
+package org.alphadelta.actor.chain;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import org.alphadelta.actor.CommandResult;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.RemoteSigner;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Signs the validator's own transactions one after the other, because each takes the sequence
+ * number after the one before. A local key signs at once. The answer of a remote signer is polled,
+ * so that the mempool never waits for it.
+ */
+final class OwnTransactions {
+  /** The most transactions that wait for a remote signer. */
+  static final int MAX_WAITING = 64;
+
+  /** The mempool's side of a submission. */
+  interface Pool {
+    /** Returns the transaction with the sender's next sequence number. */
+    Transaction draft(Signer sender, Payload payload);
+
+    /** Returns the chain state that a remote signer needs to understand the payload. */
+    Optional<Bytes> context(Payload payload);
+
+    CommandResult add(SignedTransaction signed);
+  }
+
+  private record Waiting(Signer signer, Mempool.Submit submit) {}
+
+  private record Sent(Transaction transaction, RemoteSigner.Request request) {}
+
+  private final Pool pool;
+  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private Optional<Sent> sent = Optional.empty();
+
+  OwnTransactions(Pool pool) {
+    this.pool = pool;
+  }
+
+  void submit(Signer signer, Mempool.Submit submit) {
+    if (waiting.size() < MAX_WAITING) {
+      waiting.add(new Waiting(signer, submit));
+    } else {
+      reply(submit, CommandResult.notReady("The signer is too slow. Try again later."));
+    }
+  }
+
+  /** Signs what it can. Returns whether transactions still wait, and another call is needed. */
+  boolean proceed() {
+    while (!waiting.isEmpty()) {
+      Optional<CommandResult> result = attempt(waiting.getFirst());
+      if (result.isEmpty()) {
+        return true;
+      }
+      sent = Optional.empty();
+      reply(waiting.removeFirst().submit(), result.get());
+    }
+    return false;
+  }
+
+  private Optional<CommandResult> attempt(Waiting first) {
+    Payload payload = first.submit().payload();
+    if (!(first.signer() instanceof RemoteSigner remote)) {
+      Transaction draft = pool.draft(first.signer(), payload);
+      return Optional.of(pool.add(SignedTransaction.sign(draft, first.signer())));
+    }
+    try {
+      if (sent.isEmpty()) {
+        Transaction draft = pool.draft(remote, payload);
+        sent =
+            Optional.of(
+                new Sent(draft, remote.request(draft.signingBytes(), pool.context(payload))));
+      }
+      Transaction transaction = sent.get().transaction();
+      Optional<Signature> signature = sent.get().request().poll();
+      return signature.map(one -> pool.add(new SignedTransaction(transaction, one)));
+    } catch (SignerUnavailable away) {
+      return Optional.of(CommandResult.notReady(String.valueOf(away.getMessage())));
+    } catch (SignerRefused refused) {
+      return Optional.of(new CommandResult.Refused(refused.rejection()));
+    }
+  }
+
+  private static void reply(Mempool.Submit submit, CommandResult result) {
+    submit.replyTo().ifPresent(to -> to.tell(result));
+  }
+}
