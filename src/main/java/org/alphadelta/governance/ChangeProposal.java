@@ -1,5 +1,7 @@
 package org.alphadelta.governance;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,6 +57,10 @@ public record ChangeProposal(
           ChangeProposal::new);
 
   public ChangeProposal {
+    checkArgument(
+        challenges.size() <= MAX_CHALLENGES,
+        "a change keeps at most %s challenges",
+        MAX_CHALLENGES);
     votes = List.copyOf(votes);
     challenges = List.copyOf(challenges);
   }

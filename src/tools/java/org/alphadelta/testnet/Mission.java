@@ -89,7 +89,20 @@ final class Mission {
         .ifPresent(words -> run.runLog().check(new Check("processes", false, words)));
   }
 
+  private void changeValidators() throws IOException {
+    ChangeMission changes = new ChangeMission(run);
+    try {
+      changes.run();
+    } finally {
+      started = changes.nodes();
+    }
+  }
+
   private void steps() throws IOException {
+    if (run.plan().scenario().changesValidators()) {
+      changeValidators();
+      return;
+    }
     BootstrappedNetwork made =
         run.plan().scenario().cluster() ? bootstrapCluster() : new Bootstrap(run).run();
     network = Optional.of(made);
@@ -222,7 +235,7 @@ final class Mission {
 
   private Summary end() throws IOException {
     List<Participant> shown =
-        network.map(f -> List.copyOf(f.participants().values())).orElse(List.of());
+        network.map(f -> List.copyOf(f.participants().values())).orElse(started);
     StatusPoll last = StatusPoll.ask(started);
     FinalChecks finalChecks = new FinalChecks(run, started);
     finalChecks.stop();

@@ -46,6 +46,9 @@ record Plan(
   List<String> impossible() {
     List<String> lines = new ArrayList<>(scenario.impossible());
     lines.addAll(numbers.impossible(scenario.size()));
+    if (scenario.changesValidators() && until.isPresent()) {
+      lines.add("--change-validators cannot be combined with --until.");
+    }
     if (maxResidentMib < LEAST_RESIDENT_MIB) {
       lines.add(
           "--max-resident-mb: found "

@@ -74,6 +74,12 @@ final class Scenario {
   private boolean cluster;
 
   @Option(
+      names = "--change-validators",
+      description =
+          "Grow a network from one validator to four, rotate a key, remove the founder, upgrade, and add a node that trusts only the founder. With --from mainnet, the nodes run the mainnet build and do not upgrade.")
+  private boolean changeValidators;
+
+  @Option(
       names = "--listed-accounts",
       description =
           "Let the new genesis list its own accounts, so that the old balances are lost "
@@ -97,6 +103,11 @@ final class Scenario {
   /** Returns whether the first validator runs on several machines. */
   boolean cluster() {
     return cluster;
+  }
+
+  /** Returns whether the run is a {@link ChangeMission}. */
+  boolean changesValidators() {
+    return changeValidators;
   }
 
   /** Returns whether some nodes miss the upgrade and catch up later. */
@@ -126,7 +137,7 @@ final class Scenario {
   }
 
   int size() {
-    if (late && endsInMainnet()) {
+    if (changeValidators || (late && endsInMainnet())) {
       return validators.orElse(LEAST_VALIDATORS);
     }
     return validators.orElse(staying.isPresent() || late ? MORE_VALIDATORS : VALIDATORS);
@@ -147,6 +158,9 @@ final class Scenario {
 
   /** Returns one error line for each invalid or contradictory option. */
   List<String> impossible() {
+    if (changeValidators) {
+      return noChanges();
+    }
     List<String> lines = new ArrayList<>(cluster ? noCluster() : List.of());
     if (from == NetworkId.MAINNET) {
       lines.add("--from: " + from + " has no successor. Choose testnet or devnet.");
@@ -188,6 +202,26 @@ final class Scenario {
               + " validators must move to the target chains");
     }
     return lines;
+  }
+
+  private List<String> noChanges() {
+    if (cluster
+        || late
+        || oneShort
+        || listedAccounts
+        || validators.isPresent()
+        || staying.isPresent()) {
+      return List.of(
+          "--change-validators has its own validators and votes. Of the scenario's options, it takes only --from and --set.");
+    }
+    return to == NetworkId.TESTNET || to == from
+        ? List.of()
+        : List.of(
+            "--change-validators cannot upgrade to "
+                + to
+                + ". To run it on that network, use --from "
+                + to
+                + ".");
   }
 
   private List<String> noCluster() {

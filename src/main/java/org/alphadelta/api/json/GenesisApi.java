@@ -38,6 +38,10 @@ public interface GenesisApi {
     public static PairJson of(GenesisPairId id) {
       return new PairJson(id.network(), id.generation(), id.alpha(), id.delta(), id.directory());
     }
+
+    public GenesisPairId id() {
+      return new GenesisPairId(network, generation, alpha, delta);
+    }
   }
 
   record GenesisHeaderJson(
