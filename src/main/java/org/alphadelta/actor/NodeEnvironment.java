@@ -3,6 +3,7 @@ package org.alphadelta.actor;
 import java.util.Optional;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.ipfs.Gateways;
@@ -53,6 +54,11 @@ public record NodeEnvironment(
   /** Returns the validator's current key. A rotation changes it, so do not keep the result. */
   public Optional<Signer> validator() {
     return keys.map(ValidatorKeys::current);
+  }
+
+  /** Returns the validator's key that is a member of this committee, whether current or not. */
+  public Optional<Signer> validatorIn(Committee committee) {
+    return keys.flatMap(held -> held.in(committee));
   }
 
   public NodeEnvironment with(ProposalBudget other) {

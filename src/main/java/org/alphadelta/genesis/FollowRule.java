@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -27,16 +28,22 @@ public record FollowRule(
    * Returns the series of upgrades {@code proven} without the later upgrades that this node must
    * not follow. The node should join the chains at the end of the returned series.
    *
+   * @param holds tests whether this validator holds a key, such as one that it has rotated to
    * @param works tests whether this validator may already have signed on the chains with the given
    *     genesis
    */
-  public Succession.Line joined(Succession.Line proven, Predicate<GenesisPairId> works) {
+  public Succession.Line joined(
+      Succession.Line proven, Predicate<PublicKey> holds, Predicate<GenesisPairId> works) {
     List<UpgradeCertificate> upgrades = proven.certificates();
+    Predicate<Committee> isIn =
+        committee ->
+            committee.keys().stream().anyMatch(holds)
+                || validator.filter(committee::contains).isPresent();
     int joined = 0;
     for (int i = 0; i < upgrades.size(); i++) {
-      if (leaves(upgrades.get(i), works)) {
+      if (leaves(upgrades.get(i), isIn, works)) {
         joined = i + 1;
-      } else if (!hasLeft(upgrades.get(i), works)) {
+      } else if (!hasLeft(upgrades.get(i), isIn, works)) {
         break;
       }
     }
@@ -48,18 +55,19 @@ public record FollowRule(
    * does not stay on the old chains and already has a signing state (the file that prevents double
    * signing) for the new chains.
    */
-  private boolean hasLeft(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
-    return validator.filter(upgrade.stayers()::contains).isEmpty()
+  private static boolean hasLeft(
+      UpgradeCertificate upgrade, Predicate<Committee> isIn, Predicate<GenesisPairId> works) {
+    return !isIn.test(upgrade.stayers())
         && works.test(UpgradeCertificates.successor(upgrade.terms()));
   }
 
-  private boolean leaves(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
-    boolean stays = validator.filter(upgrade.stayers()::contains).isPresent();
+  private boolean leaves(
+      UpgradeCertificate upgrade, Predicate<Committee> isIn, Predicate<GenesisPairId> works) {
+    boolean stays = isIn.test(upgrade.stayers());
     // A validator that signed on the source chain must run the upgrade itself, so that it is
     // durably barred from signing there before it signs on the target chain.
     boolean isLed =
-        validator.filter(upgrade.committee()::contains).isPresent()
-            && works.test(UpgradeCertificates.source(upgrade));
+        isIn.test(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
     return follows && runs.test(upgrade.terms().targetNetwork()) && !stays && !isLed;
   }
 }

@@ -2,6 +2,7 @@ package org.alphadelta.genesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -19,7 +20,9 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Family;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 
 /**
@@ -32,7 +35,11 @@ import org.alphadelta.ledger.SplitProof;
  */
 public sealed interface Inheritance extends Canonical {
   /** The size limit of an encoded proof, in bytes. */
-  int MAX_BYTES = 2 * SplitProof.MAX_BYTES + Committee.MAX_BYTES + 2 * Codec.SMALL_BYTES;
+  int MAX_BYTES =
+      HistoryBudget.MAX_BYTES
+          + 2 * SplitProof.MAX_BYTES
+          + Committee.MAX_BYTES
+          + 2 * Codec.SMALL_BYTES;
 
   Codec<Inheritance> CODEC =
       Codec.of(
@@ -68,13 +75,25 @@ public sealed interface Inheritance extends Canonical {
    * @param activation the source Alpha's activation block
    * @param closing the source Delta's closing block, which is anchored at the activation block and
    *     changes the committee; present exactly if this proof is for Delta
+   * @param changes the source Alpha's validator changes, oldest first. Delta has made the same
+   *     changes before its closing block, so they prove the signers of both blocks.
    */
   record FromSource(
-      GenesisHeader source, Committee founders, SplitProof activation, Optional<SplitProof> closing)
+      GenesisHeader source,
+      Committee founders,
+      SplitProof activation,
+      Optional<SplitProof> closing,
+      List<CommitteeChange> changes)
       implements Inheritance {
     public FromSource {
       checkArgument(
           !closing.orElse(activation).trees().isEmpty(), "the proof names no accounts tree");
+      changes = List.copyOf(changes);
+    }
+
+    /** Returns the committee that certified the last blocks. */
+    public Committee committee() {
+      return changes.isEmpty() ? founders : changes.getLast().next();
     }
 
     private static Codec<FromSource> codec() {
@@ -85,6 +104,8 @@ public sealed interface Inheritance extends Canonical {
           Field.of(2, "founders", Committee.CODEC, FromSource::founders),
           Field.of(3, "activation", SplitProof.CODEC, FromSource::activation),
           Field.optional(4, "closing", SplitProof.CODEC, FromSource::closing),
+          Field.list(
+              5, "changes", HistoryBudget.MAX_CHANGES, CommitteeChange.CODEC, FromSource::changes),
           FromSource::new);
     }
 
@@ -103,6 +124,10 @@ public sealed interface Inheritance extends Canonical {
       GenesisHeader heir = target.of(kind()).header();
       return checkInherits(heir)
           .or(() -> checkSource(heir))
+          .or(
+              () ->
+                  LastCommittee.check(
+                      source.chain(), founders, changes, activation.header().height(), verifier))
           .or(() -> checkSplit(source.chain(), activation, verifier))
           .or(() -> closing.flatMap(block -> checkClosing(block, verifier)));
     }
@@ -139,7 +164,7 @@ public sealed interface Inheritance extends Canonical {
 
     private Optional<Rejection> checkSplit(
         ChainId chain, SplitProof split, SignatureVerifier verifier) {
-      return new ChainTrust(chain, founders, verifier).checkSplit(split);
+      return new ChainTrust(chain, committee(), verifier).checkSplit(split);
     }
 
     @Override

@@ -49,7 +49,8 @@ public record SourceAccounts(Inheritance proof, StateTree tree) {
             source.genesis().header(),
             source.genesis().parameters().committee(),
             activation.get(),
-            last.filter(closing -> kind == ChainKind.DELTA));
+            last.filter(closing -> kind == ChainKind.DELTA),
+            source.alpha().changes());
     return store
         .flatMap(blocks -> blocks.state(last.get().header().height()))
         .map(state -> new SourceAccounts(proof, state.trees().getFirst()));

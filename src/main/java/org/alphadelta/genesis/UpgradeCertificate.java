@@ -13,17 +13,23 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * Proof that a chain approved an upgrade. Anyone who trusts that chain's governors can verify the
  * proof offline; see {@link UpgradeCertificates}. The {@code terms} contain the genesis headers and
  * the committee of the new chains. Attestations and Yes votes are sorted by key.
+ *
+ * @param founders the committee in the source genesis, whose governors made the attestations
+ * @param changes every validator change of the source Alpha, oldest first. They lead from the
+ *     founders to the {@link #committee} that voted.
  */
 public record UpgradeCertificate(
     GenesisHeader source,
-    Committee committee,
+    Committee founders,
     List<SignedAttestation> attestations,
     Hash proposal,
     ProposalTerms terms,
@@ -32,17 +38,18 @@ public record UpgradeCertificate(
     List<SignedTransaction> yesVotes,
     Committee stayers,
     Header activation,
-    CommitCertificate commit)
+    CommitCertificate commit,
+    List<CommitteeChange> changes)
     implements Canonical {
-  /** The size limit of an encoded certificate, in bytes. */
-  public static final int MAX_BYTES = 8 * 1024 * 1024;
+  /** The size limit of an encoded certificate, in bytes. All but the changes fits in 1 MiB. */
+  public static final int MAX_BYTES = HistoryBudget.MAX_BYTES + 1024 * 1024;
 
   public static final Codec<UpgradeCertificate> CODEC =
       Codec.of(
           "upgrade certificate",
           MAX_BYTES,
           Field.of(1, "source", GenesisHeader.CODEC, UpgradeCertificate::source),
-          Field.of(2, "committee", Committee.CODEC, UpgradeCertificate::committee),
+          Field.of(2, "committee", Committee.CODEC, UpgradeCertificate::founders),
           Field.list(
               3,
               "attestations",
@@ -62,6 +69,12 @@ public record UpgradeCertificate(
           Field.of(9, "stayers", Committee.CODEC, UpgradeCertificate::stayers),
           Field.of(10, "activation", Header.CODEC, UpgradeCertificate::activation),
           Field.of(11, "commit", CommitCertificate.CODEC, UpgradeCertificate::commit),
+          Field.list(
+              12,
+              "changes",
+              HistoryBudget.MAX_CHANGES,
+              CommitteeChange.CODEC,
+              UpgradeCertificate::changes),
           UpgradeCertificate::new);
 
   public UpgradeCertificate {
@@ -75,6 +88,12 @@ public record UpgradeCertificate(
         v -> v.transaction().sender());
     attestations = List.copyOf(attestations);
     yesVotes = List.copyOf(yesVotes);
+    changes = List.copyOf(changes);
+  }
+
+  /** Returns the committee that voted on the upgrade and certified the activation block. */
+  public Committee committee() {
+    return changes.isEmpty() ? founders : changes.getLast().next();
   }
 
   @Override

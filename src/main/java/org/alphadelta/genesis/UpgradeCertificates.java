@@ -23,12 +23,13 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * Assembles upgrade certificates, and verifies them offline against a list of trusted governors.
  * Validators that are not governors cannot forge a certificate, because it needs genesis
- * attestations and Yes votes from 67 % of the governors.
+ * attestations from 67 % of the founding governors, and Yes votes from 67 % of the last governors.
  */
 public final class UpgradeCertificates {
   private UpgradeCertificates() {}
@@ -38,11 +39,13 @@ public final class UpgradeCertificates {
    * signatures over the old chains' genesis) and the Yes votes are sorted by signer. Only as many
    * attestations are kept as a verifier needs.
    *
+   * @param changes the validator changes that lead from the founders to the voters, oldest first
    * @throws IllegalArgumentException if a governor or a voter occurs twice
    */
   public static UpgradeCertificate assemble(
       GenesisHeader source,
-      Committee committee,
+      Committee founders,
+      List<CommitteeChange> changes,
       List<SignedAttestation> attestations,
       Proposal proposal,
       List<SignedTransaction> yesVotes,
@@ -50,10 +53,11 @@ public final class UpgradeCertificates {
       CommitCertificate commit) {
     SortedSet<PublicKey> voters = new TreeSet<>();
     yesVotes.forEach(v -> voters.add(v.transaction().sender()));
+    Committee committee = changes.isEmpty() ? founders : changes.getLast().next();
     return new UpgradeCertificate(
         source,
-        committee,
-        enough(committee, Ascending.sorted(attestations, a -> a.attestation().governor())),
+        founders,
+        enough(founders, Ascending.sorted(attestations, a -> a.attestation().governor())),
         proposal.id(),
         proposal.terms(),
         proposal.proposer(),
@@ -61,7 +65,8 @@ public final class UpgradeCertificates {
         Ascending.sorted(yesVotes, v -> v.transaction().sender()),
         committee.without(voters),
         activation,
-        commit);
+        commit,
+        changes);
   }
 
   private static List<SignedAttestation> enough(
@@ -87,6 +92,7 @@ public final class UpgradeCertificates {
             assemble(
                 head.origin().genesis(),
                 head.origin().founders(),
+                store.changes(),
                 attestations,
                 proposal.get(),
                 yesVotes(head, store, approved),

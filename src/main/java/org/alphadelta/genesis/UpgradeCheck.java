@@ -24,8 +24,8 @@ import org.alphadelta.ledger.Transaction;
 
 /**
  * Verifies one upgrade certificate in this order: the old chain's genesis, its attestations,
- * proposal, votes, approval rules, activation block and commit certificate. Changing any byte of a
- * certificate makes it invalid.
+ * validator changes, proposal, votes, approval rules, activation block and commit certificate.
+ * Changing any byte of a certificate makes it invalid.
  */
 final class UpgradeCheck {
   private final UpgradeCertificate certificate;
@@ -49,6 +49,7 @@ final class UpgradeCheck {
   Optional<Rejection> rejection() {
     return checkSource()
         .or(this::checkAttestations)
+        .or(this::checkChanges)
         .or(this::checkProposal)
         .or(this::checkVotes)
         .or(this::checkApproval)
@@ -59,7 +60,7 @@ final class UpgradeCheck {
 
   private Optional<Rejection> checkSource() {
     GenesisHeader source = certificate.source();
-    Committee committee = certificate.committee();
+    Committee committee = certificate.founders();
     return same("source kind", source.kind(), ChainKind.ALPHA)
         .or(() -> same("source network", source.network(), trusted.network()))
         .or(() -> same("source generation", source.generation(), trusted.generation()))
@@ -95,6 +96,16 @@ final class UpgradeCheck {
                           0))
               .or(() -> pair.flatMap(p -> same("source pair", agreed.pair(), p)));
     };
+  }
+
+  private Optional<Rejection> checkChanges() {
+    return LastCommittee.check(
+            chain,
+            certificate.founders(),
+            certificate.changes(),
+            certificate.activation().height(),
+            verifier)
+        .map(why -> GenesisRejections.certificatePartRefused("validator change", why));
   }
 
   private Optional<Rejection> checkProposal() {

@@ -60,7 +60,8 @@ public final class ChangeRules {
                     change.isRequest()
                         ? checkRequest(context, changes, sender, change)
                         : checkProposal(context, changes, sender))
-            .or(() -> check(change, context.committee(), changes));
+            .or(() -> check(change, context.committee(), changes))
+            .or(() -> HistoryBudget.check(context, changes, change));
     if (refused.isPresent()) {
       return new Refused(refused.get());
     }

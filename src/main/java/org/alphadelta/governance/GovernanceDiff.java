@@ -68,7 +68,7 @@ final class GovernanceDiff {
                         now.chain(),
                         e.getKey().proposal(),
                         e.getKey().voter(),
-                        role(e.getKey().voter()),
+                        role(e.getKey().voter(), e.getValue().height()),
                         e.getValue())));
   }
 
@@ -111,14 +111,16 @@ final class GovernanceDiff {
     }
   }
 
-  private Role role(PublicKey voter) {
-    return now.committee()
+  private Role role(PublicKey voter, long height) {
+    return now.committees()
+        .at(height)
         .role(voter)
         .orElseThrow(
             () ->
                 new IllegalStateException(
                     "governance state has a vote from "
                         + voter
-                        + ", which is not in the source committee"));
+                        + ", which was not in the committee at height "
+                        + height));
   }
 }

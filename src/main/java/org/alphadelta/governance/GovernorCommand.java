@@ -4,17 +4,17 @@ import java.util.Optional;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
 
 /** The commands that {@link GovernorState#decide} handles. */
 public sealed interface GovernorCommand {
   /**
    * Reports a chain's governance state after block {@code height}, so that its changes can be
-   * written to the journal. {@code chain} is Alpha's genesis hash. {@code committee} is the
-   * committee before any upgrade, which determines each voter's role.
+   * written to the journal. {@code chain} is Alpha's genesis hash. A voter's role is the one that
+   * it had in {@code committees} when it voted.
    */
-  record Observe(Hash chain, long height, GovernanceState state, Committee committee)
+  record Observe(Hash chain, long height, GovernanceState state, CommitteeHistory committees)
       implements GovernorCommand {}
 
   /**

@@ -78,11 +78,13 @@ public final class GovernorState {
   }
 
   /** Returns whether this validator has decided on a Yes, or a chain holds its Yes. */
-  public boolean hasVotedYes(Hash proposal, PublicKey self) {
+  public boolean hasVotedYes(Hash proposal, List<PublicKey> ownKeys) {
     return Stream.concat(
             ownVote(proposal).map(VoteCast::ballot).stream(),
             chains.values().stream()
-                .flatMap(chain -> chain.vote(proposal, self).map(CastBallot::ballot).stream()))
+                .flatMap(
+                    chain -> ownKeys.stream().flatMap(key -> chain.vote(proposal, key).stream()))
+                .map(CastBallot::ballot))
         .anyMatch(Ballot.YES::equals);
   }
 

@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.function.LongFunction;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.pcollections.TreePMap;
 
 /**
@@ -45,7 +46,7 @@ public final class RatifierState {
    * @param chain Alpha's genesis hash
    * @param handled a state whose closed proposals need not be examined again, because this method's
    *     events for it are in the journal; the empty state after a start
-   * @param committee the committee that voted
+   * @param committees the chain's committees; a proposal is judged by the one that voted on it
    * @param blockAt returns the hash of the block at a height, if this node has it; called only for
    *     heights up to that of {@code state}
    */
@@ -53,7 +54,7 @@ public final class RatifierState {
       Hash chain,
       GovernanceState state,
       GovernanceState handled,
-      Committee committee,
+      CommitteeHistory committees,
       LongFunction<Optional<Hash>> blockAt) {
     return state.closedSince(handled).stream()
         .filter(closing -> !decisions.containsKey(closing.proposal()))
@@ -62,7 +63,7 @@ public final class RatifierState {
                 blockAt.apply(c.height()).stream()
                     .map(
                         block ->
-                            decision(chain, state, committee, c.proposal(), c.height(), block)))
+                            decision(chain, state, committees, c.proposal(), c.height(), block)))
         .toList();
   }
 
@@ -78,7 +79,12 @@ public final class RatifierState {
   }
 
   private static RatifierEvent decision(
-      Hash chain, GovernanceState state, Committee committee, Hash id, long height, Hash block) {
+      Hash chain,
+      GovernanceState state,
+      CommitteeHistory committees,
+      Hash id,
+      long height,
+      Hash block) {
     Proposal proposal =
         state
             .proposal(id)
@@ -86,6 +92,7 @@ public final class RatifierState {
                 () ->
                     new IllegalStateException(
                         "governance state has a closing height for unknown proposal " + id));
+    Committee committee = committees.at(proposal.createdAtHeight());
     Optional<Decision> decided =
         Optional.of(Decision.of(Approval.evaluate(proposal, state, committee), committee));
     BallotCount governors = proposal.governors();

@@ -3,12 +3,15 @@ package org.alphadelta.governance;
 import com.google.common.collect.Streams;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -128,6 +131,16 @@ public final class ValidatorChanges {
   /** Returns the changes that took effect, by the first height of their committee. */
   public SortedMap<Long, ChangeProposal> effective() {
     return index.effective();
+  }
+
+  /** Returns the committees that these changes make of the founders. An upgrade is not included. */
+  public CommitteeHistory committees(Committee founders) {
+    CommitteeHistory history = CommitteeHistory.of(founders);
+    for (Map.Entry<Long, ChangeProposal> entry : effective().entrySet()) {
+      history =
+          history.after(entry.getKey() - 1, entry.getValue().change().applyTo(history.current()));
+    }
+    return history;
   }
 
   /** Returns the effective height of the newest approved change, which may lie ahead, or 0. */

@@ -43,6 +43,7 @@ import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.genesis.LastChanges;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.store.signing.AttestationSlot;
@@ -161,8 +162,10 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
       return pinned;
     }
     List<UpgradeCertificate> until =
-        new CertificateStore(disk, home)
-            .all().stream().filter(c -> !c.source().hash().equals(pair.alpha())).toList();
+        new LastChanges(disk, home)
+            .inForce(new CertificateStore(disk, home).all()).stream()
+                .filter(c -> !c.source().hash().equals(pair.alpha()))
+                .toList();
     return switch (Succession.longest(pinned, Optional.empty(), until, verifier)) {
       case Succession.Line line when line.newest().filter(pair::equals).isPresent() -> line.pins();
       case Succession.Contradiction both -> throw unproven(both.sentence());

@@ -95,6 +95,8 @@ public enum LogCode {
   GENESIS_ATTESTED_TWICE(WARN, MANY, "A governor has attested two different genesis pairs."),
   GENESIS_CACHE_DAMAGED(WARN, FEW, "The cached genesis is damaged, and is fetched again."),
   GENESIS_CACHE_QUARANTINED(INFO, ALL, "A cached genesis was moved to quarantine."),
+  GENESIS_CERTIFICATE_OUTDATED(
+      WARN, ONCE, "An upgrade certificate omits a known validator change."),
   GENESIS_OLD_CONTRADICTION(WARN, ONCE, "Retired keys have signed contradicting certificates."),
 
   // Governance

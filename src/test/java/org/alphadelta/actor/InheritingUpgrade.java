@@ -63,7 +63,8 @@ public final class InheritingUpgrade {
         SOURCE.committee(),
         split(source.alphaBlocks.getLast(), source.alpha),
         Optional.of(split(source.deltaBlocks.getLast(), source.delta))
-            .filter(closing -> kind == ChainKind.DELTA));
+            .filter(closing -> kind == ChainKind.DELTA),
+        List.of());
   }
 
   private static SplitProof split(CertifiedBlock block, ChainHead after) {

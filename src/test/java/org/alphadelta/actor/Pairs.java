@@ -200,6 +200,7 @@ public final class Pairs {
     return UpgradeCertificates.assemble(
         source.alpha().header(),
         source.committee(),
+        List.of(),
         attestations(source, 1, source.committee().keys(Role.GOVERNOR).size()),
         chains.alpha.state().governance().proposal(id).orElseThrow(),
         votes,

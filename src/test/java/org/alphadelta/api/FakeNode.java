@@ -146,7 +146,8 @@ public final class FakeNode implements NodePort {
     return CompletableFuture.completedFuture(
         genesisAccepted
             ? Optional.of(
-                new ServedGenesis(world.pair, world.attestations(), List.of(world.certificate())))
+                new ServedGenesis(
+                    world.pair, world.attestations(), List.of(world.certificate()), List.of()))
             : Optional.empty());
   }
 

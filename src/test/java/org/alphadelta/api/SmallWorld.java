@@ -132,7 +132,8 @@ final class SmallWorld {
         List.of(vote),
         Committee.EMPTY,
         last.block().header(),
-        last.certificate());
+        last.certificate(),
+        List.of());
   }
 
   SignedTransaction signed(ChainKind kind, int sender, long sequence, Payload payload) {

@@ -97,6 +97,7 @@ public final class CertificateSamples {
         votes,
         stayers,
         block,
-        TestChains.commit(chain, block.height(), 0, block.hash(), GOOD.committee().keys()));
+        TestChains.commit(chain, block.height(), 0, block.hash(), GOOD.committee().keys()),
+        List.of());
   }
 }

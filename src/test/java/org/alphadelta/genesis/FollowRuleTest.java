@@ -52,7 +52,9 @@ class FollowRuleTest {
             follows,
             key == 0 ? Optional.empty() : Optional.of(Actors.pair(key).publicKey()),
             network -> runsMainnet || network != NetworkId.MAINNET);
-    assertThat(rule.joined(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
+    assertThat(
+            rule.joined(
+                LINE, held -> false, pair -> signedIn.equals(String.valueOf(pair.generation()))))
         .as(promise)
         .isEqualTo(LINE.first(joined));
   }
@@ -67,12 +69,12 @@ class FollowRuleTest {
         new Succession.Line(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
     FollowRule rule = new FollowRule(true, Optional.of(Actors.pair(4).publicKey()), any -> true);
 
-    assertThat(rule.joined(line, pair -> pair.generation() == 0))
+    assertThat(rule.joined(line, held -> false, pair -> pair.generation() == 0))
         .as("before it")
         .isEqualTo(line.first(0));
-    assertThat(rule.joined(line.first(1), pair -> true))
+    assertThat(rule.joined(line.first(1), held -> false, pair -> true))
         .as("its own step")
         .isEqualTo(line.first(0));
-    assertThat(rule.joined(line, pair -> pair.generation() < 2)).isEqualTo(line);
+    assertThat(rule.joined(line, held -> false, pair -> pair.generation() < 2)).isEqualTo(line);
   }
 }

@@ -55,7 +55,7 @@ class InheritanceTest {
   private static final GenesisPair LISTED = Pairs.successor(PAIR, 3, 1);
   private static final GenesisPair TARGET = inheriting(NetworkId.TESTNET, 1, SOURCE);
   private static final FromSource ALPHA =
-      new FromSource(PAIR.alpha().header(), FOUNDERS, ALPHA_SPLIT, Optional.empty());
+      new FromSource(PAIR.alpha().header(), FOUNDERS, ALPHA_SPLIT, Optional.empty(), List.of());
   private static final FromSource DELTA = closedBy(DELTA_SPLIT);
 
   private final TestChains heirs = heirs(TARGET);
@@ -243,7 +243,8 @@ class InheritanceTest {
             FOUNDERS,
             with(certified(ALPHA_SPLIT, activation, FOUNDERS), "stayers", Committee.EMPTY),
             Optional.of(
-                with(certified(DELTA_SPLIT, closing, FOUNDERS), "stayers", Committee.EMPTY)));
+                with(certified(DELTA_SPLIT, closing, FOUNDERS), "stayers", Committee.EMPTY)),
+            List.of());
     assertThat(code(proof)).isEqualTo(OK);
   }
 
@@ -327,7 +328,9 @@ class InheritanceTest {
             "nextCommittee",
             Committee.EMPTY.hash());
     SplitProof split = with(certified(ALPHA_SPLIT, own, STAYERS), "stayers", Committee.EMPTY);
-    assertThat(code(new FromSource(PAIR.alpha().header(), STAYERS, split, Optional.empty())))
+    assertThat(
+            code(
+                new FromSource(PAIR.alpha().header(), STAYERS, split, Optional.empty(), List.of())))
         .isEqualTo("inheritance-other-source");
   }
 

@@ -102,6 +102,7 @@ final class TestGenesis {
         UpgradeCertificates.assemble(
             source.alpha().header(),
             source.committee(),
+            List.of(),
             attestations(source),
             proposal,
             yesVotes(chains, id),

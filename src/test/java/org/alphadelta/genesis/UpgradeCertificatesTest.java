@@ -128,6 +128,7 @@ class UpgradeCertificatesTest {
         UpgradeCertificates.assemble(
             source.alpha().header(),
             all,
+            List.of(),
             keys.stream().map(k -> Pairs.attestation(source, k)).toList(),
             proposal,
             keys.stream().map(k -> yes(chain, k, proposal.id())).toList(),
@@ -191,8 +192,8 @@ class UpgradeCertificatesTest {
     return Stream.of(
         part("attested alpha genesis", "source", with(GOOD.source(), "stateRoot", OTHER)),
         part("source kind", "source", SOURCE.delta().header()),
-        part("source committee", "committee", committee(List.of(1, 2, 3), List.of(4, 5))),
-        part("source committee", "committee", committee(4, 2)),
+        part("source committee", "founders", committee(List.of(1, 2, 3), List.of(4, 5))),
+        part("source committee", "founders", committee(4, 2)),
         part("equal attestations 0", "attestations", List.of()),
         part(
             badAttestation + "bad-signature",
@@ -282,6 +283,7 @@ class UpgradeCertificatesTest {
         UpgradeCertificates.assemble(
             GOOD.source(),
             GOOD.committee(),
+            List.of(),
             GOOD.attestations().reversed(),
             UPGRADE.chains().alpha.state().governance().proposal(GOOD.proposal()).orElseThrow(),
             GOOD.yesVotes().reversed(),
@@ -316,7 +318,7 @@ class UpgradeCertificatesTest {
     GenesisPair source = TestGenesis.testnet(0, committee(4, 12));
     Pins pins = Pairs.pins(source);
     UpgradeCertificate base =
-        with(with(GOOD, "source", source.alpha().header()), "committee", source.committee());
+        with(with(GOOD, "source", source.alpha().header()), "founders", source.committee());
     UpgradeCertificate takeover =
         proposed(base, terms(source, committee(publics, List.of())), v(5));
     List<SignedAttestation> own = new ArrayList<>(Pairs.attestations(source, 5, 16));

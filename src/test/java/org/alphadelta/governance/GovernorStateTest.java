@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.junit.jupiter.api.Test;
 
@@ -72,7 +73,10 @@ class GovernorStateTest {
     assertThat(replayed.journaled(CHAIN)).isEqualTo(polls.state);
     assertThat(replayed.ownVote(id)).isEqualTo(state.ownVote(id));
     assertThat(replayed.pinned()).hasSize(2);
-    assertThat(replayed.decide(new GovernorCommand.Observe(CHAIN, polls.height, polls.state, C)))
+    assertThat(
+            replayed.decide(
+                new GovernorCommand.Observe(
+                    CHAIN, polls.height, polls.state, CommitteeHistory.of(C))))
         .isEqualTo(new GovernorDecision.Decided(List.of()));
   }
 
@@ -212,7 +216,8 @@ class GovernorStateTest {
     assertThat(state.compacted()).singleElement().isInstanceOf(GovernorEvent.StatusRecorded.class);
     state = GovernorState.EMPTY.after(state.compacted().findFirst().orElseThrow());
     assertThat(observe()).isEmpty();
-    assertThat(state.decide(new GovernorCommand.Observe(CHAIN, 11, whileOpen, C)))
+    assertThat(
+            state.decide(new GovernorCommand.Observe(CHAIN, 11, whileOpen, CommitteeHistory.of(C))))
         .as("a chain that is behind the journal")
         .isEqualTo(new GovernorDecision.Decided(List.of()));
   }
@@ -257,7 +262,9 @@ class GovernorStateTest {
   }
 
   private List<GovernorEvent> observe() {
-    return take(state.decide(new GovernorCommand.Observe(CHAIN, polls.height, polls.state, C)));
+    return take(
+        state.decide(
+            new GovernorCommand.Observe(CHAIN, polls.height, polls.state, CommitteeHistory.of(C))));
   }
 
   private List<GovernorEvent> take(GovernorDecision decision) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.junit.jupiter.api.Test;
 
 class RatifierStateTest {
@@ -54,7 +55,12 @@ class RatifierStateTest {
   /** Returns the events that a node with this journal adds when it sees the state. */
   private static List<RatifierEvent> decide(List<RatifierEvent> journal, GovernanceState state) {
     return replay(journal)
-        .decide(CHAIN, state, GovernanceState.EMPTY, C, RatifierStateTest::blockAt);
+        .decide(
+            CHAIN,
+            state,
+            GovernanceState.EMPTY,
+            CommitteeHistory.of(C),
+            RatifierStateTest::blockAt);
   }
 
   @Test
@@ -86,7 +92,7 @@ class RatifierStateTest {
             CHAIN,
             story().getLast(),
             GovernanceState.EMPTY,
-            C,
+            CommitteeHistory.of(C),
             height -> height < 50 ? Optional.empty() : blockAt(height));
     assertThat(decided).extracting(RatifierEvent::height).containsExactly(100L, 100L);
   }

@@ -86,7 +86,7 @@ class ClosedProposalsTest {
             chains.alpha.chain().genesis(),
             governance(),
             handled,
-            chains.alpha.committee(),
+            chains.alpha.committees(),
             height -> {
               read.add(height);
               return Optional.empty();

@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -29,6 +30,6 @@ public final class InheritingChains {
   private static Inheritance proof(Optional<SplitProof> closing) {
     GenesisPair source = SplitChains.PAIR;
     return new Inheritance.FromSource(
-        source.alpha().header(), source.committee(), SplitChains.ALPHA_SPLIT, closing);
+        source.alpha().header(), source.committee(), SplitChains.ALPHA_SPLIT, closing, List.of());
   }
 }

@@ -143,7 +143,8 @@ class LimitsTest {
         keys(Committee.MAX_MEMBERS).map(k -> transaction(vote(), k)).toList(),
         committee(),
         some.activation(),
-        commit());
+        commit(),
+        List.of());
   }
 
   @Test

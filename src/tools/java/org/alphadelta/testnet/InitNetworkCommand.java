@@ -9,7 +9,9 @@ import java.util.function.Function;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.genesis.FewGovernors;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.harness.MissionFailed;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -52,6 +54,7 @@ final class InitNetworkCommand extends AdnCommand {
       shell().say("adn: " + failure.getMessage());
       return ExitCode.FAILURE;
     }
+    FewGovernors.note(network.validators().with(0, Role.GOVERNOR).size()).ifPresent(shell()::say);
     List<String> lines = new ArrayList<>(List.of("Start each validator in its own terminal:"));
     network.founders().forEach(node -> lines.add("  adn start --home " + node.home()));
     record Home(String name, String home, String rest) {}

@@ -236,6 +236,7 @@ final class SwapWorld {
     return UpgradeCertificates.assemble(
         source.alpha().header(),
         founders,
+        List.of(),
         List.of(1, 2, 3, 4).stream().map(v -> attestation(source, v)).toList(),
         approved,
         yes.stream().map(v -> yes(approved, v)).toList(),

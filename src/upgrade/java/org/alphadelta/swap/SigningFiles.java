@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
@@ -11,6 +12,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -55,7 +57,12 @@ record SigningFiles(NodeEnvironment environment) {
     };
   }
 
-  void makeSignStates(Upgrade upgrade, Signer key) {
+  /** Returns the key that names this validator's signing states, on every chain. */
+  Optional<PublicKey> identity() {
+    return environment.keys().map(ValidatorKeys::identity);
+  }
+
+  void makeSignStates(Upgrade upgrade, PublicKey key) {
     if (new ChainDirectory(environment.disk(), environment.home(), upgrade.target()).exists()) {
       requireSignStates(upgrade, key);
     }
@@ -66,9 +73,9 @@ record SigningFiles(NodeEnvironment environment) {
     environment.disk().syncDirectory(environment.home().signing());
   }
 
-  void requireSignStates(Upgrade upgrade, Signer key) {
+  void requireSignStates(Upgrade upgrade, PublicKey key) {
     for (ChainKind kind : ChainKind.values()) {
-      Path path = environment.home().signState(upgrade.target().chain(kind), key.publicKey());
+      Path path = environment.home().signState(upgrade.target().chain(kind), key);
       if (!environment.disk().exists(path)) {
         throw new StoreDamage(
             path,
@@ -83,8 +90,8 @@ record SigningFiles(NodeEnvironment environment) {
     void run(FileSignState state) throws IOException;
   }
 
-  void signState(ChainId chain, Signer key, OnSignState action) {
-    var state = new FileSignState(environment.disk(), environment.home(), chain, key.publicKey());
+  void signState(ChainId chain, PublicKey key, OnSignState action) {
+    var state = new FileSignState(environment.disk(), environment.home(), chain, key);
     try {
       action.run(state);
     } catch (IOException e) {
@@ -103,13 +110,11 @@ record SigningFiles(NodeEnvironment environment) {
   }
 
   /**
-   * Returns this node's validator key if that key is in the committee of the upgrade's new chains.
+   * Returns this validator's key in the committee of the upgrade's new chains, if it holds one.
    * Otherwise returns empty, and the node follows the new chains without signing.
    */
   Optional<Signer> signer(Upgrade upgrade) {
-    return environment
-        .validator()
-        .filter(key -> upgrade.terms().successor().contains(key.publicKey()));
+    return environment.validatorIn(upgrade.terms().successor());
   }
 
   /**

@@ -313,7 +313,7 @@ public final class SuccessionCheck implements SemanticCheck {
 
   private void certified(Activated e, Consumer<String> wrong) {
     UpgradeCertificate certificate = e.certificate();
-    SortedSet<PublicKey> keys = certificate.committee().keys(Role.GOVERNOR);
+    SortedSet<PublicKey> keys = certificate.founders().keys(Role.GOVERNOR);
     if (keys.isEmpty()) {
       wrong.accept("the certificate's committee has no governors");
       return;

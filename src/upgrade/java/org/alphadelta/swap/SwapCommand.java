@@ -38,7 +38,7 @@ public sealed interface SwapCommand {
    * @param source the chains that the upgrade starts from
    * @param verdict the result of verifying {@code certificate} against the governors of {@code
    *     source}, the validators whose votes approve upgrades
-   * @param self this node's validator key, if it has one
+   * @param self this node's key in the committee that voted, or else its current key, if any
    */
   record Activate(
       GenesisPairId source,

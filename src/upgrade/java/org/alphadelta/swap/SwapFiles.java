@@ -246,7 +246,7 @@ public final class SwapFiles {
    */
   public void ensure(Upgrade upgrade) {
     keep(upgrade.proof());
-    environment.validator().ifPresent(key -> signing.requireSignStates(upgrade, key));
+    signing.identity().ifPresent(key -> signing.requireSignStates(upgrade, key));
     restoreGenesis(upgrade)
         .ifPresent(
             obstacle -> {
@@ -283,8 +283,8 @@ public final class SwapFiles {
    * running chain, the chain's signer makes this change itself.
    */
   void leave(Upgrade upgrade) {
-    environment
-        .validator()
+    signing
+        .identity()
         .ifPresent(
             key ->
                 signing.signState(
@@ -366,7 +366,7 @@ public final class SwapFiles {
     }
     // Keys outside the target committee need signing states too, or the next start would mistake
     // the disk for an older copy.
-    environment.validator().ifPresent(key -> signing.makeSignStates(upgrade, key));
+    signing.identity().ifPresent(key -> signing.makeSignStates(upgrade, key));
     directory(upgrade.target()).ensure(pair);
     environment.disk().syncDirectory(environment.home().pair(upgrade.target()));
     if (upgrade.isHandover()) {

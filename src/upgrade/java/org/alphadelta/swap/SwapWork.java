@@ -224,7 +224,10 @@ final class SwapWork {
                       c.source(),
                       c.certificate(),
                       files.verify(c.source(), c.certificate()),
-                      environment.validator().map(Signer::publicKey)));
+                      environment
+                          .validatorIn(c.certificate().committee())
+                          .or(environment::validator)
+                          .map(Signer::publicKey)));
       case ChainAdvanced c ->
           Optional.of(new SwapCommand.Advance(c.pair(), c.kind(), c.height(), c.head()));
       case DeltaClosed c ->

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -43,7 +42,7 @@ final class AccountStager extends AbstractOnMessageBehavior<AccountStager.Comman
   private static final int SPARE_MIB = 512;
 
   private final GenesisPairId pair;
-  private final Optional<PublicKey> self;
+  private final NodeEnvironment node;
   private final InheritedStores stores;
   private final ChainPointer pointer;
   private final FreeSpaceCheck room;
@@ -67,7 +66,7 @@ final class AccountStager extends AbstractOnMessageBehavior<AccountStager.Comman
   private AccountStager(ActorContext<Command> context, GenesisPairId pair, NodeEnvironment node) {
     super(context);
     this.pair = pair;
-    this.self = node.validator().map(Signer::publicKey);
+    this.node = node;
     this.stores = new InheritedStores(node.disk(), node.home());
     this.pointer = new ChainPointer(node.disk(), node.home());
     this.room = new FreeSpaceCheck(node.home().chains(), SPARE_MIB);
@@ -99,7 +98,7 @@ final class AccountStager extends AbstractOnMessageBehavior<AccountStager.Comman
     heads.put(head.kind(), head);
     if (head.kind() == ChainKind.ALPHA) {
       alphaHeight = head.height();
-      plan = StagingPlan.after(head, self);
+      plan = StagingPlan.after(head, node.validatorIn(head.committee()).map(Signer::publicKey));
     }
   }
 

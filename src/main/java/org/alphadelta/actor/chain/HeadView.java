@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -48,6 +49,11 @@ public interface HeadView extends LedgerView {
   @Override
   default Optional<SplitProof> split() {
     return head().split().isPresent() ? store().split() : Optional.empty();
+  }
+
+  @Override
+  default CommitteeHistory committees() {
+    return head().committees();
   }
 
   @Override

@@ -109,7 +109,7 @@ final class InheritedTrees {
         switch (proof) {
           case Inheritance.FromFirstBlock first -> Duration.ZERO;
           case Inheritance.FromSource source ->
-              members.keys().stream().allMatch(source.founders()::contains)
+              members.keys().stream().allMatch(source.committee()::contains)
                   ? FOR_OTHERS
                   : FOR_NEW_MEMBERS;
         };

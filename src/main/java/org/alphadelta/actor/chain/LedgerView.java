@@ -5,6 +5,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
@@ -45,6 +46,11 @@ public interface LedgerView {
 
   /** Returns the committee of the next height, which is empty if the chain has ended. */
   Committee nextCommittee();
+
+  /** Returns the committee of every height up to the next one. */
+  default CommitteeHistory committees() {
+    return state().governance().changes().committees(genesis().parameters().committee());
+  }
 
   /** Returns the proof that an upgrade has changed the committee, or empty if none has. */
   default Optional<SplitProof> split() {

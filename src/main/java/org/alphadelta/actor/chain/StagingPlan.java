@@ -37,7 +37,7 @@ sealed interface StagingPlan {
    * Returns the plan after an Alpha block. A proposal counts only if this validator has voted Yes,
    * or if it has all the votes that it needs, so that one member cannot make other nodes work.
    *
-   * @param self this node's validator key, or empty on an observer
+   * @param self this node's key in the next committee, or empty if it has none there
    */
   static StagingPlan after(ChainHead alpha, Optional<PublicKey> self) {
     GovernanceState state = alpha.state().governance();

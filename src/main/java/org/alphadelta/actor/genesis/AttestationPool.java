@@ -211,7 +211,10 @@ final class AttestationPool {
                     held.attestations().values().stream()
                         .filter(w -> !contradictions.accuse(w.attestation()))
                         .toList(),
-                    certificates));
+                    certificates,
+                    held.attestations().values().stream()
+                        .filter(w -> contradictions.accuse(w.attestation()))
+                        .toList()));
   }
 
   private AttestationFile file(GenesisPairId id) {

@@ -3,6 +3,7 @@ package org.alphadelta.actor.genesis;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -41,7 +42,7 @@ final class FollowedSuccession {
     if (Succession.longest(environment.pins(), Optional.empty(), held, environment.verifier())
         instanceof Succession.Line line) {
       proven = line;
-      Succession.Line next = rule.joined(line, this::works);
+      Succession.Line next = rule.joined(line, this::holds, this::works);
       if (next.certificates().size() > joined.certificates().size()) {
         joined = next;
         return true;
@@ -50,20 +51,24 @@ final class FollowedSuccession {
     return false;
   }
 
+  private boolean holds(PublicKey key) {
+    return environment.keys().filter(keys -> keys.holds(key)).isPresent();
+  }
+
   /**
    * Returns whether this validator has a signing state for the chain pair. Without one it cannot
    * sign on these chains.
    */
   private boolean works(GenesisPairId pair) {
     return environment
-        .validator()
+        .keys()
         .map(
-            key ->
+            keys ->
                 new FileSignState(
                     environment.disk(),
                     environment.home(),
                     pair.chain(ChainKind.ALPHA),
-                    key.publicKey()))
+                    keys.identity()))
         .filter(FileSignState::exists)
         .isPresent();
   }

@@ -10,6 +10,7 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -51,18 +52,19 @@ final class GenesisAttester {
    *     genesis
    */
   Outcome prepare(GenesisPair pair, boolean acceptedBefore) {
-    Optional<Signer> validator = environment.validator();
-    if (validator.isEmpty()) {
+    Optional<ValidatorKeys> keys = environment.keys();
+    if (keys.isEmpty()) {
       return new Prepared(Optional.empty());
     }
-    Optional<String> unsafe =
-        ensureSignStates(pair.id(), validator.get().publicKey(), acceptedBefore);
+    Optional<String> unsafe = ensureSignStates(pair.id(), keys.get().identity(), acceptedBefore);
     if (unsafe.isPresent()) {
       return new Refused(unsafe.get());
     }
-    return pair.committee().keys(Role.GOVERNOR).contains(validator.get().publicKey())
-        ? attest(pair, validator.get())
-        : new Prepared(Optional.empty());
+    return keys.get()
+        .in(pair.committee())
+        .filter(key -> pair.committee().keys(Role.GOVERNOR).contains(key.publicKey()))
+        .map(governor -> attest(pair, governor))
+        .orElseGet(() -> new Prepared(Optional.empty()));
   }
 
   /**

@@ -1,11 +1,14 @@
 package org.alphadelta.actor.genesis;
 
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
@@ -21,6 +24,10 @@ import org.alphadelta.wire.PeerMessage;
  */
 final class GenesisGossip {
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
+
+  /** The committee of each running pair whose validators have changed. An upgrade adds a pair. */
+  private final Map<GenesisPairId, Committee> committees = new HashMap<>();
+
   private final AttestationPool pool;
   private final Runnable changed;
   private final Consumer<DoubleAttestation> contradicted;
@@ -90,11 +97,15 @@ final class GenesisGossip {
     pool.contradiction(attestation).ifPresent(contradicted);
   }
 
+  void changed(GenesisPairId pair, Committee committee) {
+    committees.put(pair, committee);
+  }
+
   void findSuccessor(GenesisPair source) {
     GenesisPairId id = source.id();
+    Committee members = committees.getOrDefault(id, source.committee());
     connections.stream()
-        .filter(
-            of -> !of.inbound() || of.validator().filter(source.committee()::contains).isPresent())
+        .filter(of -> !of.inbound() || of.validator().filter(members::contains).isPresent())
         .forEach(
             of -> of.send(new GenesisMessage.CertificatesRequest(id.network(), id.generation())));
   }

@@ -29,10 +29,13 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.LastChange;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ipfs.Gateways;
@@ -67,6 +70,14 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    * request goes to that chain pair's committee members and to all peers that this node dialed.
    */
   public record FindSuccessor(GenesisPairId source) implements Command {}
+
+  /**
+   * Reports the newest validator change of a pair's Alpha chain.
+   *
+   * @param height the last height of the committee before {@code committee}
+   */
+  public record CommitteeChanged(GenesisPairId pair, long height, Committee committee)
+      implements Command {}
 
   /**
    * Lists the proposals whose files this node needs, replacing the previous list. The store fetches
@@ -248,6 +259,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case Certified certified -> certified(certified.certificates());
       case FindSuccessor(GenesisPairId source) ->
           pool.ofAlpha(source.alpha()).ifPresent(gossip::findSuccessor);
+      case CommitteeChanged changed -> toleratingDiskFailure(() -> changed(changed));
       case Checked(CheckedAttestations checked) -> gossip.checked(checked);
       case Contradicted known -> gossip.publish(known.evidence());
       case Track track -> updateFiles(() -> files.track(track));
@@ -396,6 +408,15 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         offer();
         writeCertificates();
       }
+    }
+  }
+
+  private void changed(CommitteeChanged now) {
+    gossip.changed(now.pair(), now.committee());
+    LastChange change =
+        new LastChange(now.pair().chain(ChainKind.ALPHA), now.height(), now.committee().hash());
+    if (certificates.changed(now.pair(), change)) {
+      announceCertificates();
     }
   }
 

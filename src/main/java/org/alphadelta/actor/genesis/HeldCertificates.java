@@ -11,14 +11,17 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.LastChange;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.genesis.LastChanges;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
@@ -30,6 +33,8 @@ import org.alphadelta.store.signing.CertificateStore;
  * <p>The keys of a generation below the pinned one are <em>retired</em> and may have leaked. If
  * they certify a second upgrade of their chain, the certificate is stored as evidence, and is
  * neither used nor served.
+ *
+ * <p>A certificate that omits a known validator change is ignored; see {@link LastChanges}.
  */
 final class HeldCertificates {
   /** The most certificates that are stored for one retired generation. */
@@ -37,6 +42,7 @@ final class HeldCertificates {
 
   private final NodeEnvironment environment;
   private final CertificateStore files;
+  private final LastChanges changes;
   private List<UpgradeCertificate> held;
 
   /** Verified certificates that have not been written to disk yet. */
@@ -48,8 +54,25 @@ final class HeldCertificates {
   HeldCertificates(NodeEnvironment environment) {
     this.environment = environment;
     this.files = new CertificateStore(environment.disk(), environment.home());
-    this.held = files.all();
+    this.changes = new LastChanges(environment.disk(), environment.home());
+    this.held = changes.inForce(files.all());
     setEvidenceAside();
+  }
+
+  /**
+   * Durably notes a validator change, and drops the certificates that omit it. Returns whether
+   * there were any.
+   */
+  boolean changed(GenesisPairId pair, LastChange change) {
+    List<UpgradeCertificate> outdated = known().filter(change::isMissingFrom).toList();
+    held = held.stream().filter(one -> !outdated.contains(one)).toList();
+    unwritten.removeAll(outdated);
+    changes.record(pair, change);
+    return !outdated.isEmpty();
+  }
+
+  private boolean isOutdated(UpgradeCertificate certificate) {
+    return changes.known(proven()).stream().anyMatch(change -> change.isMissingFrom(certificate));
   }
 
   /** Returns the certificates that are on disk, except mere evidence. */
@@ -120,6 +143,13 @@ final class HeldCertificates {
     if (known().anyMatch(one -> UpgradeCertificates.isSame(one, certificate))) {
       return false;
     }
+    if (isOutdated(certificate)) {
+      LogCode.GENESIS_CERTIFICATE_OUTDATED.log(
+          "ignoring an upgrade certificate of {} that omits a validator change; an earlier"
+              + " committee may have forged it",
+          certificate.source().chain());
+      return false;
+    }
     boolean valid =
         isRetired(certificate)
             ? isWantedOfRetired(certificate, pairs)
@@ -139,7 +169,7 @@ final class HeldCertificates {
     }
     UpgradeCertificate rival = rivals.getFirst();
     return rivals.size() < MAX_PER_RETIRED_GENERATION
-        && verifies(certificate, UpgradeCertificates.source(rival), rival.committee());
+        && verifies(certificate, UpgradeCertificates.source(rival), rival.founders());
   }
 
   /**
@@ -164,7 +194,7 @@ final class HeldCertificates {
       return false;
     }
     unwritten.forEach(files::keep);
-    held = files.all();
+    held = changes.inForce(files.all());
     unwritten.clear();
     return true;
   }
@@ -177,6 +207,7 @@ final class HeldCertificates {
   boolean isForged(UpgradeCertificate certificate, AttestationPool pairs) {
     return proven().stream().noneMatch(h -> UpgradeCertificates.isSame(h, certificate))
         && pairs.ofAlpha(certificate.source().hash()).isPresent()
+        && !isOutdated(certificate)
         && !isOfHeldPair(certificate, pairs);
   }
 

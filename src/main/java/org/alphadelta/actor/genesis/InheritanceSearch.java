@@ -67,11 +67,7 @@ final class InheritanceSearch {
     this.environment = environment;
     this.pair = pair;
     this.chain = pair.id().chain(kind);
-    this.member =
-        environment
-            .validator()
-            .filter(key -> pair.committee().contains(key.publicKey()))
-            .isPresent();
+    this.member = environment.validatorIn(pair.committee()).isPresent();
   }
 
   GenesisPair pair() {

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -67,22 +68,22 @@ public record ApprovedUpgrades(
   /**
    * Returns the certificates of approved upgrades that this validator voted Yes on and has not
    * acted on yet, one per proposal.
+   *
+   * @param isOwn tests whether this validator holds a key
    */
-  public List<UpgradeCertificate> due(Optional<PublicKey> self) {
+  public List<UpgradeCertificate> due(Predicate<PublicKey> isOwn) {
     List<UpgradeCertificate> due = new ArrayList<>();
     Set<Hash> done = new LinkedHashSet<>();
     for (UpgradeCertificate certificate : proven()) {
       if (!left.contains(UpgradeCertificates.source(certificate))
-          && self.filter(key -> votedYes(certificate, key)).isPresent()
+          && certificate.yesVotes().stream()
+              .map(vote -> vote.transaction().sender())
+              .anyMatch(isOwn)
           && done.add(certificate.proposal())) {
         due.add(certificate);
       }
     }
     return due;
-  }
-
-  private static boolean votedYes(UpgradeCertificate certificate, PublicKey key) {
-    return certificate.committee().contains(key) && !certificate.stayers().contains(key);
   }
 
   private static <T> Set<T> with(Set<T> some, T one) {

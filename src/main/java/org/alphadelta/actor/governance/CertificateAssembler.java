@@ -16,8 +16,8 @@ import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -83,7 +83,7 @@ public final class CertificateAssembler
 
   private final ActorRef<GenesisStore.Command> genesisStore;
   private final Optional<ActorRef<UpgradeProtocol.Command>> upgrade;
-  private final Optional<PublicKey> self;
+  private final Optional<ValidatorKeys> keys;
   private final TimerScheduler<Command> timers;
   private final BoundedMap<GenesisPairId, ActorRef<ChainPair.Command>> pairs =
       new BoundedMap<>(MAX_PAIRS);
@@ -102,16 +102,16 @@ public final class CertificateAssembler
    * Creates the actor.
    *
    * @param upgrade the upgrade actor; empty in a build without upgrade code
-   * @param self this validator's key; empty on an observer
+   * @param keys this validator's keys; empty on an observer
    */
   public static Behavior<Command> create(
       ActorRef<GenesisStore.Command> genesisStore,
       Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
-      Optional<PublicKey> self) {
+      Optional<ValidatorKeys> keys) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers -> new CertificateAssembler(context, timers, genesisStore, upgrade, self)));
+                timers -> new CertificateAssembler(context, timers, genesisStore, upgrade, keys)));
   }
 
   private CertificateAssembler(
@@ -119,11 +119,11 @@ public final class CertificateAssembler
       TimerScheduler<Command> timers,
       ActorRef<GenesisStore.Command> genesisStore,
       Optional<ActorRef<UpgradeProtocol.Command>> upgrade,
-      Optional<PublicKey> self) {
+      Optional<ValidatorKeys> keys) {
     super(context);
     this.genesisStore = genesisStore;
     this.upgrade = upgrade;
-    this.self = self;
+    this.keys = keys;
     this.timers = timers;
     genesisStore.tell(
         new GenesisStore.FollowCertificates(
@@ -198,7 +198,8 @@ public final class CertificateAssembler
       assembling.remove(proven.proposal());
       timers.cancel(proven.proposal());
     }
-    for (UpgradeCertificate certificate : approvals.due(self)) {
+    for (UpgradeCertificate certificate :
+        approvals.due(key -> keys.filter(own -> own.holds(key)).isPresent())) {
       GenesisPairId source = UpgradeCertificates.source(certificate);
       upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, certificate)));
     }
@@ -229,7 +230,8 @@ public final class CertificateAssembler
     List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());
     return held.stream().anyMatch(certificate -> certificate.proposal().equals(proposal))
         ? new Held(held)
-        : new AttestationsAre(proposal, served.map(ServedGenesis::attestations).orElse(List.of()));
+        : new AttestationsAre(
+            proposal, served.map(ServedGenesis::forCertificate).orElse(List.of()));
   }
 
   private void askCertificate(AttestationsAre are) {

@@ -38,7 +38,7 @@ import org.alphadelta.store.genesis.GenesisRebuild;
  * expected hashes.
  */
 final class FollowUpEvents {
-  private final Optional<PublicKey> self;
+
   private final GenesisRebuild rebuild;
 
   private final NodeEnvironment environment;
@@ -51,7 +51,7 @@ final class FollowUpEvents {
 
   FollowUpEvents(NodeEnvironment environment) {
     this.environment = environment;
-    this.self = environment.validator().map(Signer::publicKey);
+
     this.rebuild = new GenesisRebuild(environment.disk(), environment.home());
   }
 
@@ -88,8 +88,9 @@ final class FollowUpEvents {
           state = take(state, recordRebuild(state, snapshot, proposal), more);
         }
       }
+      Optional<Signer> self = environment.validatorIn(snapshot.source());
       if (self.isPresent()) {
-        state = attest(state, snapshot, self.get(), more);
+        state = attest(state, snapshot, self.get().publicKey(), more);
       }
     }
     refused.keySet().retainAll(open);

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.chain.RaisedWatermarks;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernorEvent;
@@ -18,10 +18,10 @@ import org.alphadelta.governance.GovernorState;
  * to a watermark that the operator has raised, the chain may hold votes that are newer than the
  * journal's. The journal's older vote would look like a change that still has to be sent.
  */
-record ForgottenVotes(Optional<PublicKey> self, RaisedWatermarks watermarks) {
+record ForgottenVotes(Optional<ValidatorKeys> keys, RaisedWatermarks watermarks) {
   static ForgottenVotes of(NodeEnvironment environment) {
-    Optional<PublicKey> self = environment.validator().map(Signer::publicKey);
-    return new ForgottenVotes(self, RaisedWatermarks.read(environment.home(), self));
+    Optional<PublicKey> self = environment.keys().map(ValidatorKeys::identity);
+    return new ForgottenVotes(environment.keys(), RaisedWatermarks.read(environment.home(), self));
   }
 
   /** Returns whether the chain may still reveal forgotten votes, so that nothing must be resent. */
@@ -51,7 +51,7 @@ record ForgottenVotes(Optional<PublicKey> self, RaisedWatermarks watermarks) {
   }
 
   private boolean isForgotten(GovernorEvent.VoteRecorded vote, GovernanceSnapshot chain) {
-    return self.equals(Optional.of(vote.voter()))
+    return keys.filter(own -> own.holds(vote.voter())).isPresent()
         && chain.chain().equals(vote.chain())
         && chain.state().open().stream().anyMatch(open -> open.id().equals(vote.proposal()))
         && vote.cast().height() <= watermark(chain);

@@ -150,6 +150,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     this.forgotten = ForgottenVotes.of(environment);
     this.duties =
         new GovernorDuties(
+            environment,
             forgotten,
             links,
             context.messageAdapter(
@@ -209,7 +210,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
     return decided(
         journal,
         new GovernorCommand.Observe(
-            snapshot.chain(), snapshot.height(), snapshot.state(), snapshot.source()),
+            snapshot.chain(), snapshot.height(), snapshot.state(), snapshot.committees()),
         after -> duties.proceed(after, observed),
         refused -> {});
   }
@@ -235,7 +236,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         new GovernorCommand.CastVote(
             snapshot.nextBlock(),
             snapshot.state(),
-            self.get().publicKey(),
+            environment.validatorIn(snapshot.source()).orElse(self.get()).publicKey(),
             cast.proposal(),
             cast.ballot(),
             cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty()),

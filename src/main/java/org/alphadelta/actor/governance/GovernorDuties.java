@@ -2,10 +2,14 @@ package org.alphadelta.actor.governance;
 
 import akka.actor.typed.ActorRef;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.chain.Submission;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.Governor.Links;
@@ -13,7 +17,9 @@ import org.alphadelta.actor.governance.Governor.Observe;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
@@ -33,15 +39,22 @@ final class GovernorDuties {
   private final SentTransactions sent = new SentTransactions();
 
   private Optional<GenesisStore.Track> tracked = Optional.empty();
-  private final Optional<PublicKey> validator;
+  private final NodeEnvironment environment;
   private final ForgottenVotes forgotten;
+
+  /** For each chain, the effective height of the last change that the genesis store was told. */
+  private final Map<Hash, Long> reported = new HashMap<>();
 
   /**
    * Creates the helper that performs the {@link Governor}'s side effects. {@code parameters} is
    * notified when a requested parameter file has been stored.
    */
-  GovernorDuties(ForgottenVotes forgotten, Links links, ActorRef<GenesisStore.Report> parameters) {
-    this.validator = forgotten.self();
+  GovernorDuties(
+      NodeEnvironment environment,
+      ForgottenVotes forgotten,
+      Links links,
+      ActorRef<GenesisStore.Report> parameters) {
+    this.environment = environment;
     this.forgotten = forgotten;
     this.links = links;
     this.parameters = parameters;
@@ -62,7 +75,24 @@ final class GovernorDuties {
    * are not on chain yet, and tells the upgrade actor which proposals it supports.
    */
   void proceed(GovernorState state, Observe chain) {
-    validator.ifPresent(self -> act(state, chain, self));
+    reportChange(chain.snapshot());
+    environment
+        .validatorIn(chain.snapshot().source())
+        .or(environment::validator)
+        .ifPresent(self -> act(state, chain, self.publicKey()));
+  }
+
+  private void reportChange(GovernanceSnapshot chain) {
+    SortedMap<Long, ChangeProposal> effective = chain.state().changes().effective();
+    if (!effective.isEmpty() && reported.getOrDefault(chain.chain(), 0L) < effective.lastKey()) {
+      long first = effective.lastKey();
+      reported.put(chain.chain(), first);
+      links
+          .genesisStore()
+          .tell(
+              new GenesisStore.CommitteeChanged(
+                  chain.pair(), first - 1, chain.committees().at(first)));
+    }
   }
 
   /** Fetches both parameter files again, in case a local copy was lost. */
@@ -86,7 +116,7 @@ final class GovernorDuties {
       if (proposal.status() == ProposalStatus.APPROVED) {
         approved.addAll(files);
       } else if (running.stream().noneMatch(pair -> supersedes(pair, proposal.terms()))) {
-        boolean yes = validator.filter(self -> state.hasVotedYes(proposal.id(), self)).isPresent();
+        boolean yes = state.hasVotedYes(proposal.id(), ownKeys());
         open.add(new GenesisStore.OpenProposal(proposal.id(), files, yes));
       }
     }
@@ -104,6 +134,13 @@ final class GovernorDuties {
   private static boolean supersedes(GenesisPairId running, ProposalTerms terms) {
     return running.network() == terms.targetNetwork()
         && running.generation() >= terms.targetGeneration();
+  }
+
+  private List<PublicKey> ownKeys() {
+    return environment.keys().stream()
+        .flatMap(keys -> keys.all().stream())
+        .map(Signer::publicKey)
+        .toList();
   }
 
   private void fetch(Cid cid) {

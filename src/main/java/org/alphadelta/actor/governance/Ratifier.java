@@ -100,7 +100,7 @@ public final class Ratifier
                 snapshot.chain(),
                 snapshot.state(),
                 handled.getOrDefault(snapshot.chain(), GovernanceState.EMPTY),
-                snapshot.source(),
+                snapshot.committees(),
                 height -> Optional.ofNullable(snapshot.closingBlocks().get(height)));
     return persist(
         journal,

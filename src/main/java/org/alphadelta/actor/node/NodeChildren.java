@@ -19,7 +19,6 @@ import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ScheduledActivation;
 
@@ -67,8 +66,7 @@ record NodeChildren(
             .map(behavior -> onDisk(node, behavior, "succession"));
     ActorRef<CertificateAssembler.Command> assembler =
         node.spawn(
-            CertificateAssembler.create(
-                genesisStore, upgrade, environment.validator().map(Signer::publicKey)),
+            CertificateAssembler.create(genesisStore, upgrade, environment.keys()),
             "certificate-assembler");
     NodeChildren all =
         new NodeChildren(

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.chain.ChainEnvironment;
@@ -13,8 +12,6 @@ import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
 import org.alphadelta.actor.peer.Peers;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
@@ -120,8 +117,12 @@ final class PairLauncher {
     GenesisPairId id = start.pair().id();
     new ChainDirectory(environment.disk(), environment.home(), id).ensure(start.pair());
     ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());
-    Optional<PublicKey> self = environment.validator().map(Signer::publicKey);
-    pointer.pointAtUnless(to -> start.keepsPointer(to, self), id);
+    // The members after a validator change are not known before the chain is open.
+    boolean mayVote =
+        environment.validatorIn(start.pair().committee()).isPresent()
+            || (environment.keys().isPresent()
+                && environment.disk().exists(environment.home().lastChange(id.directory())));
+    pointer.pointAtUnless(to -> start.keepsPointer(to, mayVote), id);
     for (GenesisPair pair : start.predecessors().reversed()) {
       open(pair, gate.attestations(pair.id()), true);
     }

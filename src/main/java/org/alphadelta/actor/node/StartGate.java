@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
@@ -45,9 +44,10 @@ record StartGate(
      * the restart.
      *
      * @param to the chain pair that the file names now
+     * @param mayVote whether this node may be in the committee of the pair that it is about to run
      */
-    boolean keepsPointer(GenesisPairId to, Optional<PublicKey> self) {
-      boolean swaps = upgraded || self.filter(pair.committee()::contains).isPresent();
+    boolean keepsPointer(GenesisPairId to, boolean mayVote) {
+      boolean swaps = upgraded || mayVote;
       return to.equals(pair.id()) || (swaps && to.isLaterThan(pair.id()));
     }
   }

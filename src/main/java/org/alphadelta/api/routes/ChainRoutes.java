@@ -162,7 +162,9 @@ public record ChainRoutes(NodeClient client) {
   }
 
   private static Optional<Committee> past(LedgerView view, long height) {
-    return view.block(height).flatMap(b -> view.committee(b.block().header().committee()));
+    return height < 1 || height > view.height()
+        ? Optional.empty()
+        : Optional.of(view.committees().at(height));
   }
 
   /**

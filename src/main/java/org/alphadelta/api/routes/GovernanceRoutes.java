@@ -148,7 +148,7 @@ public final class GovernanceRoutes {
     Optional<Genesis> delta =
         client.node().read(pair, ChainKind.DELTA, LedgerView::genesis).toCompletableFuture().join();
     return CompletableFuture.completedFuture(
-        Answer.ok(changes.of(proposal, alpha.genesis(), delta)));
+        Answer.ok(changes.of(proposal, electorate(alpha, proposal), alpha.genesis(), delta)));
   }
 
   /** Reads the file on the request's thread, so that no thread of the actors is held up. */
@@ -185,7 +185,7 @@ public final class GovernanceRoutes {
           governance
               .readiness(proposal.id(), voter)
               .map(r -> ReadinessJson.of(proposal.terms(), r));
-      votes.add(new VoteJson(cast, electorate(view).role(voter), readiness));
+      votes.add(new VoteJson(cast, electorate(view, proposal).role(voter), readiness));
     }
     return new VotesJson(proposal.id(), view.height(), votes);
   }
@@ -197,7 +197,7 @@ public final class GovernanceRoutes {
         Tally.of(
             proposal,
             view.state().governance(),
-            electorate(view),
+            electorate(view, proposal),
             parameters.freeze(),
             view.height(),
             new TreeSet<>(seen.keySet()));
@@ -219,11 +219,8 @@ public final class GovernanceRoutes {
         ValidatorJson.all(view.chain().network(), committee, client.summaries().lastSeen(view)));
   }
 
-  /**
-   * Returns the validators that may vote on proposals. This is always Alpha's genesis committee,
-   * even after validators have left in an upgrade.
-   */
-  private static Committee electorate(LedgerView view) {
-    return view.genesis().parameters().committee();
+  /** Returns the committee that votes or voted on a proposal. It never changes under a vote. */
+  private static Committee electorate(LedgerView view, Proposal proposal) {
+    return view.committees().at(proposal.createdAtHeight());
   }
 }

@@ -11,6 +11,7 @@ import org.alphadelta.api.json.GovernanceApi.ChangesJson;
 import org.alphadelta.api.json.GovernanceApi.TargetChainJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
@@ -38,13 +39,16 @@ final class ProposalChanges {
     this.files = files;
   }
 
-  /** Compares a proposal with the genesis blocks of its source chains. May wait for the disk. */
-  ChangesJson of(Proposal proposal, Genesis alpha, Optional<Genesis> delta) {
+  /**
+   * Compares a proposal with its voters and the genesis of its source chains. May wait for the
+   * disk.
+   */
+  ChangesJson of(Proposal proposal, Committee voters, Genesis alpha, Optional<Genesis> delta) {
     ProposalTerms terms = proposal.terms();
     return new ChangesJson(
         proposal.id(),
         inherits(terms.alphaHeader()),
-        CommitteeJson.of(terms.sourceNetwork(), alpha.parameters().committee()),
+        CommitteeJson.of(terms.sourceNetwork(), voters),
         alpha.header().deltaMinAlphaBlocks(),
         chain(Optional.of(alpha), terms.alphaHeader(), terms.alphaParams()),
         chain(delta, terms.deltaHeader(), terms.deltaParams()));

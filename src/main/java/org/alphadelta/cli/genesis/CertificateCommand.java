@@ -11,6 +11,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.MinHeightOption;
@@ -82,8 +83,10 @@ public final class CertificateCommand extends CommandGroup {
           long activationHeight,
           Hash activationBlock,
           String target,
-          int governors,
+          int foundingGovernors,
           int attestations,
+          int validatorChanges,
+          int governors,
           int yesVotes,
           int stayers,
           int bytes) {}
@@ -94,8 +97,10 @@ public final class CertificateCommand extends CommandGroup {
               certificate.activation().height(),
               certificate.activation().hash(),
               target.toString(),
-              certificate.committee().keys(Role.GOVERNOR).size(),
+              certificate.founders().keys(Role.GOVERNOR).size(),
               certificate.attestations().size(),
+              certificate.changes().size(),
+              certificate.committee().keys(Role.GOVERNOR).size(),
               certificate.yesVotes().size(),
               certificate.stayers().size(),
               certificate.canonical().length());
@@ -181,7 +186,12 @@ public final class CertificateCommand extends CommandGroup {
                 "%s: found proposal %s, expected %s.", file, last.proposal(), proposal.get()));
       }
       minHeight.require(last.activation().height(), file);
-      record Upgrade(Hash proposalId, String source, long activationHeight, String target) {}
+      record Upgrade(
+          Hash proposalId,
+          String source,
+          long activationHeight,
+          String target,
+          int validatorChanges) {}
       record Report(boolean verified, List<Upgrade> upgrades) {}
       List<Upgrade> upgrades = new ArrayList<>();
       List<String> lines = new ArrayList<>();
@@ -189,17 +199,22 @@ public final class CertificateCommand extends CommandGroup {
         GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
         lines.add(
             lenientFormat(
-                "verified: the upgrade at height %s of %s led to %s by proposal %s",
+                "verified: the upgrade at height %s of %s led to %s by proposal %s%s",
                 certificate.activation().height(),
                 certificate.source().chain(),
                 target,
-                certificate.proposal()));
+                certificate.proposal(),
+                certificate.changes().isEmpty()
+                    ? ""
+                    : ", after "
+                        + Quantities.counted(certificate.changes().size(), "validator change")));
         upgrades.add(
             new Upgrade(
                 certificate.proposal(),
                 certificate.source().chain().toString(),
                 certificate.activation().height(),
-                target.toString()));
+                target.toString(),
+                certificate.changes().size()));
       }
       print(lines, new Report(true, upgrades));
       return ExitCode.DONE;
@@ -213,7 +228,7 @@ public final class CertificateCommand extends CommandGroup {
       if (line.certificates().isEmpty()) {
         Optional<String> wrong =
             WrongPins.explain(
-                certificate.source().chain(), certificate.committee(), line.pinned(), pins);
+                certificate.source().chain(), certificate.founders(), line.pinned(), pins);
         if (wrong.isPresent()) {
           return wrong.get() + " After several upgrades, give the certificates of all of them.";
         }

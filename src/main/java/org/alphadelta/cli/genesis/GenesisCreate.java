@@ -139,6 +139,7 @@ final class GenesisCreate extends ContextCommand {
     }
     HomeFiles.write(out.resolve("pins.json"), PinFile.text(pins), false);
     warn(place, alpha.inherits());
+    FewGovernors.note(committee.keys(Role.GOVERNOR).size()).ifPresent(shell()::say);
     printResult(alpha, delta, pair, changes(place, alpha, delta));
   }
 
@@ -231,7 +232,8 @@ final class GenesisCreate extends ContextCommand {
 
   private GenesisParameters parameters(
       Lineage place, ChainKind kind, Committee committee, Optional<AccountsRoot> stored) {
-    Optional<GenesisParameters> before = place.source().map(pair -> pair.of(kind).parameters());
+    Optional<GenesisParameters> before =
+        place.source().map(from -> from.pair().of(kind).parameters());
     try {
       GenesisParameters parameters =
           GenesisParameters.of(

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -29,7 +31,7 @@ final class LineageOptions {
       paramLabel = "HOME|URL",
       description =
           "For an upgrade: the home of a running or stopped node, or the URL of a node's public "
-              + "port. The new genesis keeps that network's members, parameters and accounts, "
+              + "port. The new genesis keeps that network's present members, parameters and accounts, "
               + "except for what other options change.")
   private Optional<String> from = Optional.empty();
 
@@ -67,14 +69,14 @@ final class LineageOptions {
   /**
    * The place of a new genesis.
    *
-   * @param source the genesis of the chains that it replaces, if {@code --from} was given
+   * @param source the chains that it replaces, if {@code --from} was given
    * @param node a node of those chains, if one may be running
    */
   record Lineage(
       NetworkId network,
       int generation,
       Optional<Hash> predecessor,
-      Optional<GenesisPair> source,
+      Optional<SourcePair> source,
       Optional<NodeHttpClient> node) {}
 
   /** Reads the source, if any. Fails with exit code 2 for a missing or impossible option. */
@@ -93,17 +95,21 @@ final class LineageOptions {
     }
     if (isUrl) {
       NodeHttpClient node = NodeHttpClient.at(url(from.get()));
-      return after(RemoteGenesis.pair(node, pins, context.shell()), Optional.of(node));
+      GenesisPair pair = RemoteGenesis.pair(node, pins, context.shell());
+      return after(SourcePair.at(node, pair, OptionalLong.empty()), Optional.of(node));
     }
     Path home = path(from.get());
     if (from.get().matches("[^/]+:[0-9]+/?") && !Files.exists(home)) {
       throw OperatorError.usage("--from: a URL must begin with http:// or https://.");
     }
-    return after(GenesisViews.held(HomeFiles.existing(home), context), running(home, context));
+    Home existing = HomeFiles.existing(home);
+    GenesisPair pair = GenesisViews.held(existing, context);
+    Optional<NodeHttpClient> node = running(home, context);
+    return after(SourcePair.in(HomeFiles.layout(existing), pair), node);
   }
 
-  private Lineage after(GenesisPair source, Optional<NodeHttpClient> node) {
-    GenesisPairId id = source.id();
+  private Lineage after(SourcePair source, Optional<NodeHttpClient> node) {
+    GenesisPairId id = source.pair().id();
     NetworkId target = network.orElse(id.network());
     int number = generation.orElse(target == id.network() ? id.generation() + 1 : 0);
     if (!Progression.allows(id.network(), id.generation(), target, number)) {

@@ -15,7 +15,6 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.genesis.GenesisPair;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the committee of a genesis. */
@@ -47,7 +46,7 @@ final class MemberOptions {
    * Returns the members of {@code source}, if there is one, as the options change them. An address
    * may be written for the source's network too. Fails with exit code 2 for an impossible option.
    */
-  Committee committee(NetworkId network, Optional<GenesisPair> source) {
+  Committee committee(NetworkId network, Optional<SourcePair> source) {
     if (source.isEmpty() && (governors.isEmpty() || !removed.isEmpty())) {
       throw OperatorError.usage(
           governors.isEmpty()
@@ -55,8 +54,8 @@ final class MemberOptions {
               : "--remove needs --from.");
     }
     List<NetworkId> networks =
-        List.of(network, source.map(pair -> pair.id().network()).orElse(network));
-    Committee before = source.map(GenesisPair::committee).orElse(Committee.EMPTY);
+        List.of(network, source.map(from -> from.pair().id().network()).orElse(network));
+    Committee before = source.map(SourcePair::members).orElse(Committee.EMPTY);
     List<Member> members = new ArrayList<>();
     governors.forEach(a -> members.add(new Member(key("--governor", a, networks), Role.GOVERNOR)));
     publics.forEach(a -> members.add(new Member(key("--public", a, networks), Role.PUBLIC)));

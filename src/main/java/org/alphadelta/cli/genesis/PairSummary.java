@@ -8,6 +8,7 @@ import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.api.json.StateApi.SupplyJson;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
@@ -40,9 +41,13 @@ public record PairSummary(
   }
 
   /** Describes running chains, with their present accounts. */
-  public static PairSummary running(GenesisPair pair, AccountCounts counts) {
+  public static PairSummary running(SourcePair source, AccountCounts counts) {
+    GenesisPair pair = source.pair();
     return of(
-        pair.alpha().parameters(), running(pair.alpha(), counts), running(pair.delta(), counts));
+        pair.alpha().parameters(),
+        source.members(),
+        running(pair.alpha(), counts),
+        running(pair.delta(), counts));
   }
 
   private static Chain running(Genesis genesis, AccountCounts counts) {
@@ -58,7 +63,11 @@ public record PairSummary(
   public static PairSummary proposed(
       GenesisParameters alpha, GenesisParameters delta, AccountCounts counts) {
     List<Optional<AccountTotals>> totals = counts.of(List.of(alpha, delta));
-    return of(alpha, proposed(alpha, totals.getFirst()), proposed(delta, totals.getLast()));
+    return of(
+        alpha,
+        alpha.committee(),
+        proposed(alpha, totals.getFirst()),
+        proposed(delta, totals.getLast()));
   }
 
   private static Chain proposed(GenesisParameters parameters, Optional<AccountTotals> totals) {
@@ -80,11 +89,12 @@ public record PairSummary(
         Chain.UNKNOWN);
   }
 
-  private static PairSummary of(GenesisParameters common, Chain alpha, Chain delta) {
+  private static PairSummary of(
+      GenesisParameters common, Committee members, Chain alpha, Chain delta) {
     return new PairSummary(
         common.network(),
         common.generation(),
-        CommitteeJson.of(common.network(), common.committee()).members(),
+        CommitteeJson.of(common.network(), members).members(),
         common.deltaMinAlphaBlocks(),
         alpha,
         delta);

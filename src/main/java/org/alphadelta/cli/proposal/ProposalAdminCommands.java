@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
@@ -167,7 +168,7 @@ final class ProposalAdminCommands {
       ProposalLookup node = proposals();
       ProposedFiles files = ProposedFiles.in(directory);
       AccountCounts counts = files.counts(Optional.of(node.node()), AccountCounts.BRIEF);
-      ProposalReview review = ProposalReview.of(shown, node, files, counts);
+      ProposalReview review = ProposalReview.of(shown, OptionalLong.empty(), node, files, counts);
       String named = "proposal    " + id.map(Hash::hex).orElse("see 'adn proposal list'");
       print(review.after(List.of(named, report.line())), review.in(report));
       return ExitCode.DONE;
@@ -266,7 +267,8 @@ final class ProposalAdminCommands {
       AccountCounts counts =
           files.counts(
               Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);
-      List<String> lines = ProposalReview.of(terms, node, files, counts).after(List.of());
+      List<String> lines =
+          ProposalReview.of(terms, OptionalLong.empty(), node, files, counts).after(List.of());
       progress().erase();
       lines.forEach(line -> shell().say(names().in(line)));
     }

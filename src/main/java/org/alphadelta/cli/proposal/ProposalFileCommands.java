@@ -72,7 +72,7 @@ final class ProposalFileCommands {
    */
   private static void requirePossible(String what, ProposalTerms terms, SourceChain.Source source) {
     GenesisPair pair = source.pair();
-    Committee committee = pair.committee();
+    Committee committee = source.chains().members();
     Optional<Rejection> rejection =
         ProposalRules.checkTerms(terms, pair.id().chain(ChainKind.ALPHA), committee);
     if (rejection.isEmpty() && source.height().isPresent()) {
@@ -165,7 +165,7 @@ final class ProposalFileCommands {
       requirePossible(params.toString(), terms, from);
       TermsJson shown = TermsJson.of(terms);
       AccountCounts counts = ProposedFiles.in(params).counts(from.node(), AccountCounts.BRIEF);
-      ProposalReview review = ProposalReview.of(shown, from.pair(), next, counts);
+      ProposalReview review = ProposalReview.of(shown, from.chains(), next, counts);
       ObjectNode json = review.in(json(shown));
       Path copy = file.resolveSibling(file.getFileName() + ".json");
       if (Files.exists(copy) && !Files.exists(file)) {
@@ -253,7 +253,7 @@ final class ProposalFileCommands {
           ProposedFiles.in(params.orElse(file.toAbsolutePath().resolveSibling("")));
       ProposalReview review =
           ProposalReview.of(
-              shown, from.pair(), files, files.counts(from.node(), AccountCounts.BRIEF));
+              shown, from.chains(), files, files.counts(from.node(), AccountCounts.BRIEF));
       print(review.after(text(shown, from)), review.in(json(shown)));
       return ExitCode.DONE;
     }

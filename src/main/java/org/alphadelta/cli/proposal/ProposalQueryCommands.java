@@ -131,7 +131,9 @@ final class ProposalQueryCommands {
       progress().busy("Counting accounts");
       ProposedFiles files = proposals.files(proposal, params, home());
       AccountCounts counts = files.counts(Optional.of(proposals.node()), AccountCounts.THOROUGH);
-      ProposalReview review = ProposalReview.of(json.terms(), proposals, files, counts);
+      ProposalReview review =
+          ProposalReview.of(
+              json.terms(), OptionalLong.of(json.createdAtHeight()), proposals, files, counts);
       print(review.after(fields), review.in(json));
     }
   }

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.PairSummary;
+import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -36,14 +38,22 @@ record ProposalReview(boolean dropsBalances, Optional<UpgradeChanges> changes, L
     return dropsBalances(terms) ? Optional.of(WARNING) : Optional.empty();
   }
 
-  /** Compares the terms with the chains of a node, as far as it supplies them. */
+  /**
+   * Compares the terms with the chains of a node, as far as it supplies them.
+   *
+   * @param submitted the height of a proposal on the chain, whose voters are then the old members
+   */
   static ProposalReview of(
-      TermsJson terms, ProposalLookup node, ProposedFiles files, AccountCounts counts) {
+      TermsJson terms,
+      OptionalLong submitted,
+      ProposalLookup node,
+      ProposedFiles files,
+      AccountCounts counts) {
     String reason = "The node does not store them.";
     try {
       Optional<GenesisPair> source = terms.alphaHeader().predecessor().flatMap(node::pair);
       if (source.isPresent()) {
-        return of(terms, source.get(), files, counts);
+        return of(terms, SourcePair.at(node.node(), source.get(), submitted), files, counts);
       }
     } catch (OperatorError unavailable) {
       reason = unavailable.lines().getFirst();
@@ -56,7 +66,7 @@ record ProposalReview(boolean dropsBalances, Optional<UpgradeChanges> changes, L
 
   /** Compares the terms with their source. Parameter files count only if they yield the terms. */
   static ProposalReview of(
-      TermsJson terms, GenesisPair source, ProposedFiles files, AccountCounts counts) {
+      TermsJson terms, SourcePair source, ProposedFiles files, AccountCounts counts) {
     try {
       return of(terms, source, files.rebuild(terms), counts);
     } catch (OperatorError unusable) {
@@ -67,7 +77,7 @@ record ProposalReview(boolean dropsBalances, Optional<UpgradeChanges> changes, L
 
   /** Compares a source with the target genesis that the caller has verified against the terms. */
   static ProposalReview of(
-      TermsJson terms, GenesisPair source, GenesisPair target, AccountCounts counts) {
+      TermsJson terms, SourcePair source, GenesisPair target, AccountCounts counts) {
     PairSummary after =
         PairSummary.proposed(target.alpha().parameters(), target.delta().parameters(), counts);
     ProposalReview review = of(terms, PairSummary.running(source, counts), after);

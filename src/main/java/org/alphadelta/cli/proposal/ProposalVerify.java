@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.CliContext;
@@ -20,6 +21,7 @@ import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.GenesisViews;
+import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
@@ -123,8 +125,9 @@ final class ProposalVerify extends ReviewingCommand {
     requireProposed(id, rebuilt, terms);
     progress().busy("Counting accounts");
     AccountCounts counts = files.counts(Optional.of(client), AccountCounts.THOROUGH);
-    printResult(
-        id, proposal, found.proven(), ProposalReview.of(shown, found.source(), rebuilt, counts));
+    SourcePair source =
+        SourcePair.at(client, found.source(), OptionalLong.of(proposal.createdAtHeight()));
+    printResult(id, proposal, found.proven(), ProposalReview.of(shown, source, rebuilt, counts));
     return ExitCode.DONE;
   }
 

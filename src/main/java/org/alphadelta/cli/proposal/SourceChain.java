@@ -13,6 +13,7 @@ import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -45,10 +46,14 @@ final class SourceChain {
   private Optional<Path> home = Optional.empty();
 
   /**
-   * The genesis blocks of the chains that a proposal would upgrade. {@code height} is Alpha's
-   * current height, and is present only if a node was queried.
+   * The chains that a proposal would upgrade. {@code height} is Alpha's current height, and is
+   * present only if a node was queried.
    */
-  record Source(GenesisPair pair, OptionalLong height, Optional<NodeHttpClient> node) {}
+  record Source(SourcePair chains, OptionalLong height, Optional<NodeHttpClient> node) {
+    GenesisPair pair() {
+      return chains.pair();
+    }
+  }
 
   Source source(CliContext context) throws IOException, ConfigException {
     long named = Stream.of(file, node, home).filter(Optional::isPresent).count();
@@ -58,7 +63,12 @@ final class SourceChain {
     if (file.isPresent()) {
       GenesisPair pair = InputFile.read(file.get(), GenesisPair.CODEC);
       Failures.requireValid(file.get(), GenesisGenerator.check(pair));
-      return new Source(pair, OptionalLong.empty(), Optional.empty());
+      context
+          .shell()
+          .say(
+              "note: a genesis file lists only the first validators. If they have changed, use --node or --home.");
+      return new Source(
+          new SourcePair(pair, pair.committee()), OptionalLong.empty(), Optional.empty());
     }
     NodeHttpClient client =
         node.isPresent()
@@ -66,6 +76,9 @@ final class SourceChain {
             : NodeOption.publicPort(home.orElseThrow(), context);
     GenesisPair pair = RemoteGenesis.pair(client);
     long height = client.get("/network/alpha/height/latest", HeadJson.class).height();
-    return new Source(pair, OptionalLong.of(height), Optional.of(client));
+    return new Source(
+        SourcePair.at(client, pair, OptionalLong.empty()),
+        OptionalLong.of(height),
+        Optional.of(client));
   }
 }

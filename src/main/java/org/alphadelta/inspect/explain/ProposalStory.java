@@ -51,11 +51,8 @@ public final class ProposalStory {
   private Optional<RatifierEvent> decision = Optional.empty();
   private Optional<EventId> decidedAt = Optional.empty();
 
-  /**
-   * The latest journal record that approves a proposal other than the one being explained. A chain
-   * can approve only one upgrade, so this record shows why the explained proposal lapsed.
-   */
-  private Optional<JournalRecord> other = Optional.empty();
+  /** The approvals of other proposals, by their block. They show why a proposal lapsed. */
+  private final Map<Hash, EventId> approvals = new TreeMap<>();
 
   /**
    * The journal event that says why this node's upgrade is blocked, or empty if it is not blocked.
@@ -141,8 +138,10 @@ public final class ProposalStory {
             .filter(of -> of.id().equals(id) && of.subject() != Correlation.Subject.JOIN);
     if (subject.isPresent()) {
       tell(record, subject.get().subject());
-    } else if (is(record, "proposal-approved")) {
-      other = Optional.of(record);
+    } else if (is(record, "proposal-approved")
+        && codecs.read(record) instanceof EventReading.Known known
+        && known.event() instanceof RatifierEvent.ProposalApproved approved) {
+      approvals.put(approved.block(), record.id());
     } else if (record.stream().equals(Streams.NODE)
         && codecs.read(record) instanceof EventReading.Known known
         && known.event() instanceof NodeEvent event) {
@@ -234,22 +233,25 @@ public final class ProposalStory {
         };
     rules.ifPresent(
         decided -> decided.rules().forEach(rule -> draft.say(describe(rule), record.id())));
-    if (event instanceof RatifierEvent.ProposalClosed closed) {
-      closed(record, closed.status());
+    if (event instanceof RatifierEvent.ProposalClosed closed
+        && closed.status() == ProposalStatus.WITHDRAWN) {
+      draft.say("Its proposer withdrew it.", record.id());
     }
   }
 
-  private void closed(JournalRecord record, ProposalStatus status) {
-    switch (status) {
-      case WITHDRAWN -> draft.say("Its proposer withdrew it.", record.id());
-      case LAPSED ->
-          draft.say(
-              "Another proposal was approved first, and a chain can approve only one upgrade.",
-              other
-                  .map(approved -> List.of(approved.id(), record.id()))
-                  .orElse(List.of(record.id())));
-      case REJECTED, OPEN, APPROVED -> {}
-    }
+  /** Runs after the last record, because the rival's approval may be recorded after the lapse. */
+  private void lapsed(RatifierEvent.ProposalClosed closed) {
+    EventId at = decidedAt.orElseThrow();
+    Optional.ofNullable(approvals.get(closed.block()))
+        .ifPresentOrElse(
+            rival ->
+                draft.say(
+                    "Another proposal was approved first, and a chain can approve only one upgrade.",
+                    List.of(rival, at)),
+            () ->
+                draft.say(
+                    "A validator change was approved first, and votes count only for the committee in which they were cast. The proposal can be submitted again once the change is effective.",
+                    at));
   }
 
   private static String describe(Approval.Rule rule) {
@@ -311,6 +313,9 @@ public final class ProposalStory {
                       + open.proposal().terms().activationHeight()
                       + ".",
                   draft.last().orElseThrow()));
+    } else if (decision.get() instanceof RatifierEvent.ProposalClosed closed
+        && closed.status() == ProposalStatus.LAPSED) {
+      lapsed(closed);
     } else if (decision.get() instanceof RatifierEvent.ProposalApproved
         && (!upgraded || blocked.isPresent())) {
       stayed();

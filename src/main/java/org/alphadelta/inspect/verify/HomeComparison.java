@@ -20,6 +20,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
@@ -46,6 +47,7 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.genesis.LastChanges;
 import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.SigningFolder;
 
@@ -180,7 +182,9 @@ final class HomeComparison implements SemanticCheck {
    * upgrade of their chain, so it is enough that one certificate of such a chain agrees.
    */
   private void certificates(Objections objections) {
-    List<UpgradeCertificate> all = new CertificateStore(new ReadOnlyDisk(), home).all();
+    List<UpgradeCertificate> all =
+        new LastChanges(new ReadOnlyDisk(), home)
+            .inForce(new CertificateStore(new ReadOnlyDisk(), home).all());
     for (UpgradeCertificate certificate : all) {
       boolean isEvidence =
           pins.filter(trusted -> trusted.retires(certificate.source().chain())).isPresent()
@@ -216,7 +220,16 @@ final class HomeComparison implements SemanticCheck {
     approvals.forEach(approval -> ofAlpha.add(approval.event().height()));
     Path alpha = home.blocks(pair.pair(), ChainKind.ALPHA);
     StoredBlocks alphaBlocks = StoredBlocks.read(alpha, ofAlpha);
-    votes.forEach(vote -> vote(vote, pair, alphaBlocks, objections));
+    GovernanceState state = StoredBlocks.governance(alpha, pair.pair().network());
+    CommitteeHistory committees = state.changes().committees(pair.committee());
+    long height = StoredBlocks.height(alpha);
+    for (RecordedGovernance.Told<VoteRecorded> vote : votes) {
+      // The committees above the stored blocks are unknown, and so is the vote's block.
+      if (vote.event().cast().height() <= height + 1) {
+        voter(vote, committees, objections);
+      }
+      vote(vote, alphaBlocks, objections);
+    }
     approvals.forEach(approval -> approval(approval, alphaBlocks, objections));
     for (ChainKind kind : ChainKind.values()) {
       List<BlockClaim> own =
@@ -229,9 +242,8 @@ final class HomeComparison implements SemanticCheck {
               own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
       own.forEach(claim -> claim(claim, hashes, objections));
     }
-    GovernanceState state = StoredBlocks.governance(alpha, pair.pair().network());
     ChainFacts facts = Objects.requireNonNull(pairs.get(pair));
-    facts.compare(state, StoredBlocks.height(alpha), objections);
+    facts.compare(state, height, objections);
     KeyFile.publicKey(home.validatorKey())
         .filter(key -> signing.isFirst())
         .ifPresent(
@@ -243,17 +255,21 @@ final class HomeComparison implements SemanticCheck {
                     objections));
   }
 
-  private void vote(
+  private static void voter(
       RecordedGovernance.Told<VoteRecorded> vote,
-      GenesisSummary pair,
-      StoredBlocks blocks,
+      CommitteeHistory committees,
       Objections objections) {
     VoteRecorded cast = vote.event();
-    if (!pair.committee().role(cast.voter()).equals(Optional.of(cast.role()))) {
+    if (!committees.at(cast.cast().height()).role(cast.voter()).equals(Optional.of(cast.role()))) {
       objections.wrong(
           vote.at(),
           "voter " + cast.voter() + " is not a " + cast.role() + " member of the committee");
     }
+  }
+
+  private void vote(
+      RecordedGovernance.Told<VoteRecorded> vote, StoredBlocks blocks, Objections objections) {
+    VoteRecorded cast = vote.event();
     Optional<CertifiedBlock> block = Optional.ofNullable(blocks.blocks().get(cast.cast().height()));
     if (block.isEmpty()) {
       objections.unknown(

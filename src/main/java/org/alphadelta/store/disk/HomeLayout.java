@@ -142,6 +142,11 @@ public record HomeLayout(Path home, Path records) {
     return pair(pair).resolve(genesisName());
   }
 
+  /** Returns the file with the newest validator change of the pair in directory {@code name}. */
+  public Path lastChange(String name) {
+    return chains().resolve(name).resolve("last-change");
+  }
+
   /** Returns the name of the genesis file in a chain pair's directory. */
   public String genesisName() {
     return "genesis.pair";

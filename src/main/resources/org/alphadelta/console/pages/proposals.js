@@ -143,7 +143,7 @@ function outlook(review) {
     approved: ['good', `Approved: every rule was met at ${activation}.`],
     rejected: ['neutral', `Rejected: not every rule was met at ${activation}.`],
     withdrawn: ['neutral', 'Its proposer withdrew this proposal.'],
-    lapsed: ['neutral', 'This proposal lapsed, because another one was approved first.'],
+    lapsed: ['neutral', 'This proposal lapsed, because another upgrade or a validator change was approved first.'],
   }[tally.status] ?? openOutlook(review);
   return html`<div id="outlook">${notice(tone, sentence)}</div>`;
 }

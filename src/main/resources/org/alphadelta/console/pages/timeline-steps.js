@@ -103,7 +103,7 @@ const OUTCOMES = {
   approved: 'The chain approved the upgrade.',
   rejected: 'The chain rejected the proposal.',
   withdrawn: 'The proposer withdrew the proposal.',
-  lapsed: 'The proposal lapsed, because another one was approved first.',
+  lapsed: 'The proposal lapsed, because another upgrade or a validator change was approved first.',
 };
 
 function decided(upgrade) {

@@ -17,7 +17,11 @@ import org.alphadelta.Records;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.genesis.ChangedUpgrade;
+import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.LastChange;
+import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.TestChains;
@@ -57,6 +61,62 @@ class HeldCertificatesTest {
       pool.hold(pair, List.of());
     }
     return pool;
+  }
+
+  private HeldCertificates afterChanges(GenesisPair... inHome) {
+    pinned = ChangedUpgrade.SOURCE;
+    pool(inHome);
+    return new HeldCertificates(environment());
+  }
+
+  @Test
+  void aNodeThatExecutedAChangeIgnoresTheOldCommitteeAlsoAfterARestart() {
+    HeldCertificates behind = afterChanges(ChangedUpgrade.SOURCE);
+    assertThat(behind.keep(ChangedUpgrade.FORGED, pool(pinned))).as("it cannot know yet").isTrue();
+    behind.write();
+
+    assertThat(behind.changed(pinned.id(), LastChange.of(ChangedUpgrade.CERTIFICATE).orElseThrow()))
+        .isTrue();
+
+    assertThat(behind.all()).isEmpty();
+    HeldCertificates restarted = afterChanges();
+    assertThat(restarted.keep(ChangedUpgrade.FORGED, pool())).isFalse();
+    assertThat(restarted.keep(ChangedUpgrade.CERTIFICATE, pool())).isTrue();
+    restarted.write();
+    assertThat(restarted.all()).containsExactly(ChangedUpgrade.CERTIFICATE);
+    assertThat(restarted.contradiction()).isEmpty();
+  }
+
+  @Test
+  void aNodeOnTheTargetChainsKnowsTheChangesFromItsCertificate() {
+    store().keep(ChangedUpgrade.CERTIFICATE);
+
+    assertThat(afterChanges(ChangedUpgrade.TARGET).keep(ChangedUpgrade.FORGED, pool())).isFalse();
+  }
+
+  @Test
+  void aJoinerThatHasOnlyTheFirstPinsDoesNotChoose() {
+    store().keep(ChangedUpgrade.FORGED);
+    HeldCertificates joiner = afterChanges();
+
+    assertThat(joiner.keep(ChangedUpgrade.CERTIFICATE, pool())).isTrue();
+    joiner.write();
+    assertThat(joiner.contradiction()).isPresent();
+  }
+
+  @Test
+  void aFounderThatAttestsTwiceCannotWithholdTheCertificate() {
+    pinned = ChangedUpgrade.SOURCE;
+    SignedAttestation real = Pairs.attestation(pinned, 1);
+    AttestationPool pool = pool(pinned);
+    pool.keep(real);
+    SignedAttestation second = Pairs.attestation(Pairs.testnet(pinned.committee(), 7), 1);
+    pool.contradicted(new DoubleAttestations(List.of(pool.contradiction(second).orElseThrow())));
+
+    ServedGenesis served = pool.served(pinned.id(), List.of()).orElseThrow();
+
+    assertThat(served.attestations()).isEmpty();
+    assertThat(served.forCertificate()).containsExactly(real);
   }
 
   @Test

@@ -20,7 +20,7 @@ class ApprovedUpgradesTest {
   private static final Hash PROPOSAL = CERTIFICATE.proposal();
 
   private static List<UpgradeCertificate> due(ApprovedUpgrades approvals, int validator) {
-    return approvals.due(Optional.of(v(validator)));
+    return approvals.due(v(validator)::equals);
   }
 
   @Test
@@ -50,6 +50,6 @@ class ApprovedUpgradesTest {
     ApprovedUpgrades both = ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE));
     assertThat(due(both, 4)).isEmpty();
     assertThat(due(both, 9)).isEmpty();
-    assertThat(both.due(Optional.empty())).isEmpty();
+    assertThat(both.due(key -> false)).isEmpty();
   }
 }

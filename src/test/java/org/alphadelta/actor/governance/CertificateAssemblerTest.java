@@ -16,6 +16,7 @@ import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.genesis.Generations;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -52,7 +53,9 @@ class CertificateAssemblerTest extends ActorSystemTest {
     assembler =
         life.kit.spawn(
             CertificateAssembler.create(
-                store.getRef(), Optional.of(upgrade.getRef()), Optional.of(Actors.v(1))));
+                store.getRef(),
+                Optional.of(upgrade.getRef()),
+                Optional.of(ValidatorKeys.of(Actors.pair(1)))));
     held = store.expectMessageClass(GenesisStore.FollowCertificates.class).replyTo();
   }
 
@@ -78,7 +81,7 @@ class CertificateAssemblerTest extends ActorSystemTest {
     store
         .expectMessageClass(GenesisStore.Served.class)
         .replyTo()
-        .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of())));
+        .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of(), List.of())));
     ChainPair.Certify ask = chains.expectMessageClass(ChainPair.Certify.class);
     assertThat(ask.attestations()).isEqualTo(ATTESTATIONS);
     assertThat(ask.proposal()).isEqualTo(CERTIFICATE.proposal());
@@ -178,7 +181,9 @@ class CertificateAssemblerTest extends ActorSystemTest {
       store
           .expectMessageClass(GenesisStore.Served.class)
           .replyTo()
-          .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of(CERTIFICATE))));
+          .tell(
+              Optional.of(
+                  new ServedGenesis(SOURCE, ATTESTATIONS, List.of(CERTIFICATE), List.of())));
     }
 
     upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));

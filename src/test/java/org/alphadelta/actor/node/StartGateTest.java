@@ -8,9 +8,7 @@ import java.util.Optional;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisSource;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.Test;
 
 /** Uses three successive pairs and a fourth pair that is only prepared. */
@@ -73,11 +71,10 @@ class StartGateTest {
   @Test
   void aPointerStaysOnlyWhereAnUpgradeHasMovedItAhead() {
     StartGate.Start start = new StartGate.Start(THIRD, List.of(), false);
-    Optional<PublicKey> member = Optional.of(Actors.v(1));
 
-    assertThat(start.keepsPointer(PREPARED.id(), member)).isTrue();
-    assertThat(start.keepsPointer(PREPARED.id(), Optional.empty())).isFalse();
-    assertThat(start.keepsPointer(FIRST.id(), member)).as("before a gap").isFalse();
+    assertThat(start.keepsPointer(PREPARED.id(), true)).isTrue();
+    assertThat(start.keepsPointer(PREPARED.id(), false)).isFalse();
+    assertThat(start.keepsPointer(FIRST.id(), true)).as("before a gap").isFalse();
   }
 
   @Test

@@ -89,7 +89,7 @@ class InheritedStoresTest {
     CertifiedBlock block = OLD.alphaBlocks.get(ACTIVATION - 1);
     SplitProof split = SplitProof.of(block, SPLIT.committee(), SPLIT.state()).orElseThrow();
     return new Inheritance.FromSource(
-        SOURCE.alpha().header(), SOURCE.committee(), split, Optional.empty());
+        SOURCE.alpha().header(), SOURCE.committee(), split, Optional.empty(), List.of());
   }
 
   private HomeLayout home() {

@@ -140,6 +140,7 @@ final class EarlySwap extends Attack {
         List.of(Forgeries.transaction(source, signer, 1, new Payload.CastVote(id, Ballot.YES))),
         Committee.EMPTY,
         activation,
-        Forgeries.certificate(activation, source.committee(), new Forger(genesis.chain(), signer)));
+        Forgeries.certificate(activation, source.committee(), new Forger(genesis.chain(), signer)),
+        List.of());
   }
 }

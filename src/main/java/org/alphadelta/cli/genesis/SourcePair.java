@@ -1,0 +1,46 @@
+package org.alphadelta.cli.genesis;
+
+import java.util.OptionalLong;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * The chains that an upgrade would replace.
+ *
+ * @param members the committee that votes on the upgrade. After a validator change, it is not the
+ *     committee in the genesis.
+ */
+public record SourcePair(GenesisPair pair, Committee members) {
+  /** Asks a node for the members at an Alpha height, or for the present ones. Verifies nothing. */
+  public static SourcePair at(NodeHttpClient node, GenesisPair pair, OptionalLong height) {
+    GenesisPairId id = pair.id();
+    String path =
+        "/"
+            + id.network()
+            + "/alpha/committee/"
+            + (height.isPresent() ? String.valueOf(height.getAsLong()) : "latest")
+            + "?generation="
+            + id.generation();
+    return new SourcePair(
+        pair,
+        RemoteGenesis.decoded(node.get(path, CommitteeAtJson.class).canonical(), Committee.CODEC));
+  }
+
+  /** Reads the present members from the files of a running or stopped node. */
+  static SourcePair in(HomeLayout home, GenesisPair pair) {
+    GenesisPairId id = pair.id();
+    return new SourcePair(
+        pair,
+        StoredBlocks.governance(home.blocks(id, ChainKind.ALPHA), id.network())
+            .changes()
+            .committees(pair.committee())
+            .current());
+  }
+}

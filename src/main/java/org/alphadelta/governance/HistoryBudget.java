@@ -1,0 +1,78 @@
+package org.alphadelta.governance;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.NetworkId;
+
+/**
+ * Limits the validator changes of a chain, so that the certificate of an upgrade can always carry
+ * the proofs of all of them (ADR 125). An upgrade starts a new history. Mainnet has no upgrades,
+ * and no limit.
+ *
+ * <p>Rotations and departures need no votes, so they may fill only half of the budget. One
+ * validator can therefore not keep the governors from removing it.
+ */
+public final class HistoryBudget {
+  /** The limit for the encoded proofs of all changes of one chain, in bytes. */
+  public static final int MAX_BYTES = 7 * 1024 * 1024;
+
+  /** An upper bound for the part of a proof that does not depend on the committee, in bytes. */
+  private static final int HEADER_BYTES = 640;
+
+  /** An upper bound for one member's signature and its entry in the next committee, in bytes. */
+  private static final int MEMBER_BYTES = 160;
+
+  /** No chain that can be upgraded has more changes than this. */
+  public static final int MAX_CHANGES = MAX_BYTES / (HEADER_BYTES + MEMBER_BYTES);
+
+  private HistoryBudget() {}
+
+  /** Returns an upper bound, in bytes, for the proof of one change of a committee of this size. */
+  public static long proofBytes(int members) {
+    return HEADER_BYTES + (long) MEMBER_BYTES * members;
+  }
+
+  /** Checks that a change fits, together with all changes that may take effect before it. */
+  static Optional<Rejection> check(
+      GovernanceContext context, ValidatorChanges changes, ValidatorChange change) {
+    if (context.chain().network() == NetworkId.MAINNET) {
+      return Optional.empty();
+    }
+    int members = context.committee().size();
+    // Besides the requests, there is this change, and one that is scheduled or wins its vote.
+    long waiting = 2 + changes.open().stream().filter(one -> one.change().isRequest()).count();
+    long bytes = waiting * proofBytes(members + 1);
+    for (ChangeProposal past : List.copyOf(changes.effective().values()).reversed()) {
+      if (past.effectiveHeight().orElseThrow() <= context.height()) {
+        members -= growth(past.change());
+      }
+      bytes += proofBytes(members);
+    }
+    return bytes <= (change.isRequest() ? MAX_BYTES / 2 : MAX_BYTES)
+        ? Optional.empty()
+        : Optional.of(full(changes.effective().size(), change));
+  }
+
+  private static int growth(ValidatorChange change) {
+    return switch (change) {
+      case ValidatorChange.Add add -> 1;
+      case ValidatorChange.Remove remove -> -1;
+      case ValidatorChange.Leave leave -> -1;
+      case ValidatorChange.Replace replace -> 0;
+      case ValidatorChange.Rotate rotate -> 0;
+      case ValidatorChange.SetRole role -> 0;
+    };
+  }
+
+  private static Rejection full(int count, ValidatorChange change) {
+    return Rejection.of(
+        "history-full",
+        "This chain has had "
+            + count
+            + " validator changes, and an upgrade certificate must have room for all of them. "
+            + (change.isRequest()
+                ? "Ask the governors to propose this change, or to upgrade the network."
+                : "Make this change in a network upgrade, which starts a new history."));
+  }
+}

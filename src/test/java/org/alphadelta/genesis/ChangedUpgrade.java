@@ -1,0 +1,120 @@
+package org.alphadelta.genesis;
+
+import static org.alphadelta.governance.Actors.v;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.TestChains;
+
+/**
+ * An upgrade of chains that no founder runs any more. Validator 1 founds them alone and adds the
+ * governors 2, 3 and 4. Validator 2 rotates to key 6, which lapses a first upgrade proposal, and
+ * the founder leaves. All three then approve an upgrade that inherits the accounts. Delta has no
+ * block until then, so it is five changes behind.
+ */
+public final class ChangedUpgrade {
+  public static final GenesisPair SOURCE = Pairs.testnet(1);
+  public static final Committee VOTERS = Actors.committee(List.of(3, 4, 6), List.of());
+  public static final GenesisPair TARGET = target(VOTERS);
+  public static final TestChains CHAINS = Pairs.chains(SOURCE);
+
+  /** The proposal on which the founder voted Yes and validator 2 voted No. */
+  public static final Hash LAPSED;
+
+  public static final UpgradeCertificate CERTIFICATE;
+
+  /** What the founder can sign alone, by pretending that it never passed the chain on. */
+  public static final UpgradeCertificate FORGED =
+      Pairs.certificate(SOURCE, Pairs.successor(SOURCE, 1, 5), 40, List.of(1));
+
+  static {
+    IntStream.rangeClosed(2, 4).forEach(ChangedUpgrade::add);
+    LAPSED = overtaken();
+    request(2, new ValidatorChange.Rotate(v(2), application(6, Optional.of(v(2)))));
+    request(1, new ValidatorChange.Leave(v(1)));
+    ProposalTerms terms =
+        Records.with(
+            Pairs.terms(SOURCE, TARGET, CHAINS.alpha.height() + 30), "readinessRequired", false);
+    Hash id = Pairs.propose(CHAINS, 6, terms);
+    List.of(3, 4, 6).forEach(i -> Pairs.include(CHAINS, i, new Payload.CastVote(id, Ballot.YES)));
+    CHAINS.alphaTo(terms.activationHeight());
+    SimStore alpha = new SimStore();
+    CHAINS.storeAlpha(alpha);
+
+    while (CHAINS.delta.split().isEmpty()) {
+      CHAINS.deltaBlock();
+    }
+    CERTIFICATE =
+        UpgradeCertificates.ofChain(CHAINS.alpha, alpha, id, Pairs.attestations(SOURCE, 1, 1))
+            .orElseThrow();
+  }
+
+  private ChangedUpgrade() {}
+
+  private static GenesisPair target(Committee committee) {
+    GenesisPair listed = Pairs.pair(1, committee, 1, Optional.of(SOURCE.alpha().hash()));
+    return GenesisGenerator.pair(
+        listed.alpha().parameters().inheriting(),
+        listed.delta().parameters().inheriting(),
+        listed.alpha().header().predecessor());
+  }
+
+  private static Application application(int key, Optional<PublicKey> rotates) {
+    return Application.sign(CHAINS.alpha.chain(), Actors.pair(key), rotates);
+  }
+
+  private static void add(int newcomer) {
+    ValidatorChange add =
+        new ValidatorChange.Add(application(newcomer, Optional.empty()), Role.GOVERNOR);
+    Pairs.include(CHAINS, 1, new Payload.ProposeChange(add));
+    Hash id = changes().open().getFirst().id();
+    IntStream.range(1, newcomer)
+        .forEach(i -> Pairs.include(CHAINS, i, new Payload.VoteOnChange(id, Ballot.YES)));
+    Anchor challenge = changes().open().getFirst().challenges().getLast();
+    Pairs.include(CHAINS, newcomer, new Payload.ConfirmSync(id, challenge));
+    settle(id);
+  }
+
+  private static void request(int sender, ValidatorChange change) {
+    Pairs.include(CHAINS, sender, new Payload.ProposeChange(change));
+    settle(changes().open().getFirst().id());
+  }
+
+  /** Opens an upgrade proposal, and returns its id. */
+  private static Hash overtaken() {
+    GenesisPair target = target(CHAINS.alpha.committee());
+    Hash id = Pairs.propose(CHAINS, 1, Pairs.terms(SOURCE, target, CHAINS.alpha.height() + 60));
+    Pairs.include(CHAINS, 1, new Payload.CastVote(id, Ballot.YES));
+    Pairs.include(CHAINS, 2, new Payload.CastVote(id, Ballot.NO));
+    return id;
+  }
+
+  private static void settle(Hash change) {
+    for (int i = 0;
+        i < 100 && changes().get(change).orElseThrow().status() != ChangeStatus.EFFECTIVE;
+        i++) {
+      CHAINS.alphaBlock();
+    }
+  }
+
+  private static ValidatorChanges changes() {
+    return CHAINS.alpha.state().governance().changes();
+  }
+}

@@ -1,0 +1,215 @@
+package org.alphadelta.genesis;
+
+import static org.alphadelta.genesis.ChangedUpgrade.CERTIFICATE;
+import static org.alphadelta.genesis.ChangedUpgrade.CHAINS;
+import static org.alphadelta.genesis.ChangedUpgrade.LAPSED;
+import static org.alphadelta.genesis.ChangedUpgrade.SOURCE;
+import static org.alphadelta.genesis.ChangedUpgrade.TARGET;
+import static org.alphadelta.genesis.ChangedUpgrade.VOTERS;
+import static org.alphadelta.governance.Actors.v;
+import static org.alphadelta.ledger.TestChains.VERIFIER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.GovernorCommand;
+import org.alphadelta.governance.GovernorDecision;
+import org.alphadelta.governance.GovernorEvent;
+import org.alphadelta.governance.GovernorState;
+import org.alphadelta.governance.HistoryBudget;
+import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.RatifierEvent;
+import org.alphadelta.governance.RatifierState;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What the first pins prove about {@link ChangedUpgrade}. */
+class UpgradeAfterChangesTest {
+  private static final List<CommitteeChange> CHANGES = CERTIFICATE.changes();
+
+  private static UpgradeVerdict verdict(UpgradeCertificate certificate) {
+    return UpgradeCertificates.verify(certificate, Pairs.pins(SOURCE), VERIFIER);
+  }
+
+  /** Each list lacks a change, repeats one, or has one that nobody signed. */
+  static Stream<List<CommitteeChange>> brokenChanges() {
+    List<CommitteeChange> unsigned = new ArrayList<>(CHANGES);
+    Header first = CHANGES.getFirst().header();
+    unsigned.set(
+        0,
+        Records.with(
+            CHANGES.getFirst(),
+            "certificate",
+            TestChains.commit(first.chain(), first.height(), 0, first.hash(), List.of(v(2)))));
+    return Stream.of(
+        List.of(),
+        CHANGES.subList(1, 5),
+        CHANGES.subList(0, 4),
+        Stream.concat(CHANGES.stream(), Stream.of(CHANGES.getLast())).toList(),
+        unsigned);
+  }
+
+  @Test
+  void theFirstPinsLeadToTheNewGovernors() {
+    UpgradeCertificate decoded = UpgradeCertificate.CODEC.decode(CERTIFICATE.canonical()).orThrow();
+
+    assertThat(decoded.changes()).hasSize(5);
+    assertThat(decoded.committee()).isEqualTo(VOTERS);
+    assertThat(verdict(decoded))
+        .isEqualTo(new UpgradeVerdict.Verified(SOURCE.id(), TARGET.id(), Pairs.pins(TARGET)));
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("brokenChanges")
+  void everyChangeMustBeProven(List<CommitteeChange> changes) {
+    Inheritance proof = Records.with(deltaProof(), "changes", changes);
+
+    assertThat(verdict(Records.with(CERTIFICATE, "changes", changes)))
+        .isInstanceOf(UpgradeVerdict.Refused.class);
+    assertThat(proof.check(TARGET, VERIFIER)).isPresent();
+  }
+
+  @Test
+  void aKeyThatHasLeftHasNoVote() {
+    List<SignedTransaction> votes = new ArrayList<>(CERTIFICATE.yesVotes());
+    Payload yes = new Payload.CastVote(CERTIFICATE.proposal(), Ballot.YES);
+    votes.add(TestChains.sign(CHAINS.alpha, Actors.pair(1), yes));
+    votes.sort(Comparator.comparing(vote -> vote.transaction().sender()));
+
+    assertThat(verdict(Records.with(CERTIFICATE, "yesVotes", votes)))
+        .isInstanceOf(UpgradeVerdict.Refused.class);
+  }
+
+  private static Inheritance.FromSource deltaProof() {
+    return new Inheritance.FromSource(
+        SOURCE.alpha().header(),
+        SOURCE.committee(),
+        SplitProof.of(CHAINS.alphaBlocks.getLast(), Committee.EMPTY, CHAINS.alpha.state())
+            .orElseThrow(),
+        SplitProof.of(CHAINS.deltaBlocks.getLast(), Committee.EMPTY, CHAINS.delta.state()),
+        CHANGES);
+  }
+
+  @Test
+  void theLastCommitteeProvesTheInheritedAccounts(@TempDir Path directory) {
+    try (LevelBlockStore alpha = LevelBlockStore.open(directory)) {
+      CHAINS.storeAlpha(alpha);
+      var stores = new SourceAccounts.Stores(SOURCE.alpha(), alpha, Optional.empty());
+
+      assertThat(SourceAccounts.find(TARGET, ChainKind.ALPHA, stores, VERIFIER)).isPresent();
+    }
+    assertThat(Inheritance.CODEC.decode(deltaProof().canonical()).orThrow().check(TARGET, VERIFIER))
+        .isEmpty();
+  }
+
+  @Test
+  void theFounderCannotCloseDelta() {
+    Inheritance.FromSource proof = deltaProof();
+    SplitProof real = proof.closing().orElseThrow();
+    Header header = Records.with(real.header(), "committee", SOURCE.committee().hash());
+    SplitProof forged =
+        new SplitProof(
+            header,
+            TestChains.commit(header.chain(), header.height(), 0, header.hash(), List.of(v(1))),
+            real.stayers(),
+            real.trees());
+
+    assertThat(Records.with(proof, "closing", Optional.of(forged)).check(TARGET, VERIFIER))
+        .isPresent();
+  }
+
+  @Test
+  void aNodeThatCatchesUpJournalsEachProposalWithItsOwnVoters() {
+    GovernanceSnapshot chain = Pairs.snapshot(SOURCE, CHAINS);
+    var observe =
+        new GovernorCommand.Observe(
+            chain.chain(), chain.height(), chain.state(), chain.committees());
+
+    var observed = (GovernorDecision.Decided) GovernorState.EMPTY.decide(observe);
+    List<RatifierEvent> decided =
+        RatifierState.EMPTY.decide(
+            chain.chain(),
+            chain.state(),
+            GovernanceState.EMPTY,
+            chain.committees(),
+            height -> Optional.ofNullable(chain.closingBlocks().get(height)));
+
+    assertThat(observed.events())
+        .filteredOn(GovernorEvent.VoteRecorded.class::isInstance)
+        .extracting(event -> ((GovernorEvent.VoteRecorded) event).voter())
+        .containsExactly(v(1), v(2), v(3), v(4), v(6));
+    var lapsed = (RatifierEvent.ProposalClosed) decided.getFirst();
+    assertThat(lapsed.proposal()).isEqualTo(LAPSED);
+    assertThat(lapsed.status()).isEqualTo(ProposalStatus.LAPSED);
+    assertThat(lapsed.decision().orElseThrow().rules().getFirst().have())
+        .as("the founder's Yes")
+        .isOne();
+  }
+
+  @Test
+  void aVoterThatHasRotatedCarriesOutTheUpgradeItself() {
+    Succession.Line line = new Succession.Line(Pairs.pins(SOURCE), List.of(CERTIFICATE));
+    FollowRule rotated = new FollowRule(true, Optional.of(v(2)), any -> true);
+    FollowRule founder = new FollowRule(true, Optional.of(v(1)), any -> true);
+
+    assertThat(rotated.joined(line, v(6)::equals, SOURCE.id()::equals)).isEqualTo(line.first(0));
+    assertThat(founder.joined(line, v(1)::equals, SOURCE.id()::equals)).isEqualTo(line);
+  }
+
+  @Test
+  void theBudgetCoversTheLargestProofs() {
+    Header real = CHANGES.getLast().header();
+    Header header =
+        Records.with(Records.with(real, "height", Long.MAX_VALUE), "timeMillis", Long.MAX_VALUE);
+    Signature any = CERTIFICATE.commit().signatures().getFirst().signature();
+    for (int size : List.of(1, 4, Committee.MAX_MEMBERS - 1)) {
+      List<Member> members =
+          IntStream.rangeClosed(0, size)
+              .mapToObj(
+                  i ->
+                      new Member(
+                          new PublicKey(Sha256.plain(Bytes.utf8("key " + i)).bytes()), Role.PUBLIC))
+              .toList();
+      List<VoteSignature> all =
+          members.stream().skip(1).map(m -> new VoteSignature(m.key(), any)).toList();
+      CommitCertificate commit =
+          CommitCertificate.of(Long.MAX_VALUE, Integer.MAX_VALUE, header.hash(), all);
+      int framing = 4;
+
+      assertThat(
+              (long) new CommitteeChange(header, commit, Committee.of(members)).canonical().length()
+                  + framing)
+          .isLessThanOrEqualTo(HistoryBudget.proofBytes(size));
+    }
+  }
+}

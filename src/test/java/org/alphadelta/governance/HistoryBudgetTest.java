@@ -1,0 +1,53 @@
+package org.alphadelta.governance;
+
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A chain of four validators whose roles have changed very often. */
+class HistoryBudgetTest {
+  private static final ValidatorChange ROLE = new ValidatorChange.SetRole(v(4), Role.PUBLIC);
+
+  private static String outcome(NetworkId network, int past, ValidatorChange change) {
+    GovernanceState state = GovernanceState.EMPTY;
+    for (int i = 1; i <= past; i++) {
+      Hash id = Sha256.plain(Bytes.utf8("change " + i));
+      state =
+          state.with(
+              new ChangeProposal(
+                      id, ROLE, v(1), i, i, List.of(), List.of(), 0, ChangeStatus.OPEN, 0)
+                  .closed(ChangeStatus.EFFECTIVE, i));
+    }
+    ChainId chain = new ChainId(network, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
+    var context =
+        new GovernanceContext(chain, TestChains.PARAMETERS, Actors.committee(4, 0), 100_000, 0);
+    return ChangeRules.propose(context, state, v(1), 0, change)
+            instanceof GovernanceOutcome.Refused refused
+        ? refused.rejection().code()
+        : "accepted";
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TESTNET, 2800, accepted, accepted",
+    "TESTNET, 2900, history-full, accepted",
+    "TESTNET, 5733, history-full, history-full",
+    "MAINNET, 5733, accepted, accepted"
+  })
+  void requestsStopFirstAndMainnetHasNoLimit(
+      NetworkId network, int past, String request, String proposal) {
+    assertThat(outcome(network, past, new ValidatorChange.Leave(v(1)))).isEqualTo(request);
+    assertThat(outcome(network, past, ROLE)).isEqualTo(proposal);
+  }
+}
