@@ -59,7 +59,7 @@ final class LateFiles {
     Home home = config.home();
     List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
     if (config.role() == NodeConfig.NodeRole.VALIDATOR) {
-      secrets.add(home.validatorKey());
+      secrets.add(config.validatorFile());
     }
     if (config.clustered()) {
       HomeLayout layout = new HomeLayout(home.root());

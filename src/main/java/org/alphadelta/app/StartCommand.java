@@ -196,7 +196,7 @@ final class StartCommand extends AdnCommand {
     new Migration(
             config.home(),
             new Database(ClusterSettings.of(config)),
-            HomeFiles.validatorKey(config).publicKey())
+            HomeFiles.validatorIdentity(config))
         .back();
     LogCode.CLUSTER_LEFT.log(
         "the validator now runs on this machine alone. To cluster it again, run "

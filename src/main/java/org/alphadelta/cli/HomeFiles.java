@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.alphadelta.config.BuildInfo;
@@ -20,14 +21,17 @@ import org.alphadelta.config.ConfigLoader;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.config.RemoteSignerKeys;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.HomeFormat;
 import org.alphadelta.store.chain.ChainPointer;
@@ -180,6 +184,31 @@ public final class HomeFiles {
   public static KeyPair validatorKey(NodeConfig config) throws KeyFileException {
     SigningHold.of(layout(config.home())).requireNone();
     return KeyFile.read(config.home().validatorKey(), Passphrase.read(config.passphraseFile()));
+  }
+
+  /**
+   * Returns the public keys that a validator has at its remote signer, oldest first. Fails with
+   * exit code 10 in a restored or retired home, and with 2 if the home also has a private key.
+   */
+  public static List<PublicKey> remoteKeys(NodeConfig config) throws KeyFileException {
+    SigningHold.of(layout(config.home())).requireNone();
+    if (Files.exists(config.home().validatorKey())) {
+      throw OperatorError.usage(
+          RemoteSignerKeys.LINK_KEY.key()
+              + " is set, but "
+              + config.home().validatorKey()
+              + " exists. Move that file to the signer's host, and keep its first line in "
+              + config.validatorFile()
+              + ".");
+    }
+    return PublicKeyFile.read(config.validatorFile());
+  }
+
+  /** Returns the validator's first key, wherever its private key is. Fails like the above. */
+  public static PublicKey validatorIdentity(NodeConfig config) throws KeyFileException {
+    return config.hasRemoteSigner()
+        ? remoteKeys(config).getFirst()
+        : validatorKey(config).publicKey();
   }
 
   /** Creates a file and syncs it to disk. If {@code secret} is set, only its owner can read it. */

@@ -262,9 +262,15 @@ public final class ConfigLoader {
 
   private void portsDiffer(Settings settings) {
     Map<Integer, Setting<Integer>> taken = new TreeMap<>();
-    for (Setting<Integer> setting :
-        List.of(
-            ConfigKeys.P2P_PORT, ConfigKeys.REST_PORT, ConfigKeys.ADMIN_PORT, ClusterKeys.PORT)) {
+    List<Setting<Integer>> ports =
+        new ArrayList<>(
+            List.of(
+                ConfigKeys.P2P_PORT,
+                ConfigKeys.REST_PORT,
+                ConfigKeys.ADMIN_PORT,
+                ClusterKeys.PORT));
+    settings.get(RemoteSignerKeys.LINK_KEY).ifPresent(key -> ports.add(RemoteSignerKeys.PORT));
+    for (Setting<Integer> setting : ports) {
       int port = settings.get(setting);
       Setting<Integer> other = port == 0 ? null : taken.put(port, setting);
       if (other != null) {

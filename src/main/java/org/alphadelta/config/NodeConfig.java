@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.wire.ListenAddress;
 
 /** The configuration of one node, validated and typed. */
@@ -32,6 +33,16 @@ public record NodeConfig(
   /** Returns whether this node is one machine of a clustered validator. */
   public boolean clustered() {
     return !settings.get(ClusterKeys.MACHINE).isEmpty();
+  }
+
+  /** Returns whether this node is a validator whose key is at a remote signer. */
+  public boolean hasRemoteSigner() {
+    return role == NodeRole.VALIDATOR && settings.get(RemoteSignerKeys.LINK_KEY).isPresent();
+  }
+
+  /** Returns the validator's key file or, with a remote signer, the file of its public keys. */
+  public Path validatorFile() {
+    return hasRemoteSigner() ? PublicKeyFile.of(home.validatorKey()) : home.validatorKey();
   }
 
   /** Returns the file of the key that identifies the node to its peers. */

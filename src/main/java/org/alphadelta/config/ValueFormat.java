@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.ipfs.IpfsUrl;
 import org.alphadelta.wire.ListenAddress;
@@ -89,6 +90,16 @@ public record ValueFormat<T>(
             text(raw)
                 .filter(t -> t.isEmpty() || ListenAddress.hostOf(t).isPresent())
                 .map(ListenAddress::hostOf));
+  }
+
+  /** Accepts a public key in hex, or the empty string for no key. */
+  public static ValueFormat<Optional<PublicKey>> optionalKey() {
+    return new ValueFormat<>(
+        "a key of 64 hex digits, or \"\" for none",
+        raw ->
+            text(raw)
+                .filter(t -> t.matches("([0-9a-f]{64})?"))
+                .map(t -> Optional.of(t).filter(any -> !any.isEmpty()).map(PublicKey::ofHex)));
   }
 
   /** Accepts an equality-based Kubernetes label selector, or the empty string. */

@@ -34,7 +34,7 @@ import org.bouncycastle.util.io.pem.PemReader;
 public final class KeyFile {
   private static final String PEM_TYPE = "ENCRYPTED PRIVATE KEY";
   private static final String PLAIN_PEM_TYPE = "PRIVATE KEY";
-  private static final String PUBLIC_KEY_LINE = "Ed25519 public key: ";
+  static final String PUBLIC_KEY_LINE = "Ed25519 public key: ";
   private static final long MAX_FILE_BYTES = 16 * 1024;
 
   private KeyFile() {}
@@ -123,10 +123,13 @@ public final class KeyFile {
   /**
    * Returns the public key that a key file states in plain text on its first line, or empty if
    * there is none. This needs no passphrase, so the result is not checked against the encrypted
-   * private key.
+   * private key. Without the key file, returns the first key of its {@link PublicKeyFile}.
    */
   public static Optional<PublicKey> publicKey(Path file) {
     try {
+      if (Files.notExists(file)) {
+        return Optional.of(PublicKeyFile.read(PublicKeyFile.of(file)).getFirst());
+      }
       return named(text(file)).map(PublicKey::ofHex);
     } catch (KeyFileException | IllegalArgumentException unreadable) {
       return Optional.empty(); // read() reports the error

@@ -22,6 +22,7 @@ import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -106,10 +107,10 @@ final class GenesisImport extends ContextCommand {
               file, pair.id().network(), config.network()));
     }
     WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pinFile()));
-    Optional<KeyPair> validator =
+    Optional<PublicKey> validator =
         config.role() == NodeConfig.NodeRole.OBSERVER
             ? Optional.empty()
-            : Optional.of(HomeFiles.validatorKey(config));
+            : Optional.of(HomeFiles.validatorIdentity(config));
     HomeLock lock = HomeFiles.lock(existing);
     try {
       HomeLayout layout = HomeFiles.layout(existing);
@@ -121,14 +122,20 @@ final class GenesisImport extends ContextCommand {
         HomeFiles.write(existing.pinFile(), PinFile.text(pins), false);
       }
       // Only the database knows what a clustered validator has signed.
-      Optional<KeyPair> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
+      Optional<PublicKey> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
       if (signer.isPresent()) {
         signStates(layout, pair, signer.get());
       }
+      boolean governor = signer.filter(pair.committee().keys(Role.GOVERNOR)::contains).isPresent();
       Optional<SignedAttestation> attestation =
-          signer
-              .filter(v -> pair.committee().keys(Role.GOVERNOR).contains(v.publicKey()))
-              .map(v -> attest(layout, pair, v));
+          governor && !config.hasRemoteSigner()
+              ? Optional.of(attest(layout, pair, HomeFiles.validatorKey(config)))
+              : Optional.empty();
+      if (governor && config.hasRemoteSigner()) {
+        shell()
+            .say(
+                "note: the node will ask its signer to attest this genesis, which needs the approval of the signer's operator.");
+      }
       missing.forEach(
           one ->
               shell()
@@ -200,10 +207,10 @@ final class GenesisImport extends ContextCommand {
     }
   }
 
-  private void signStates(HomeLayout layout, GenesisPair pair, KeyPair validator)
+  private void signStates(HomeLayout layout, GenesisPair pair, PublicKey validator)
       throws IOException {
     for (ChainKind kind : ChainKind.values()) {
-      var state = new FileSignState(disk, layout, pair.id().chain(kind), validator.publicKey());
+      var state = new FileSignState(disk, layout, pair.id().chain(kind), validator);
       if (!state.exists() && new ChainDirectory(disk, layout, pair.id()).exists()) {
         throw new OperatorError(
             ExitCode.SAFETY_STOP,
@@ -246,12 +253,9 @@ final class GenesisImport extends ContextCommand {
   }
 
   private void printResult(
-      GenesisPair pair, Optional<KeyPair> validator, Optional<SignedAttestation> attestation) {
+      GenesisPair pair, Optional<PublicKey> validator, Optional<SignedAttestation> attestation) {
     String role =
-        validator
-            .flatMap(v -> pair.committee().role(v.publicKey()))
-            .map(Role::label)
-            .orElse("observer");
+        validator.flatMap(v -> pair.committee().role(v)).map(Role::label).orElse("observer");
     record Report(
         NetworkId network,
         int generation,

@@ -16,8 +16,10 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.genesis.GenesisFiles;
@@ -92,8 +94,9 @@ public final class ConfigCommand extends CommandGroup {
     }
 
     @Override
-    protected int run() throws ConfigException {
+    protected int run() throws ConfigException, KeyFileException {
       NodeConfig config = HomeFiles.config(home.existing(), context);
+      List<PublicKey> remote = config.hasRemoteSigner() ? HomeFiles.remoteKeys(config) : List.of();
       Pins pins = HomeFiles.pins(config);
       for (GenesisSummary held :
           GenesisFiles.read(new FileDisk(), HomeFiles.layout(config.home())).pairs()) {
@@ -111,8 +114,9 @@ public final class ConfigCommand extends CommandGroup {
       Report json = new Report(true, config.network(), pins.generation(), pins.governors().size());
       print(
           lenientFormat(
-              "valid: %s g%s, %s pinned governors",
-              config.network(), pins.generation(), pins.governors().size()),
+                  "valid: %s g%s, %s pinned governors",
+                  config.network(), pins.generation(), pins.governors().size())
+              + (remote.isEmpty() ? "" : ", validator key at a remote signer"),
           json);
       return ExitCode.DONE;
     }

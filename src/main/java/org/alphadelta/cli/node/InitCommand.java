@@ -25,7 +25,9 @@ import org.alphadelta.config.NearestKey;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.config.ReferenceConf;
+import org.alphadelta.config.RemoteSignerKeys;
 import org.alphadelta.config.Setting;
+import org.alphadelta.config.ValueFormat;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -35,6 +37,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.genesis.Pins;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -142,6 +145,26 @@ public final class InitCommand extends ContextCommand {
   private Optional<String> clusterPort = Optional.empty();
 
   @Option(
+      names = "--signer",
+      paramLabel = "LINK_KEY",
+      description =
+          "Link key of the remote signer that holds the validator key (adn.signer.link-key). "
+              + "Needs --validator-key.")
+  private Optional<String> signer = Optional.empty();
+
+  @Option(
+      names = "--validator-key",
+      paramLabel = "KEY",
+      description = "Public key, in hex, of the validator key that the remote signer holds.")
+  private Optional<String> remoteKey = Optional.empty();
+
+  @Option(
+      names = "--signer-port",
+      paramLabel = "PORT",
+      description = "Port on which to listen for the remote signer (adn.signer.port).")
+  private Optional<String> signerPort = Optional.empty();
+
+  @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
       description = "Set any other configuration key. Can be repeated.")
@@ -162,6 +185,7 @@ public final class InitCommand extends ContextCommand {
     HomeFiles.requireFree(created.root());
     String text = ReferenceConf.text(settings(), chosen());
     NodeConfig config = ConfigLoader.check(created, text, context.settings());
+    Optional<PublicKey> remote = remoteKey(config);
     Optional<Pins> pinned = pinned();
     Optional<Passphrase> given =
         passphraseFile.isPresent()
@@ -180,7 +204,12 @@ public final class InitCommand extends ContextCommand {
     Passphrase passphrase = given.isPresent() ? given.get() : newPassphrase(created);
     PublicKey nodeKey = newKey(config.nodeKeyFile(), passphrase);
     Optional<PublicKey> validator =
-        observer ? Optional.empty() : Optional.of(newKey(created.validatorKey(), passphrase));
+        observer || remote.isPresent()
+            ? remote
+            : Optional.of(newKey(created.validatorKey(), passphrase));
+    if (remote.isPresent()) {
+      HomeFiles.write(config.validatorFile(), PublicKeyFile.text(List.of(remote.get())), false);
+    }
     if (pinned.isPresent()) {
       HomeFiles.write(created.pinFile(), PinFile.text(pinned.get()), false);
     }
@@ -188,6 +217,26 @@ public final class InitCommand extends ContextCommand {
     HomeFiles.write(created.configFile(), text, false);
     printResult(config, nodeKey, validator, pinned);
     return ExitCode.DONE;
+  }
+
+  private Optional<PublicKey> remoteKey(NodeConfig config) {
+    if (observer && (signer.isPresent() || remoteKey.isPresent())) {
+      throw OperatorError.usage(
+          "An observer signs nothing. Leave out --signer and --validator-key.");
+    }
+    if (config.hasRemoteSigner() != remoteKey.isPresent()) {
+      throw OperatorError.usage(
+          "Give --signer and --validator-key together. The signer prints both keys.");
+    }
+    return remoteKey.map(
+        text ->
+            ValueFormat.optionalKey()
+                .read(text)
+                .flatMap(key -> key)
+                .orElseThrow(
+                    () ->
+                        OperatorError.usage(
+                            "--validator-key: found '" + text + "', expected 64 hex digits.")));
   }
 
   private List<Setting<?>> settings() {
@@ -220,6 +269,8 @@ public final class InitCommand extends ContextCommand {
     restPort.ifPresent(v -> chosen.put(ConfigKeys.REST_PORT.key(), quoted(v)));
     adminPort.ifPresent(v -> chosen.put(ConfigKeys.ADMIN_PORT.key(), quoted(v)));
     clusterPort.ifPresent(v -> chosen.put(ClusterKeys.PORT.key(), quoted(v)));
+    signer.ifPresent(v -> chosen.put(RemoteSignerKeys.LINK_KEY.key(), quoted(v)));
+    signerPort.ifPresent(v -> chosen.put(RemoteSignerKeys.PORT.key(), quoted(v)));
     others.forEach(
         (key, value) -> {
           List<String> known = settings().stream().map(Setting::key).toList();

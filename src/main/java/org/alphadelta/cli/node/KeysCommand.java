@@ -26,6 +26,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.PublicKeyFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -166,6 +167,14 @@ public final class KeysCommand extends CommandGroup {
           List.of(
               Map.entry("node", config.nodeKeyFile()),
               Map.entry("validator", config.home().validatorKey()))) {
+        if (entry.getKey().equals("validator") && config.hasRemoteSigner()) {
+          for (PublicKey key : PublicKeyFile.read(config.validatorFile())) {
+            Address address = new Address(network, key);
+            lines.add("validator  " + key.hex() + " " + address + " (at the remote signer)");
+            keys.add(new Key("validator", config.validatorFile().toString(), key, address));
+          }
+          continue;
+        }
         if (entry.getKey().equals("validator")
             && !Files.exists(entry.getValue())
             && config.role() == NodeConfig.NodeRole.OBSERVER) {

@@ -89,7 +89,7 @@ final class AddCommand extends ContextCommand {
     Home own = config.home();
     Home created = new Home(out.orElseGet(() -> Path.of(machine)));
     HomeFiles.requireFree(created.root());
-    PublicKey validator = HomeFiles.validatorKey(config).publicKey();
+    PublicKey validator = HomeFiles.validatorIdentity(config);
     Database database = Database.ofValidator(config);
     requireRoom(database, validator);
 
@@ -97,7 +97,7 @@ final class AddCommand extends ContextCommand {
     List<Path> files =
         new ArrayList<>(
             List.of(
-                own.validatorKey(),
+                config.validatorFile(),
                 HomeFiles.layout(own).clusterKey(),
                 own.pinFile(),
                 ClusterSettings.authority(own)));

@@ -133,7 +133,7 @@ final class ClusterInitCommand extends ContextCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     Home existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, chosen(), context);
-    PublicKey validator = HomeFiles.validatorKey(config).publicKey();
+    PublicKey validator = HomeFiles.validatorIdentity(config);
     boolean first;
     Migration migration;
     try (HomeLock lock = HomeFiles.lock(existing)) {

@@ -53,7 +53,7 @@ final class MigrateCommand extends ContextCommand {
     Home existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context);
     Database database = new Database(ClusterSettings.of(config));
-    PublicKey validator = HomeFiles.validatorKey(config).publicKey();
+    PublicKey validator = HomeFiles.validatorIdentity(config);
     Migration migration = new Migration(existing, database, validator);
     if (back) {
       confirmation.require(

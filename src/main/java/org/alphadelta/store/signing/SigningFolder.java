@@ -11,6 +11,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.chain.ChainPointer;
@@ -105,7 +106,7 @@ public final class SigningFolder {
    * missing. The list is empty if the home has no validator key.
    */
   List<Damaged> lacking(GenesisPairId pair) {
-    if (!disk.exists(home.validatorKey())) {
+    if (!disk.exists(home.validatorKey()) && !disk.exists(PublicKeyFile.of(home.validatorKey()))) {
       return List.of();
     }
     List<String> names = disk.list(home.signing());
