@@ -154,7 +154,7 @@ final class StateDefences {
               "chaos.SnapshotJoinIT#whoStaysCanNeitherMakeUpASplitNorChangeItsVotes",
               edit(
                   "ledger.ChainTrust",
-                  ".or(() -> checkCertified(header, certificate, founders))",
+                  ".or(() -> checkCertified(header, certificate, committees.current()))",
                   "")),
           row(
               "SNAPSHOT_SPLIT_VOTES",

@@ -1,10 +1,12 @@
 package org.alphadelta.ledger;
 
-
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
 import org.alphadelta.consensus.message.Certificates;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
@@ -13,39 +15,170 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Member;
+import org.pcollections.TreePMap;
 
 /**
  * Decides who may certify what, at which height, for everybody who trusts a chain's genesis but
  * does not execute its blocks: a node that joins from a snapshot, and the verifiers of state proofs
- * and upgrade certificates. Each check returns empty on success.
+ * and upgrade certificates. Values are immutable. Each check returns empty on success.
  *
  * <ol>
- *   <li>The genesis committee certifies every block up to the <em>split</em>, the one block that
- *       names another committee. On Alpha this is the activation block of an upgrade, and on Delta
- *       the closing block.
+ *   <li>The genesis committee certifies every block up to the first {@link CommitteeChange}, which
+ *       names the committee that certifies every block up to the second, and so on. A change alters
+ *       one member, and a key that has left never returns.
+ *   <li>The last of these committees may certify a <em>split</em>, in which an upgrade takes
+ *       validators away. On Alpha this is the activation block, and on Delta the closing block.
  *   <li>The validators that remain certify the later blocks, and no others. They cannot change the
  *       committee again or approve an upgrade.
- *   <li>The remaining validators decide accounts only. Proposals, votes, readiness reports and
- *       closures stay as the genesis committee certified them at the split.
+ *   <li>The remaining validators decide accounts only. Proposals, votes and all other governance
+ *       state stay as they were certified at the split.
  * </ol>
  *
- * @param founders the committee in the chain's genesis
+ * <p>A change that is withheld cannot be noticed. A quorum of an earlier committee can therefore
+ * still sign a history of its own; see "What an old pin file assumes" in docs/security-model.md.
  */
-public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier verifier) {
-  /** The rejection code for a block that cannot be judged without a {@link SplitProof}. */
+public final class ChainTrust {
+  /** The rejection code for a block whose committee no known change or split leads to. */
   public static final String SPLIT_UNKNOWN = "split-unknown";
 
   /** The rejection code for a block of another chain, generation or network. */
   public static final String OTHER_CHAIN = "other-chain";
 
-  /** Verifies that the genesis committee passed the chain to {@code stayers} in this block. */
+  private final ChainId chain;
+  private final CommitteeHistory committees;
+  private final SignatureVerifier verifier;
+
+  /** The hash of each block that changed the committee, by height. */
+  private final TreePMap<Long, Hash> changes;
+
+  /** The result of {@link #follow}. */
+  public sealed interface Followed {
+    /** Every change is proven, and {@code trust} knows them. */
+    record Proven(ChainTrust trust) implements Followed {}
+
+    /** A change is not proven. */
+    record Refused(Rejection rejection) implements Followed {}
+
+    /** Returns the rejection of a change, or else the result of a further check. */
+    default Optional<Rejection> check(Function<ChainTrust, Optional<Rejection>> next) {
+      return switch (this) {
+        case Proven(ChainTrust trust) -> next.apply(trust);
+        case Refused(Rejection rejection) -> Optional.of(rejection);
+      };
+    }
+
+    /** Returns the trust, or throws the exception that {@code failure} makes of the rejection. */
+    default <X extends Exception> ChainTrust orThrow(Function<Rejection, X> failure) throws X {
+      return switch (this) {
+        case Proven(ChainTrust trust) -> trust;
+        case Refused(Rejection rejection) -> throw failure.apply(rejection);
+      };
+    }
+  }
+
+  /** Trusts {@code founders}, the committee in the chain's genesis, and knows of no change yet. */
+  public ChainTrust(ChainId chain, Committee founders, SignatureVerifier verifier) {
+    this(chain, CommitteeHistory.of(founders), verifier, TreePMap.empty());
+  }
+
+  private ChainTrust(
+      ChainId chain,
+      CommitteeHistory committees,
+      SignatureVerifier verifier,
+      TreePMap<Long, Hash> changes) {
+    this.chain = chain;
+    this.committees = committees;
+    this.verifier = verifier;
+    this.changes = changes;
+  }
+
+  public ChainId chain() {
+    return chain;
+  }
+
+  public Committee founders() {
+    return committees.founders();
+  }
+
+  /** Returns the committees that the followed changes prove. The split is not among them. */
+  public CommitteeHistory committees() {
+    return committees;
+  }
+
+  /** Returns the hash of the block of each followed change, by height. */
+  public SortedMap<Long, Hash> changes() {
+    return changes;
+  }
+
+  /**
+   * Verifies the changes that come after those already followed, oldest first. A long list may be
+   * followed in several calls.
+   */
+  public Followed follow(List<CommitteeChange> next) {
+    ChainTrust trust = this;
+    for (CommitteeChange change : next) {
+      Optional<Rejection> wrong = trust.checkNext(change);
+      if (wrong.isPresent()) {
+        return new Followed.Refused(wrong.get());
+      }
+      long height = change.header().height();
+      trust =
+          new ChainTrust(
+              chain,
+              trust.committees.after(height, change.next()),
+              verifier,
+              trust.changes.plus(height, change.header().hash()));
+    }
+    return new Followed.Proven(trust);
+  }
+
+  private Optional<Rejection> checkNext(CommitteeChange change) {
+    Header header = change.header();
+    boolean passes =
+        header.upgrade().isEmpty()
+            && header.nextCommittee().equals(change.next().hash())
+            && isOneStepTo(change.next());
+    return checkChain(header)
+        .or(
+            () ->
+                require(
+                    header.height() > committees.lastChange(),
+                    "change-out-of-order",
+                    "The validator change in block %s cannot follow the one in block %s.",
+                    header.height(),
+                    committees.lastChange()))
+        .or(() -> checkCertified(header, change.certificate(), committees.current()))
+        .or(
+            () ->
+                require(
+                    passes,
+                    "change-wrong",
+                    "Block %s does not change one validator to give the claimed committee.",
+                    header.height()));
+  }
+
+  /**
+   * Returns whether adding, removing, replacing or re-assigning one member gives this committee.
+   */
+  private boolean isOneStepTo(Committee next) {
+    Set<Member> before = Set.copyOf(committees.current().members());
+    List<Member> added = next.members().stream().filter(one -> !before.contains(one)).toList();
+    int removed = before.size() + added.size() - next.size();
+    return Math.max(added.size(), removed) == 1
+        && added.stream().allMatch(one -> committees.leftAfter(one.key()).isEmpty());
+  }
+
+  /** Verifies that the newest committee passed the chain to {@code stayers} in this block. */
   public Optional<Rejection> checkSplit(
       Header header, CommitCertificate certificate, Committee stayers) {
     boolean splits =
         header.nextCommittee().equals(stayers.hash())
-            && !stayers.equals(founders)
-            && header.upgrade().isPresent();
+            && !stayers.equals(committees.current())
+            && header.upgrade().isPresent()
+            && header.height() > committees.lastChange();
     return checkChain(header)
         .or(
             () ->
@@ -54,7 +187,7 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
                     "split-wrong",
                     "Block %s does not pass the chain to the claimed committee.",
                     header.height()))
-        .or(() -> checkCertified(header, certificate, founders));
+        .or(() -> checkCertified(header, certificate, committees.current()));
   }
 
   /** Verifies the block of a split, and that the proof's tree roots are the state after it. */
@@ -71,7 +204,8 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
   public Optional<Rejection> checkHeader(
       Header header, CommitCertificate certificate, Optional<SplitProof> split) {
     return checkChain(header)
-        .or(() -> split.isPresent() ? checkAgainst(split.get(), header) : checkFounders(header))
+        .or(() -> split.isPresent() ? checkAgainst(split.get(), header) : checkKnown(header))
+        .or(() -> checkAgainstChanges(header))
         .or(() -> checkCertified(header, certificate, committee(header.height(), split)));
   }
 
@@ -88,7 +222,7 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
 
   /** Returns the committee that certifies a height. The caller must have verified {@code split}. */
   public Committee committee(long height, Optional<SplitProof> split) {
-    return before(height, split).map(SplitProof::stayers).orElse(founders);
+    return before(height, split).map(SplitProof::stayers).orElseGet(() -> committees.at(height));
   }
 
   private static Optional<SplitProof> before(long height, Optional<SplitProof> split) {
@@ -105,14 +239,31 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
         chain);
   }
 
-  private Optional<Rejection> checkFounders(Header header) {
+  private Optional<Rejection> checkKnown(Header header) {
     return require(
-        header.committee().equals(founders.hash()),
+        header.height() <= committees.lastChange()
+            || header.committee().equals(committees.current().hash()),
         SPLIT_UNKNOWN,
-        "Block %s names committee %s, which is not the genesis committee, and nothing proves that"
-            + " an upgrade changed the committee.",
+        "Block %s names committee %s, and nothing proves that a validator change or an upgrade led"
+            + " to that committee.",
         header.height(),
         header.committee().brief());
+  }
+
+  /** Up to the last change, only the blocks of the changes may name another committee. */
+  private Optional<Rejection> checkAgainstChanges(Header header) {
+    Hash change = changes.get(header.height());
+    boolean fits =
+        change != null
+            ? change.equals(header.hash())
+            : header.height() > committees.lastChange()
+                || (header.upgrade().isEmpty()
+                    && header.nextCommittee().equals(header.committee()));
+    return require(
+        fits,
+        "change-contradicted",
+        "Block %s contradicts the proven validator changes.",
+        header.height());
   }
 
   private Optional<Rejection> checkAgainst(SplitProof split, Header header) {
@@ -133,8 +284,9 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
       return header.equals(split);
     }
     boolean later = header.height() > split.height();
+    Hash next = later ? split.nextCommittee() : committees.at(header.height() + 1).hash();
     return header.upgrade().isEmpty()
-        && header.nextCommittee().equals(later ? split.nextCommittee() : founders.hash())
+        && header.nextCommittee().equals(next)
         && (!later || anchorHeight(header) >= anchorHeight(split));
   }
 
@@ -180,7 +332,7 @@ public record ChainTrust(ChainId chain, Committee founders, SignatureVerifier ve
     return require(
         trees.subList(1, trees.size()).equals(split.trees().subList(1, trees.size())),
         "governance-rewritten",
-        "The proposals or votes differ from those that the genesis committee certified in block"
+        "The proposals or votes differ from those that were certified in block"
             + " %s. The validators that remained after that block may not change them.",
         split.header().height());
   }
