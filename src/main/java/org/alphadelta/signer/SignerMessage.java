@@ -1,0 +1,219 @@
+package org.alphadelta.signer;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Family;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+
+/**
+ * A message between a node and its remote signer. The node sends {@link Sign}, {@link Mark}, {@link
+ * Query} and {@link Ping}. The signer answers each of them once, and may answer any with {@link
+ * Refused}. Every request may safely be repeated.
+ */
+public sealed interface SignerMessage {
+  /** The version of this protocol. A node closes a connection whose hello names another. */
+  int VERSION = 1;
+
+  /** The most keys that a signer holds. */
+  int MAX_KEYS = 256;
+
+  /** The most requests that a signer keeps for its operator. */
+  int MAX_AWAITING = 32;
+
+  Family<SignerMessage> FAMILY =
+      Family.of(SignerMessage.class)
+          .with(2, "hello", Hello.class, Hello.CODEC)
+          .with(3, "sign", Sign.class, Sign.CODEC)
+          .with(4, "signed", Signed.class, Signed.CODEC)
+          .with(5, "mark", Mark.class, Mark.CODEC)
+          .with(6, "query", Query.class, Query.CODEC)
+          .with(7, "state", State.class, State.CODEC)
+          .with(8, "ping", Ping.class, Ping.CODEC)
+          .with(9, "pong", Pong.class, Pong.CODEC)
+          .with(10, "refused", Refused.class, Refused.CODEC)
+          .complete();
+
+  /**
+   * The signer's first message, with the request id 0. It is sent again when a key is added.
+   *
+   * @param keys the validator's keys, oldest first; the first is its identity
+   */
+  record Hello(int version, List<PublicKey> keys) implements SignerMessage, Canonical {
+    public static final Codec<Hello> CODEC =
+        Codec.of(
+            "signer hello",
+            SignerFrame.MAX_BYTES,
+            Field.of(1, "version", FieldType.UINT32, Hello::version),
+            Field.list(2, "keys", MAX_KEYS, FieldType.PUBLIC_KEY, Hello::keys),
+            Hello::new);
+
+    public Hello {
+      keys = List.copyOf(keys);
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /**
+   * Asks for a signature. The answer is {@link Signed}.
+   *
+   * @param message the result of {@code Purpose.signingBytes}, which the signer parses
+   * @param context for a vote: the canonical unsigned {@code Transaction} that submitted the
+   *     proposal, from which the signer recomputes the proposal's id. A Yes on an upgrade needs it.
+   */
+  record Sign(PublicKey key, Bytes message, Optional<Bytes> context)
+      implements SignerMessage, Canonical {
+    public static final Codec<Sign> CODEC =
+        Codec.of(
+            "signer sign",
+            SignerFrame.MAX_BYTES,
+            Field.of(1, "key", FieldType.PUBLIC_KEY, Sign::key),
+            Field.of(2, "message", FieldType.BYTES, Sign::message),
+            Field.of(3, "context", FieldType.BYTES, sign -> sign.context().orElse(Bytes.EMPTY)),
+            (key, message, context) -> new Sign(key, message, Optional.of(context)));
+
+    public Sign {
+      context = context.filter(bytes -> !bytes.isEmpty());
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** A signature. The signer's record of it is already durable. */
+  record Signed(Signature signature) implements SignerMessage, Canonical {
+    public static final Codec<Signed> CODEC =
+        Codec.of(
+            "signer signed",
+            Codec.SMALL_BYTES,
+            Field.of(1, "signature", FieldType.SIGNATURE, Signed::signature),
+            Signed::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** Forbids all signing on a chain above a height, for ever. The answer is {@link State}. */
+  record Mark(ChainId chain, long lastHeight) implements SignerMessage, Canonical {
+    public static final Codec<Mark> CODEC =
+        Codec.of(
+            "signer mark",
+            Codec.SMALL_BYTES,
+            Field.of(1, "chain", ChainId.CODEC, Mark::chain),
+            Field.of(2, "last_height", FieldType.UINT64, Mark::lastHeight),
+            Mark::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** Asks for the watermark of a chain. The answer is {@link State}. */
+  record Query(ChainId chain) implements SignerMessage, Canonical {
+    public static final Codec<Query> CODEC =
+        Codec.of(
+            "signer query",
+            Codec.SMALL_BYTES,
+            Field.of(1, "chain", ChainId.CODEC, Query::chain),
+            Query::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** The signer's durable signing state on one chain, with its watermark and terminal mark. */
+  record State(SignRecord record) implements SignerMessage, Canonical {
+    public static final Codec<State> CODEC =
+        Codec.of(
+            "signer state",
+            SignerFrame.MAX_BYTES,
+            Field.of(1, "record", SignRecord.CODEC, State::record),
+            State::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /**
+   * Shows that the node is alive. The answer is {@link Pong}. A node sends it about once a second;
+   * see {@link SignerConnection#SILENCE}.
+   */
+  record Ping() implements SignerMessage, Canonical {
+    public static final Codec<Ping> CODEC = Codec.of("signer ping", Codec.SMALL_BYTES, Ping::new);
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** Shows that the signer is alive, with one sentence for each request that awaits approval. */
+  record Pong(List<String> awaiting) implements SignerMessage, Canonical {
+    public static final Codec<Pong> CODEC =
+        Codec.of(
+            "signer pong",
+            SignerFrame.MAX_BYTES,
+            Field.list(1, "awaiting", MAX_AWAITING, FieldType.TEXT, Pong::awaiting),
+            Pong::new);
+
+    public Pong {
+      awaiting = List.copyOf(awaiting);
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+
+  /** The signer will not do what was asked. */
+  record Refused(String code, String text) implements SignerMessage, Canonical {
+    /** The code of a request that succeeds once the signer's operator has approved it. */
+    public static final String NEEDS_APPROVAL = "needs-approval";
+
+    /** The code of a request that may succeed later: a queue is full, or the token is away. */
+    public static final String BUSY = "signer-busy";
+
+    public static final Codec<Refused> CODEC =
+        Codec.of(
+            "signer refused",
+            SignerFrame.MAX_BYTES,
+            Field.of(1, "code", FieldType.TEXT, Refused::code),
+            Field.of(2, "text", FieldType.TEXT, Refused::text),
+            Refused::new);
+
+    public static Refused of(Rejection rejection) {
+      return new Refused(rejection.code(), rejection.message());
+    }
+
+    public Rejection rejection() {
+      return Rejection.of(code, text);
+    }
+
+    @Override
+    public Bytes canonical() {
+      return CODEC.encode(this);
+    }
+  }
+}
