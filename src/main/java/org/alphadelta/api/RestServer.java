@@ -27,6 +27,7 @@ import org.alphadelta.api.routes.NodeRoutes;
 import org.alphadelta.api.routes.OpenApi;
 import org.alphadelta.api.routes.SearchRoutes;
 import org.alphadelta.api.routes.SupplyRoutes;
+import org.alphadelta.api.routes.ValidatorRoutes;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.PemTls;
 import org.alphadelta.inspect.verify.JournalVerifier;
@@ -91,6 +92,7 @@ public final class RestServer {
     all.addAll(new SearchRoutes(node).endpoints());
     all.addAll(new SupplyRoutes(client).endpoints());
     all.addAll(new GovernanceRoutes(client).endpoints());
+    all.addAll(new ValidatorRoutes(client).endpoints());
     all.addAll(new NodeRoutes(client).endpoints());
     all.addAll(new JournalRoutes(node, codecs).endpoints());
     var verifier = new JournalVerifier(codecs, Ed25519.verifier(), checks);

@@ -10,6 +10,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
@@ -83,6 +84,14 @@ public record ChangeProposal(
   /** Returns whether the incoming key has yet to show that its node is in sync. */
   public boolean awaitsConfirmation() {
     return change.needsConfirmation() && confirmedAtHeight == 0;
+  }
+
+  /** Returns whether this key is a governor of {@code committee} that can still cast a vote. */
+  public boolean awaitsVoteOf(PublicKey key, Committee committee) {
+    return status == ChangeStatus.OPEN
+        && !change.isRequest()
+        && committee.role(key).equals(Optional.of(Role.GOVERNOR))
+        && vote(key).isEmpty();
   }
 
   ChangeProposal with(ChangeVote vote) {

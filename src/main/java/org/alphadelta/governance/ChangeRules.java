@@ -228,15 +228,17 @@ public final class ChangeRules {
       Committee committee,
       ValidatorChanges changes) {
     PublicKey key = application.key();
-    if (committee.contains(key)) {
-      return Optional.of(ChangeRejections.alreadyMember(key));
-    }
-    if (changes.ended(key).isPresent()) {
-      return Optional.of(ChangeRejections.keyRetired(key));
-    }
-    return application.rotates().equals(change.member().filter(old -> change.isRequest()))
-        ? Optional.empty()
-        : Optional.of(ChangeRejections.otherApplication(key));
+    boolean fits = application.rotates().equals(change.member().filter(old -> change.isRequest()));
+    return checkNewKey(key, committee, changes)
+        .or(() -> fits ? Optional.empty() : Optional.of(ChangeRejections.otherApplication(key)));
+  }
+
+  /** Checks that a key has never been in the committee. */
+  public static Optional<Rejection> checkNewKey(
+      PublicKey key, Committee committee, ValidatorChanges changes) {
+    return committee.contains(key)
+        ? Optional.of(ChangeRejections.alreadyMember(key))
+        : changes.ended(key).map(end -> ChangeRejections.keyRetired(key));
   }
 
   private static Optional<Rejection> checkGovernor(GovernanceContext context, PublicKey key) {

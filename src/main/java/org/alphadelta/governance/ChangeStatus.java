@@ -23,6 +23,11 @@ public enum ChangeStatus implements Numbered, Labeled {
     return this == SCHEDULED || this == EFFECTIVE;
   }
 
+  /** Returns whether the change is open or scheduled. Every other status is final. */
+  public boolean isPending() {
+    return this == OPEN || this == SCHEDULED;
+  }
+
   @Override
   public String toString() {
     return label();

@@ -3,6 +3,7 @@ package org.alphadelta.governance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -121,6 +122,38 @@ public sealed interface ValidatorChange extends Canonical {
       case Rotate rotate -> "rotate";
       case Leave leave -> "leave";
     };
+  }
+
+  /** Describes this change in a few words, such as "remove alice". {@code name} shows a key. */
+  default String summary(Function<PublicKey, String> name) {
+    return switch (this) {
+      case Add add -> "add " + name.apply(add.application().key()) + " as " + noun(add.role());
+      case Remove remove -> "remove " + name.apply(remove.validator());
+      case Replace replace ->
+          "replace the key of "
+              + name.apply(replace.validator())
+              + " with "
+              + name.apply(replace.application().key());
+      case SetRole set -> "make " + name.apply(set.validator()) + " " + noun(set.role());
+      case Rotate rotate ->
+          "rotate the key of "
+              + name.apply(rotate.validator())
+              + " to "
+              + name.apply(rotate.application().key());
+      case Leave leave -> "let " + name.apply(leave.validator()) + " leave";
+    };
+  }
+
+  private static String noun(Role role) {
+    return role == Role.GOVERNOR ? "a governor" : "a public validator";
+  }
+
+  /** Returns the role that this change names, if any. */
+  default Optional<Role> newRole() {
+    if (this instanceof Add add) {
+      return Optional.of(add.role());
+    }
+    return this instanceof SetRole set ? Optional.of(set.role()) : Optional.empty();
   }
 
   /** Returns whether the validator asks for this change itself, so that nobody votes on it. */

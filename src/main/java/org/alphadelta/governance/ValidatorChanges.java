@@ -121,6 +121,35 @@ public final class ValidatorChanges {
         .toList();
   }
 
+  /**
+   * Returns the changes with a status, or all of them: the pending changes, newest first, and then
+   * the others, the most recently closed first. The stream is lazy.
+   */
+  public Stream<ChangeProposal> newestFirst(Optional<ChangeStatus> status) {
+    Stream<ChangeProposal> closed =
+        status.filter(ChangeStatus::isPending).isPresent()
+            ? Stream.empty()
+            : Streams.stream(finished.descendingIterator())
+                .map(one -> get(one.proposal()).orElseThrow());
+    return Stream.concat(pending.values().stream().sorted(FIRST_COME.reversed()), closed)
+        .filter(one -> status.isEmpty() || one.status() == status.get());
+  }
+
+  /**
+   * Returns the height of the Delta block that closed the old committee of a change, or empty if
+   * Delta has not come that far. Delta has one such block for each change, in the same order.
+   */
+  public Optional<Long> deltaClosingHeight(ChangeProposal change, CommitteeHistory delta) {
+    return change
+        .effectiveHeight()
+        .filter(height -> change.status() == ChangeStatus.EFFECTIVE)
+        .flatMap(
+            height ->
+                delta.successors().keySet().stream()
+                    .skip(effective().headMap(height).size())
+                    .findFirst());
+  }
+
   /** Returns the change that is approved and not yet effective. There is at most one. */
   public Optional<ChangeProposal> scheduled() {
     return pending.values().stream()

@@ -35,7 +35,9 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.Genesis;
@@ -115,6 +117,16 @@ public final class FakeNode implements NodePort {
         ? CompletableFuture.failedFuture(new TimeoutException("no answer"))
         : CompletableFuture.completedFuture(
             genesisAccepted ? running() : FakeStatus.waiting(world));
+  }
+
+  @Override
+  public Optional<ValidatorKeys> keys() {
+    return Optional.of(ValidatorKeys.of(world.key(1)));
+  }
+
+  @Override
+  public ValidatorNames names() {
+    return ValidatorNames.NONE;
   }
 
   @Override

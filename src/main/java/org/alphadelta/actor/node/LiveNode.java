@@ -29,6 +29,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Account;
@@ -75,6 +77,16 @@ public final class LiveNode implements NodePort {
   @Override
   public CompletionStage<NodeStatus> status() {
     return ask(NodeQueries.AskStatus::new);
+  }
+
+  @Override
+  public Optional<ValidatorKeys> keys() {
+    return services.keys();
+  }
+
+  @Override
+  public ValidatorNames names() {
+    return services.names();
   }
 
   @Override

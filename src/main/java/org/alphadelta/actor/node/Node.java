@@ -15,6 +15,7 @@ import akka.persistence.typed.internal.JournalFailureException;
 import com.typesafe.config.ConfigFactory;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.ChainPair;
@@ -31,6 +32,8 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
@@ -62,7 +65,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       ActorRef<GenesisStore.Command> genesisStore,
       OpenRelays relays,
       NodeMetrics metrics,
-      NodeFeed feed) {}
+      NodeFeed feed,
+      Optional<ValidatorKeys> keys,
+      ValidatorNames names) {}
 
   /** The process is about to exit. The reply is sent once the stop is journaled. */
   public record Ending(Stop why, ActorRef<Done> replyTo) implements Command {}
@@ -220,7 +225,9 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.genesisStore(),
                       children.relays(),
                       setup.environment().metrics(),
-                      feed));
+                      feed,
+                      setup.environment().keys(),
+                      setup.names()));
       case Ending(Stop why, ActorRef<Done> replyTo) ->
           children.journal().tell(new NodeJournal.Ending(why.exitCode(), why.reason(), replyTo));
       case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));

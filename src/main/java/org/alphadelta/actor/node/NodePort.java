@@ -17,6 +17,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.ledger.Account;
@@ -38,6 +40,12 @@ public interface NodePort extends ValidatorPort {
   CompletionStage<NodeStatus> status();
 
   NodeMetrics metrics();
+
+  /** Returns the keys with which this process signs; empty on an observer or a standby machine. */
+  Optional<ValidatorKeys> keys();
+
+  /** Returns the operator's names for validators. They are not for the public port. */
+  ValidatorNames names();
 
   /**
    * Applies the pure function {@code question} to a read-only view of a chain's current blocks and

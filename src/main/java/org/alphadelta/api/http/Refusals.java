@@ -2,6 +2,8 @@ package org.alphadelta.api.http;
 
 import java.util.List;
 import org.alphadelta.core.codec.DecodingRejection;
+import org.alphadelta.governance.ChangeOutlook;
+import org.alphadelta.governance.ChangeRejections;
 import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.ledger.LedgerRejections;
 
@@ -31,6 +33,11 @@ public final class Refusals {
           GovernanceRejections.OVER_BUDGET,
           GovernanceRejections.GENESIS_NOT_REBUILT,
           GovernanceRejections.ALREADY_DECIDED,
+          ChangeRejections.CHANGE_SCHEDULED,
+          ChangeRejections.NOT_OPEN,
+          ChangeRejections.ALREADY_OPEN,
+          ChangeRejections.ALREADY_VOTED,
+          ChangeOutlook.NO_QUORUM,
           LedgerRejections.WRONG_SEQUENCE,
           LedgerRejections.INSUFFICIENT_BALANCE,
           LedgerRejections.SEQUENCE_EXHAUSTED,

@@ -24,7 +24,6 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Block;
@@ -289,7 +288,11 @@ public interface ChainApi {
             new AttestReadinessJson(p.proposal(), p.alpha(), p.delta());
         case Payload.ProposeChange(ValidatorChange change) ->
             new ProposeChangeJson(
-                change.kind(), change.member(), change.incoming().map(Application::key));
+                change.kind(),
+                change.summary(key -> new Address(network, key).toString()),
+                change.member().map(key -> new Address(network, key)),
+                change.incoming().map(one -> new Address(network, one.key())),
+                change.newRole());
         case Payload.VoteOnChange p -> new VoteOnChangeJson(p.change(), p.ballot());
         case Payload.ConfirmSync p ->
             new ConfirmSyncJson(p.change(), p.block().height(), p.block().hash());
@@ -308,7 +311,13 @@ public interface ChainApi {
 
   record AttestReadinessJson(Hash proposal, Hash alpha, Hash delta) implements PayloadJson {}
 
-  record ProposeChangeJson(String kind, Optional<PublicKey> validator, Optional<PublicKey> newKey)
+  /** The fields are those of {@link ValidatorApi.ChangeJson}. */
+  record ProposeChangeJson(
+      String kind,
+      String summary,
+      Optional<Address> validator,
+      Optional<Address> newKey,
+      Optional<Role> role)
       implements PayloadJson {}
 
   record VoteOnChangeJson(Hash change, Ballot ballot) implements PayloadJson {}

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.GenesisApi.GenesisHeaderJson;
 import org.alphadelta.api.json.GenesisApi.ParametersJson;
@@ -26,7 +25,7 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Readiness;
 import org.alphadelta.governance.Tally;
 
-/** The JSON records for upgrade proposals, their votes and tallies, and the current validators. */
+/** The JSON records for upgrade proposals and their votes and tallies. */
 public interface GovernanceApi {
   /**
    * One page of the upgrade proposals in the state of the Alpha chain at {@code height}, sorted by
@@ -265,19 +264,6 @@ public interface GovernanceApi {
    */
   record ToleranceJson(
       String staying, int stayingMembers, @JsonProperty("new") String target, int newMembers) {}
-
-  /**
-   * The validators of the Alpha and Delta chains. A field is empty if the node has not started that
-   * chain yet.
-   */
-  record ValidatorsJson(Optional<ChainValidatorsJson> alpha, Optional<ChainValidatorsJson> delta) {}
-
-  /**
-   * The validators that sign the next block of one chain. {@code height} is the height of that
-   * block.
-   */
-  record ChainValidatorsJson(
-      ChainIdJson chain, long height, String tolerates, List<ValidatorJson> validators) {}
 
   /**
    * A validator. {@code lastSeen} is the height of the newest block that this node saw the

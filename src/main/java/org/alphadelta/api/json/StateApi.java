@@ -10,11 +10,13 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.Closure;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Readiness;
@@ -54,7 +56,7 @@ public interface StateApi {
    * that holds the entry.
    */
   sealed interface StateValueJson
-      permits AccountJson, ClosureJson, ProposalJson, BallotJson, ReadinessReportJson {}
+      permits AccountJson, ClosureJson, ProposalJson, BallotJson, ReadinessReportJson, ChangeJson {}
 
   record AccountJson(long balance, long nextSequence) implements StateValueJson {}
 
@@ -126,6 +128,8 @@ public interface StateApi {
           yield new AccountJson(account.balance(), account.nextSequence());
         }
         case Mappings.PROPOSALS -> ProposalJson.of(Proposal.CODEC.decode(value).orThrow());
+        case Mappings.CHANGES ->
+            ChangeJson.of(chain.network(), ChangeProposal.CODEC.decode(value).orThrow());
         case Mappings.CLOSURES -> new ClosureJson(Closure.CODEC.decode(value).orThrow().height());
         case Mappings.VOTES ->
             BallotJson.of(

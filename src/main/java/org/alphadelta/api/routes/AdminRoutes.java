@@ -79,7 +79,11 @@ public record AdminRoutes(NodePort node, ValidatorPort validator) {
                         this::records))
                 .named("listRecords", RecordsJson.class));
     List<Operation> all =
-        Stream.concat(routes.stream(), new LogRoutes(LogLevels.ofProcess()).endpoints().stream())
+        Stream.of(
+                routes,
+                new ValidatorAdminRoutes(new NodeClient(node), validator).endpoints(),
+                new LogRoutes(LogLevels.ofProcess()).endpoints())
+            .flatMap(List::stream)
             .toList();
     return Stream.concat(all.stream(), Stream.of(OpenApi.adminEndpoint(all))).toList();
   }

@@ -266,7 +266,7 @@ final class BlockEvents implements EventSource {
       case WithdrawProposalJson p -> "withdrew proposal " + p.proposal().brief();
       case CastVoteJson p -> "voted " + p.ballot() + " on proposal " + p.proposal().brief();
       case AttestReadinessJson p -> "reported readiness for proposal " + p.proposal().brief();
-      case ProposeChangeJson p -> "asked for a validator change (" + p.kind() + ")";
+      case ProposeChangeJson p -> "asked to " + p.summary();
       case VoteOnChangeJson p ->
           "voted " + p.ballot() + " on validator change " + p.change().brief();
       case ConfirmSyncJson p ->

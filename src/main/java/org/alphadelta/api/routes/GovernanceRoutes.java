@@ -17,18 +17,13 @@ import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.Status;
-import org.alphadelta.api.json.ChainApi;
-import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GenesisApi.ParameterFileJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
-import org.alphadelta.api.json.GovernanceApi.ChainValidatorsJson;
 import org.alphadelta.api.json.GovernanceApi.ChangesJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
 import org.alphadelta.api.json.GovernanceApi.ReadinessJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
-import org.alphadelta.api.json.GovernanceApi.ValidatorJson;
-import org.alphadelta.api.json.GovernanceApi.ValidatorsJson;
 import org.alphadelta.api.json.GovernanceApi.VoteJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.api.json.Json;
@@ -46,7 +41,7 @@ import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Tally;
 
-/** Routes for the proposals, votes and tallies in Alpha's state, and for the validators. */
+/** Routes for the proposals, votes and tallies in Alpha's state. */
 public final class GovernanceRoutes {
   private final NodeClient client;
   private final ProposalChanges changes;
@@ -82,9 +77,7 @@ public final class GovernanceRoutes {
                 "Get one of a proposal's two parameter files",
                 this::parameters)
             .named("getProposalParameters", ParameterFileJson.class)
-            .ofPair(),
-        Operation.get("/v1/validators", "List the validators of both chains", this::validators)
-            .named("listValidators", ValidatorsJson.class));
+            .ofPair());
   }
 
   private CompletionStage<Answer> proposals(Call call) {
@@ -202,21 +195,6 @@ public final class GovernanceRoutes {
             view.height(),
             new TreeSet<>(seen.keySet()));
     return TallyJson.of(proposal, tally, proposal.freezeHeight(parameters), seen);
-  }
-
-  private CompletionStage<Answer> validators(Call call) {
-    var alpha = client.node().read(PairName.RUNNING, ChainKind.ALPHA, this::validatorsOf);
-    var delta = client.node().read(PairName.RUNNING, ChainKind.DELTA, this::validatorsOf);
-    return alpha.thenCombine(delta, ValidatorsJson::new).thenApply(Answer::ok);
-  }
-
-  private ChainValidatorsJson validatorsOf(LedgerView view) {
-    Committee committee = view.nextCommittee();
-    return new ChainValidatorsJson(
-        ChainIdJson.of(view.chain()),
-        view.height() + 1,
-        ChainApi.tolerance(committee.tolerates()),
-        ValidatorJson.all(view.chain().network(), committee, client.summaries().lastSeen(view)));
   }
 
   /** Returns the committee that votes or voted on a proposal. It never changes under a vote. */

@@ -90,7 +90,7 @@ public record MappingRoutes(NodeClient client) {
     String normal =
         switch (name) {
           case Mappings.ACCOUNT -> new Address(network, Call.key("key", network, key)).toString();
-          case Mappings.PROPOSALS, Mappings.CLOSURES -> hash(key).hex();
+          case Mappings.PROPOSALS, Mappings.CLOSURES, Mappings.CHANGES -> hash(key).hex();
           default -> text(network, voteKey(network, key));
         };
     return new StateKey(Mappings.program(chain.kind()), name, normal);

@@ -54,6 +54,11 @@ public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<Public
     return new ValidatorNames(names, key);
   }
 
+  /** Returns the key to which the operator has given this name, if any. */
+  public Optional<PublicKey> key(String name) {
+    return names.keySet().stream().filter(key -> name.equals(names.get(key))).findFirst();
+  }
+
   /** Returns the operator's name for a validator, without the mark of this node. */
   public Optional<String> name(PublicKey key) {
     return Optional.ofNullable(names.get(key));

@@ -1,0 +1,254 @@
+package org.alphadelta.api.json;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Function;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.Json.Numeric;
+import org.alphadelta.api.json.StateApi.StateValueJson;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeOutlook;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeSchedule;
+import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ValidatorChange;
+
+/**
+ * The JSON records for the validators and their changes. Heights are Alpha's, unless a name says
+ * otherwise. In a request, a validator is named by its address, its key in hexadecimal, or its name
+ * in the node's configuration.
+ */
+public interface ValidatorApi {
+  /**
+   * The validators of Alpha and Delta. A chain is empty if the node has not started it yet. Delta's
+   * committee follows Alpha's a little later.
+   *
+   * @param scheduled the change that is approved and not yet effective
+   * @param open the open changes, oldest first
+   */
+  record ValidatorsJson(
+      Optional<ChainValidatorsJson> alpha,
+      Optional<ChainValidatorsJson> delta,
+      Optional<ChangeJson> scheduled,
+      List<ChangeJson> open) {}
+
+  /**
+   * The validators that sign the next block of one chain.
+   *
+   * @param height the height of that block
+   * @param tolerates the number of faulty validators that they withstand, or "none"
+   */
+  record ChainValidatorsJson(
+      ChainIdJson chain, long height, String tolerates, List<CommitteeMemberJson> validators) {}
+
+  /**
+   * A member of a committee.
+   *
+   * @param identity the validator's first key, which stays the same when its key changes
+   * @param since the first Alpha height that this key could sign; 1 for a founder
+   * @param lastSeen the newest height of its chain that this node saw it sign; empty if it has
+   *     signed no recent block
+   * @param seen whether it counts as running in this node's quorum check
+   */
+  record CommitteeMemberJson(
+      Address address,
+      PublicKey key,
+      Role role,
+      Address identity,
+      long since,
+      Optional<Long> lastSeen,
+      boolean seen) {}
+
+  /**
+   * One page of the validator changes, newest first. If there are older ones, {@code next_skip} is
+   * the value of {@code ?skip=} for the next page.
+   */
+  record ChangeListJson(long height, List<ChangeJson> changes, Optional<Long> nextSkip) {}
+
+  /**
+   * A validator change as stored in Alpha's state.
+   *
+   * @param kind add, remove, replace, role, rotate or leave
+   * @param summary the change in a few words, such as "remove ADDRESS"
+   * @param validator the member concerned; empty for "add"
+   * @param newKey the key that joins the committee
+   * @param role the role that the validator gets, for "add" and "role"
+   * @param votingEndsHeight empty for "rotate" and "leave", which need no votes
+   * @param awaitsConfirmation whether the node with the new key has yet to show that it is in sync
+   * @param closedAtHeight the height at which the change ceased to be open
+   * @param effectiveHeight the first height of the new committee, once the change is approved
+   */
+  record ChangeJson(
+      Hash changeId,
+      String kind,
+      String summary,
+      ChangeStatus status,
+      Address proposer,
+      Optional<Address> validator,
+      Optional<Address> newKey,
+      Optional<Role> role,
+      long createdAtHeight,
+      Optional<Long> votingEndsHeight,
+      List<ChangeVoteJson> votes,
+      boolean awaitsConfirmation,
+      Optional<Long> confirmedAtHeight,
+      Optional<Long> closedAtHeight,
+      Optional<Long> effectiveHeight)
+      implements StateValueJson {
+    public static ChangeJson of(NetworkId network, ChangeProposal p) {
+      ValidatorChange change = p.change();
+      Function<PublicKey, Address> address = key -> new Address(network, key);
+      return new ChangeJson(
+          p.id(),
+          change.kind(),
+          change.summary(key -> address.apply(key).toString()),
+          p.status(),
+          address.apply(p.proposer()),
+          change.member().map(address),
+          change.incoming().map(Application::key).map(address),
+          change.newRole(),
+          p.createdAtHeight(),
+          Optional.of(p.votingEndsHeight()).filter(height -> !change.isRequest()),
+          Json.list(
+              p.votes(), v -> new ChangeVoteJson(address.apply(v.voter()), v.ballot(), v.height())),
+          p.status() == ChangeStatus.OPEN && p.awaitsConfirmation(),
+          Optional.of(p.confirmedAtHeight()).filter(height -> height > 0),
+          Optional.of(p.closedAtHeight()).filter(height -> height > 0),
+          p.effectiveHeight());
+    }
+  }
+
+  record ChangeVoteJson(Address voter, Ballot ballot, long height) {}
+
+  /**
+   * A change with what this node knows about it at {@code height}.
+   *
+   * @param tally present while the change is open for votes
+   * @param outlook present while the change is open or scheduled
+   * @param deltaEffectiveHeight the first Delta height of the new committee, once Delta has
+   *     followed
+   */
+  record ChangeDetailJson(
+      long height,
+      ChangeJson change,
+      Optional<ChangeTallyJson> tally,
+      Optional<OutlookJson> outlook,
+      Optional<Long> deltaEffectiveHeight) {}
+
+  /** The governors' votes. {@code silent} lists the governors that have not voted. */
+  record ChangeTallyJson(
+      int governors,
+      @Numeric long needed,
+      @Numeric long yes,
+      @Numeric long no,
+      List<Address> silent) {
+    public static ChangeTallyJson of(NetworkId network, ChangeProposal p, Committee committee) {
+      SortedSet<PublicKey> governors = committee.keys(Role.GOVERNOR);
+      return new ChangeTallyJson(
+          governors.size(),
+          ChangeSchedule.votesNeeded(committee),
+          p.count(Ballot.YES),
+          p.count(Ballot.NO),
+          governors.stream()
+              .filter(key -> p.vote(key).isEmpty())
+              .map(key -> new Address(network, key))
+              .toList());
+    }
+  }
+
+  /**
+   * This node's quorum check of the committee that a change would leave.
+   *
+   * @param tolerates the number of faulty validators that it would withstand, or "none"
+   * @param needed the number of its members that a block needs
+   * @param seen the number of its members that this node has seen lately
+   * @param quorum whether {@code seen} reaches {@code needed}
+   * @param lapsingChanges the open changes that lapse if this change is approved
+   * @param lapsingUpgrades the open upgrade proposals that lapse if this change is approved
+   */
+  record OutlookJson(
+      int members,
+      int governors,
+      String tolerates,
+      @Numeric long needed,
+      int seen,
+      boolean quorum,
+      List<Address> unseen,
+      List<Hash> lapsingChanges,
+      List<Hash> lapsingUpgrades) {
+    public static OutlookJson of(NetworkId network, ChangeOutlook outlook) {
+      return new OutlookJson(
+          outlook.next().size(),
+          outlook.next().keys(Role.GOVERNOR).size(),
+          ChainApi.tolerance(outlook.next().tolerates()),
+          outlook.needed(),
+          outlook.seen(),
+          outlook.hasQuorum(),
+          Json.list(outlook.unseen(), key -> new Address(network, key)),
+          outlook.lapsingChanges(),
+          outlook.lapsingUpgrades());
+    }
+  }
+
+  /**
+   * A key's signed request to join the committee of one chain. It holds no secret, so its operator
+   * can mail it to a governor.
+   */
+  record ApplicationJson(ChainIdJson chain, Address address, Bytes signature) {
+    public static ApplicationJson of(ChainId chain, Application application) {
+      return new ApplicationJson(
+          ChainIdJson.of(chain),
+          new Address(chain.network(), application.key()),
+          application.signature().bytes());
+    }
+
+    /**
+     * Returns the application, whose signature has not been verified.
+     *
+     * @throws IllegalArgumentException if the signature has the wrong length
+     */
+    public Application application() {
+      return new Application(address.key(), Optional.empty(), new Signature(signature));
+    }
+  }
+
+  /**
+   * Asks a governor's node to propose a change. Proposing is not voting.
+   *
+   * @param kind add, remove, replace or role
+   * @param validator required for all but "add"
+   * @param application required for "add" and "replace"
+   * @param role required for "add" and "role"
+   */
+  record ChangeRequestJson(
+      String kind,
+      Optional<String> validator,
+      Optional<ApplicationJson> application,
+      Optional<Role> role) {}
+
+  /** Asks a governor's node to vote yes or no. {@code force} overrides the quorum check. */
+  record ChangeVoteRequestJson(Ballot ballot, Optional<Boolean> force) {}
+
+  /** Asks a validator to leave the committee. {@code force} overrides the quorum check. */
+  record DepartureRequestJson(Optional<Boolean> force) {}
+
+  /**
+   * The response to a proposal, vote or request that is journaled and in the mempool.
+   *
+   * @param summary the change in a few words
+   * @param outlook the quorum check; empty after a No
+   */
+  record SubmittedChangeJson(
+      Hash changeId, Hash transaction, String summary, Optional<OutlookJson> outlook) {}
+}

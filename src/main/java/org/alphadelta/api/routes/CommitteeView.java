@@ -1,0 +1,108 @@
+package org.alphadelta.api.routes;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.chain.Liveness;
+import org.alphadelta.actor.node.NodeStatus;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.ChangeOutlook;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeRejections;
+import org.alphadelta.governance.ChangeRules;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.governance.ValidatorChanges;
+
+/**
+ * Alpha's committee and changes at one height, with the validators that this node has seen lately.
+ * The factories wait for the node, so they must run on a request's thread.
+ */
+record CommitteeView(LedgerView alpha, Set<PublicKey> seen) {
+  /** Whoever signed one of this many newest blocks is running, even if its messages are not. */
+  private static final int NEWEST_BLOCKS = 3;
+
+  /** Returns the view of the Alpha chain that a request names. */
+  static CommitteeView read(NodeClient client, Call call) {
+    return of(
+        client, client.chain(call, ChainKind.ALPHA, view -> view).toCompletableFuture().join());
+  }
+
+  /**
+   * Finds the validators that are running. Commit certificates alone would leave out the slowest
+   * validators and every newcomer, and connections alone those behind other nodes. A member whose
+   * consensus messages have stopped does not count merely because it is connected.
+   */
+  static CommitteeView of(NodeClient client, LedgerView alpha) {
+    NodeStatus status = client.node().status().toCompletableFuture().join();
+    Map<PublicKey, Long> signed = client.summaries().lastSeen(alpha);
+    Set<PublicKey> seen = new TreeSet<>(signed.keySet());
+    status.peers().forEach(peer -> peer.validator().ifPresent(seen::add));
+    status.chains().stream()
+        .filter(chain -> chain.genesis().equals(alpha.chain().genesis()))
+        .flatMap(chain -> chain.liveness().missing().stream())
+        .map(Liveness.Missing::validator)
+        .filter(key -> signed.getOrDefault(key, Long.MIN_VALUE) <= alpha.height() - NEWEST_BLOCKS)
+        .forEach(seen::remove);
+    status.validator().ifPresent(seen::add);
+    return new CommitteeView(alpha, seen);
+  }
+
+  NetworkId network() {
+    return alpha.chain().network();
+  }
+
+  Committee committee() {
+    return alpha.nextCommittee();
+  }
+
+  ValidatorChanges changes() {
+    return alpha.state().governance().changes();
+  }
+
+  /** Returns a change, or fails with status 404. */
+  ChangeProposal change(Hash id) {
+    return changes()
+        .get(id)
+        .orElseThrow(
+            () ->
+                Problem.of(
+                        Status.NOT_FOUND,
+                        ChangeRejections.UNKNOWN_CHANGE,
+                        id.hex(),
+                        "the id of a validator change")
+                    .withDetail("This chain has no validator change " + id + ".")
+                    .withHint(
+                        "`adn validator history` and GET /v1/validators/changes list the changes.")
+                    .exception());
+  }
+
+  /** Returns the outlook of a change on the chain, or empty if it is neither open nor scheduled. */
+  Optional<ChangeOutlook> outlook(ChangeProposal proposal) {
+    return Optional.of(proposal)
+        .filter(one -> one.status().isPending() && isPossible(one.change()))
+        .map(
+            one ->
+                ChangeOutlook.of(
+                    one, alpha.state().governance(), committee(), alpha.height(), seen));
+  }
+
+  /** Returns the outlook of a new change, or empty if the chain would refuse the change. */
+  Optional<ChangeOutlook> outlook(ValidatorChange change) {
+    return Optional.of(change.naming(changes()::newestKey))
+        .filter(this::isPossible)
+        .map(one -> ChangeOutlook.of(one, alpha.state().governance(), committee(), seen));
+  }
+
+  private boolean isPossible(ValidatorChange change) {
+    return ChangeRules.check(change, committee(), changes()).isEmpty();
+  }
+}

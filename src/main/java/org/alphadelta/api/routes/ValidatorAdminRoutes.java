@@ -1,0 +1,304 @@
+package org.alphadelta.api.routes;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.ValidatorPort;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.http.ProblemException;
+import org.alphadelta.api.http.Refusals;
+import org.alphadelta.api.http.Status;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
+import org.alphadelta.api.json.ValidatorApi.DepartureRequestJson;
+import org.alphadelta.api.json.ValidatorApi.OutlookJson;
+import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeOutlook;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeRules;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The admin routes that change the validators. They add this node's quorum check to the chain's
+ * rules, and pass the chain's rejections on unchanged. Handlers wait on the request's thread.
+ */
+record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
+  private static final String PATH = "/v1/admin/validators";
+  private static final Operation.Body SMALL = new Operation.Body(List.of(Answer.JSON), 4 * 1024);
+
+  /** More than the transactions of one sender that a mempool holds. */
+  private static final int MAX_PENDING = 2_000;
+
+  List<Operation> endpoints() {
+    return List.of(
+        post(
+                "/application",
+                "Sign an application to join the committee",
+                Operation.Body.NONE,
+                this::apply)
+            .named("signApplication", ApplicationJson.class),
+        post("/changes", "Propose a validator change", SMALL, this::propose)
+            .named("proposeValidatorChange", SubmittedChangeJson.class)
+            .accepting(ChangeRequestJson.class),
+        post("/changes/{change}/vote", "Vote on a validator change", SMALL, this::vote)
+            .named("voteOnValidatorChange", SubmittedChangeJson.class)
+            .accepting(ChangeVoteRequestJson.class),
+        post("/rotation", "Give this validator a new key", Operation.Body.NONE, this::rotate)
+            .named("rotateKey", SubmittedChangeJson.class),
+        post("/departure", "Take this validator out of the committee", SMALL, this::leave)
+            .named("leaveCommittee", SubmittedChangeJson.class)
+            .accepting(DepartureRequestJson.class));
+  }
+
+  private static Operation post(
+      String path, String summary, Operation.Body body, Function<Call, Record> command) {
+    return Operation.post(
+        PATH + path,
+        summary,
+        body,
+        call -> {
+          try {
+            return CompletableFuture.completedFuture(
+                Answer.of(Status.ACCEPTED, Answer.JSON, Json.write(command.apply(call))));
+          } catch (SignerRefused e) {
+            throw refused(e.rejection());
+          } catch (SignerUnavailable e) {
+            throw refused(Rejection.of("not-ready", String.valueOf(e.getMessage())));
+          }
+        });
+  }
+
+  private ApplicationJson apply(Call call) {
+    CommitteeView view = CommitteeView.read(client, call);
+    ChainId chain = view.alpha().chain();
+    Signer key = keys().current();
+    ChangeRules.checkNewKey(key.publicKey(), view.committee(), view.changes())
+        .ifPresent(ValidatorAdminRoutes::refuse);
+    return ApplicationJson.of(chain, Application.sign(chain, key, Optional.empty()));
+  }
+
+  private SubmittedChangeJson propose(Call call) {
+    ChangeRequestJson asked = call.json(ChangeRequestJson.class);
+    CommitteeView view = CommitteeView.read(client, call);
+    return submit(
+        view,
+        switch (asked.kind()) {
+          case "add" ->
+              new ValidatorChange.Add(application(asked, view), required("role", asked.role()));
+          case "remove" -> new ValidatorChange.Remove(named(asked, view));
+          case "replace" ->
+              new ValidatorChange.Replace(named(asked, view), application(asked, view));
+          case "role" ->
+              new ValidatorChange.SetRole(named(asked, view), required("role", asked.role()));
+          default ->
+              throw Problem.malformed(
+                      "kind", Call.brief(asked.kind()), "add, remove, replace or role")
+                  .exception();
+        });
+  }
+
+  private SubmittedChangeJson vote(Call call) {
+    Hash id = call.hash("change");
+    ChangeVoteRequestJson vote = call.json(ChangeVoteRequestJson.class);
+    if (vote.ballot() == Ballot.ABSTAIN) {
+      throw Problem.malformed("ballot", vote.ballot().label(), "yes or no").exception();
+    }
+    CommitteeView view = CommitteeView.read(client, call);
+    ChangeProposal proposal = view.change(id);
+    Optional<ChangeOutlook> outlook =
+        view.outlook(proposal).filter(one -> vote.ballot() == Ballot.YES);
+    // If the chain would refuse the vote anyway, its reason is the more useful one.
+    if (proposal.awaitsVoteOf(self(view), view.committee())) {
+      outlook.ifPresent(one -> requireQuorum(view, one, vote.force()));
+    }
+    return response(
+        view, id, send(new Payload.VoteOnChange(id, vote.ballot())), proposal.change(), outlook);
+  }
+
+  private SubmittedChangeJson rotate(Call call) {
+    CommitteeView view = CommitteeView.read(client, call);
+    PublicKey self = self(view);
+    if (keys().in(view.committee()).isEmpty()) {
+      refuse(
+          Rejection.of(
+              "not-a-member",
+              "This node holds no key of the committee, so it has none to rotate. Run `adn validator list`."));
+    }
+    Application next =
+        Application.sign(view.alpha().chain(), keys().rotation().prepare(), Optional.of(self));
+    return submit(view, new ValidatorChange.Rotate(self, next));
+  }
+
+  private SubmittedChangeJson leave(Call call) {
+    Optional<Boolean> force = call.json(DepartureRequestJson.class).force();
+    CommitteeView view = CommitteeView.read(client, call);
+    ValidatorChange leave = new ValidatorChange.Leave(self(view));
+    view.outlook(leave).ifPresent(outlook -> requireQuorum(view, outlook, force));
+    return submit(view, leave);
+  }
+
+  private static void requireQuorum(
+      CommitteeView view, ChangeOutlook outlook, Optional<Boolean> force) {
+    if (!force.orElse(false)) {
+      outlook.refusal(view.network()).ifPresent(ValidatorAdminRoutes::refuse);
+    }
+  }
+
+  /**
+   * Submits a change. Its id depends on the sequence number that the signing machine chooses, which
+   * the transaction's id reveals.
+   */
+  private SubmittedChangeJson submit(CommitteeView view, ValidatorChange change) {
+    ChainId chain = view.alpha().chain();
+    PublicKey self = self(view);
+    Payload payload = new Payload.ProposeChange(change);
+    Hash transaction = send(payload);
+    long first = view.alpha().state().account(self).nextSequence();
+    long sequence =
+        LongStream.range(first, first + MAX_PENDING)
+            .filter(n -> new Transaction(chain, self, n, payload).id().equals(transaction))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    refused(
+                        Rejection.of(
+                            "id-unknown",
+                            "The change was sent as transaction "
+                                + transaction
+                                + " while the validator's key or chain changed. Run `adn validator history` to see its id.")));
+    return response(
+        view, change.id(chain, self, sequence), transaction, change, view.outlook(change));
+  }
+
+  private Hash send(Payload payload) {
+    return switch (validator.submit(ChainKind.ALPHA, payload).toCompletableFuture().join()) {
+      case CommandResult.Accepted(Hash transaction) -> transaction;
+      case CommandResult.Refused why ->
+          throw refused(Rejection.of(why.code(), why.found(), why.expected()));
+    };
+  }
+
+  private static SubmittedChangeJson response(
+      CommitteeView view,
+      Hash id,
+      Hash transaction,
+      ValidatorChange change,
+      Optional<ChangeOutlook> outlook) {
+    return new SubmittedChangeJson(
+        id,
+        transaction,
+        change.summary(key -> new Address(view.network(), key).toString()),
+        outlook.map(one -> OutlookJson.of(view.network(), one)));
+  }
+
+  /** Returns this validator's current key. A standby machine knows it only from the chain. */
+  private PublicKey self(CommitteeView view) {
+    NodePort node = client.node();
+    return node.keys()
+        .map(keys -> keys.in(view.committee()).orElseGet(keys::current).publicKey())
+        .or(() -> node.names().own().map(view.changes()::newestKey))
+        .orElseThrow(ValidatorAdminRoutes::noKey);
+  }
+
+  private ValidatorKeys keys() {
+    return client.node().keys().orElseThrow(ValidatorAdminRoutes::noKey);
+  }
+
+  private static ProblemException noKey() {
+    return refused(
+        Rejection.of(
+            "no-validator-key",
+            "This node runs without a validator key. Use the validator's node, or in a cluster the machine that holds the seat."));
+  }
+
+  private PublicKey named(ChangeRequestJson asked, CommitteeView view) {
+    String text = required("validator", asked.validator());
+    try {
+      return client
+          .node()
+          .names()
+          .key(text)
+          .orElseGet(() -> Call.key("validator", view.network(), text));
+    } catch (ProblemException unknown) {
+      throw Problem.malformed(
+              "validator",
+              Call.brief(text),
+              "an address of " + view.network() + ", a key, or a name in this node's configuration")
+          .exception();
+    }
+  }
+
+  private static Application application(ChangeRequestJson asked, CommitteeView view) {
+    ApplicationJson json = required("application", asked.application());
+    ChainId chain = view.alpha().chain();
+    if (!json.chain().equals(ChainIdJson.of(chain))) {
+      refuse(
+          Rejection.of(
+              "other-chain",
+              "The application is for "
+                  + json.chain().network()
+                  + " g"
+                  + json.chain().generation()
+                  + " with genesis "
+                  + json.chain().genesisHash().brief()
+                  + ", but this node runs "
+                  + chain.network()
+                  + " g"
+                  + chain.generation()
+                  + " with genesis "
+                  + chain.genesis().brief()
+                  + ". Ask for a new one from a node of this chain."));
+    }
+    if (json.signature().length() != Signature.LENGTH
+        || !json.application().verify(chain, Ed25519.verifier())) {
+      refuse(
+          Rejection.of(
+              "bad-application",
+              "The application's signature is not that of "
+                  + json.address()
+                  + ". It may have been edited. Ask for the unchanged output of `adn validator apply`."));
+    }
+    return json.application();
+  }
+
+  private static <T> T required(String field, Optional<T> value) {
+    return value.orElseThrow(
+        () ->
+            Problem.malformed(field, "no field " + field, "one for this kind of change")
+                .exception());
+  }
+
+  private static void refuse(Rejection why) {
+    throw refused(why);
+  }
+
+  private static ProblemException refused(Rejection why) {
+    return Problem.of(Refusals.status(why.code()), new CommandResult.Refused(why)).exception();
+  }
+}

@@ -1,0 +1,156 @@
+package org.alphadelta.api.routes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.node.PairName;
+import org.alphadelta.api.http.Answer;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.http.Operation;
+import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.json.ChainApi;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeListJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeTallyJson;
+import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
+import org.alphadelta.api.json.ValidatorApi.OutlookJson;
+import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ValidatorChanges;
+
+/** Routes that list the validators and their changes. */
+public record ValidatorRoutes(NodeClient client) {
+  /** The most changes in one response. */
+  static final int PAGE = 50;
+
+  public List<Operation> endpoints() {
+    return List.of(
+        Operation.get("/v1/validators", "List the validators of both chains", this::validators)
+            .named("listValidators", ValidatorsJson.class),
+        Operation.get(
+                "/v1/validators/changes", "List the validator changes, newest first", this::changes)
+            .named("listValidatorChanges", ChangeListJson.class)
+            .with("status", "Only the changes with this status, such as open or effective.")
+            .with("skip", "The number of changes to leave out. Default: 0.")
+            .ofPair(),
+        Operation.get(
+                "/v1/validators/changes/{change}",
+                "Get a validator change with its tally and this node's quorum check",
+                this::change)
+            .named("getValidatorChange", ChangeDetailJson.class)
+            .ofPair());
+  }
+
+  private CompletionStage<Answer> validators(Call call) {
+    Optional<CommitteeView> alpha =
+        open(PairName.RUNNING, ChainKind.ALPHA).map(view -> CommitteeView.of(client, view));
+    NetworkId network = client.node().network();
+    ValidatorChanges changes = alpha.map(CommitteeView::changes).orElse(ValidatorChanges.EMPTY);
+    return CompletableFuture.completedFuture(
+        Answer.ok(
+            new ValidatorsJson(
+                alpha.map(view -> members(view.alpha(), view)),
+                alpha.flatMap(
+                    view ->
+                        open(PairName.RUNNING, ChainKind.DELTA).map(delta -> members(delta, view))),
+                changes.scheduled().map(one -> ChangeJson.of(network, one)),
+                Json.list(changes.open(), one -> ChangeJson.of(network, one)))));
+  }
+
+  private Optional<LedgerView> open(PairName pair, ChainKind kind) {
+    return client.node().read(pair, kind, view -> view).toCompletableFuture().join();
+  }
+
+  private ChainValidatorsJson members(LedgerView chain, CommitteeView view) {
+    NetworkId network = chain.chain().network();
+    Map<PublicKey, Long> lastSeen = client.summaries().lastSeen(chain);
+    ValidatorChanges changes = view.changes();
+    return new ChainValidatorsJson(
+        ChainIdJson.of(chain.chain()),
+        chain.height() + 1,
+        ChainApi.tolerance(chain.nextCommittee().tolerates()),
+        Json.list(
+            chain.nextCommittee().members(),
+            member ->
+                new CommitteeMemberJson(
+                    new Address(network, member.key()),
+                    member.key(),
+                    member.role(),
+                    new Address(network, changes.identity(member.key())),
+                    changes
+                        .entered(member.key())
+                        .flatMap(ChangeProposal::effectiveHeight)
+                        .orElse(1L),
+                    Optional.ofNullable(lastSeen.get(member.key())),
+                    view.seen().contains(member.key()))));
+  }
+
+  private CompletionStage<Answer> changes(Call call) {
+    long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
+    Optional<ChangeStatus> status = call.text("status").map(ValidatorRoutes::status);
+    LedgerView alpha =
+        client.chain(call, ChainKind.ALPHA, view -> view).toCompletableFuture().join();
+    List<ChangeJson> found =
+        alpha
+            .state()
+            .governance()
+            .changes()
+            .newestFirst(status)
+            .skip(skip)
+            .limit(PAGE + 1)
+            .map(one -> ChangeJson.of(alpha.chain().network(), one))
+            .toList();
+    return CompletableFuture.completedFuture(
+        Answer.ok(
+            new ChangeListJson(
+                alpha.height(),
+                found.subList(0, Math.min(PAGE, found.size())),
+                Optional.of(skip + PAGE).filter(next -> found.size() > PAGE))));
+  }
+
+  private static ChangeStatus status(String text) {
+    return Stream.of(ChangeStatus.values())
+        .filter(status -> status.label().equals(text))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                Problem.malformed("status", Call.brief(text), Json.describe(ChangeStatus.class))
+                    .exception());
+  }
+
+  private CompletionStage<Answer> change(Call call) {
+    Hash id = call.hash("change");
+    CommitteeView view = CommitteeView.read(client, call);
+    ChangeProposal proposal = view.change(id);
+    ChainId chain = view.alpha().chain();
+    PairName pair = new PairName(Optional.of(chain.network()), Optional.of(chain.generation()));
+    return CompletableFuture.completedFuture(
+        Answer.ok(
+            new ChangeDetailJson(
+                view.alpha().height(),
+                ChangeJson.of(chain.network(), proposal),
+                Optional.of(proposal)
+                    .filter(one -> one.status() == ChangeStatus.OPEN && !one.change().isRequest())
+                    .map(one -> ChangeTallyJson.of(chain.network(), one, view.committee())),
+                view.outlook(proposal).map(outlook -> OutlookJson.of(chain.network(), outlook)),
+                open(pair, ChainKind.DELTA)
+                    .flatMap(
+                        delta -> view.changes().deltaClosingHeight(proposal, delta.committees()))
+                    .map(closing -> closing + 1))));
+  }
+}
