@@ -53,7 +53,7 @@ import java.util.Set;
  */
 enum FrameHandling {
   HELLO(HANDSHAKE, URGENT, unasked(SMALL_BYTES), checks(2), CONNECTION),
-  PROOF(HANDSHAKE, URGENT, unasked(SMALL_BYTES), checks(2), CONNECTION),
+  PROOF(HANDSHAKE, URGENT, unasked(SMALL_BYTES), checks(1 + Limits.MAX_PROVEN_KEYS), CONNECTION),
   WELCOME(WELCOMING, URGENT, unasked(SMALL_BYTES), NOTHING, CONNECTION),
   REFUSAL(HANDSHAKE, REST, smallOrAnswers(HELLO, 1, REFUSAL_BYTES), NOTHING, CONNECTION),
   PROPOSAL(AGREEMENT, PROPOSALS, ofMembers(PROPOSAL_MESSAGE_BYTES), logged(1), CONSENSUS),
@@ -114,7 +114,10 @@ enum FrameHandling {
       GENESIS, REST, answers(SNAPSHOT_REQUEST, SNAPSHOT_BYTES), checks(1), GENESIS_STORE),
   INHERITANCE_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
   INHERITANCE_RESPONSE(
-      GENESIS, REST, answers(INHERITANCE_REQUEST, INHERITANCE_BYTES), checks(1), GENESIS_STORE);
+      GENESIS, REST, answers(INHERITANCE_REQUEST, INHERITANCE_BYTES), checks(1), GENESIS_STORE),
+  /** Rare, and priced so that a peer cannot keep the actor busy that classifies connections. */
+  KEY_PROOF(CONTROL, URGENT, unasked(SMALL_BYTES), checks(50), CONNECTION),
+  RECOGNITION(CONTROL, URGENT, unasked(SMALL_BYTES), NOTHING, CONNECTION);
 
   /** A group of frame kinds that are accepted in the same connection phases. */
   enum Family {

@@ -125,7 +125,10 @@ public enum FrameKind {
   INHERITANCE_REQUEST(
       35, FrameHandling.INHERITANCE_REQUEST, InheritanceRequest.CODEC, InheritanceRequest.class),
   INHERITANCE_RESPONSE(
-      36, FrameHandling.INHERITANCE_RESPONSE, InheritanceResponse.CODEC, InheritanceResponse.class);
+      36, FrameHandling.INHERITANCE_RESPONSE, InheritanceResponse.CODEC, InheritanceResponse.class),
+  KEY_PROOF(37, FrameHandling.KEY_PROOF, PeerMessage.KeyProof.CODEC, PeerMessage.KeyProof.class),
+  RECOGNITION(
+      38, FrameHandling.RECOGNITION, PeerMessage.Recognition.CODEC, PeerMessage.Recognition.class);
 
   /**
    * The frame kinds by their protobuf field number. The map avoids a linear search for every

@@ -31,6 +31,9 @@ import org.alphadelta.core.Signer;
  *   Established
  * </pre>
  *
+ * <p>The proof that a step sends has only the node key's signature. A validator key may be in
+ * another process, so the caller adds the results of {@link #prove}.
+ *
  * @param hello this node's hello, with a nonce that was never used before
  * @param tlsPeer the key that the peer has proven in TLS
  */
@@ -38,15 +41,12 @@ public record Handshake(
     Side side,
     Hello hello,
     Signer nodeKey,
-    Optional<Signer> validatorKey,
     PublicKey tlsPeer,
     SignatureVerifier verifier,
     Admission admission) {
   public Handshake {
-    if (!hello.nodeKey().equals(nodeKey.publicKey())
-        || !hello.validatorKey().equals(validatorKey.map(Signer::publicKey))) {
-      throw new IllegalStateException(
-          "this node's hello does not match its signing keys: " + hello);
+    if (!hello.nodeKey().equals(nodeKey.publicKey())) {
+      throw new IllegalStateException("this node's hello does not match its node key: " + hello);
     }
   }
 
@@ -75,12 +75,27 @@ public record Handshake(
           proven(awaiting, proof);
       case HandshakeState.DialerAwaitsWelcome awaiting
           when message instanceof HandshakeMessage.Welcome welcome ->
-          welcomed(awaiting.listener(), welcome.scope());
+          welcomed(awaiting, welcome.scope());
       case HandshakeState.AwaitsHello awaiting -> unexpected(state, message);
       case HandshakeState.DialerAwaitsProof awaiting -> unexpected(state, message);
       case HandshakeState.ListenerAwaitsProof awaiting -> unexpected(state, message);
       case HandshakeState.DialerAwaitsWelcome awaiting -> unexpected(state, message);
     };
+  }
+
+  /**
+   * Proves a validator key to the peer that sent this hello, during or after the handshake. It
+   * blocks and throws as the key's {@link Signer#sign} does.
+   */
+  public PeerMessage.KeyProof prove(Hello peer, Signer validatorKey) {
+    Bytes message =
+        Transcript.of(side, own(peer), peer).signingBytes(side, Transcript.Key.VALIDATOR);
+    return new PeerMessage.KeyProof(validatorKey.publicKey(), validatorKey.sign(message));
+  }
+
+  /** Returns whether the peer that sent this hello has made the proof for this connection. */
+  public boolean verifies(Hello peer, PeerMessage.KeyProof proof) {
+    return verifies(peer, Transcript.Key.VALIDATOR, proof.key(), proof.signature());
   }
 
   private HandshakeStep greeted(Hello peer) {
@@ -122,7 +137,8 @@ public record Handshake(
         .orElseGet(
             () ->
                 new HandshakeStep.Continue(
-                    new HandshakeState.DialerAwaitsWelcome(listener), List.of(proof(listener))));
+                    new HandshakeState.DialerAwaitsWelcome(listener, keys(proof)),
+                    List.of(proof(listener))));
   }
 
   private HandshakeStep proven(
@@ -132,11 +148,11 @@ public record Handshake(
         .orElseGet(
             () ->
                 new HandshakeStep.Established(
-                    session(state.dialer(), state.dialer().wanted(), state.granted()),
+                    session(state.dialer(), keys(proof), state.dialer().wanted(), state.granted()),
                     List.of(new HandshakeMessage.Welcome(state.granted()))));
   }
 
-  private HandshakeStep welcomed(Hello listener, Scope scope) {
+  private HandshakeStep welcomed(HandshakeState.DialerAwaitsWelcome state, Scope scope) {
     boolean known =
         switch (hello.wanted()) {
           case Wanted.Pair pair -> true;
@@ -148,7 +164,8 @@ public record Handshake(
           case BOOTSTRAP -> !known;
         };
     return fits
-        ? new HandshakeStep.Established(session(listener, hello.wanted(), scope), List.of())
+        ? new HandshakeStep.Established(
+            session(state.listener(), state.validatorKeys(), hello.wanted(), scope), List.of())
         : refuse(HandshakeRejection.wrongScope(scope, hello.wanted()));
   }
 
@@ -156,9 +173,9 @@ public record Handshake(
     return refuse(HandshakeRejection.unexpectedMessage(message.frameKind(), state.awaited()));
   }
 
-  private HandshakeResult session(Hello peer, Wanted wanted, Scope scope) {
+  private HandshakeResult session(Hello peer, List<PublicKey> keys, Wanted wanted, Scope scope) {
     int protocol = Math.min(hello.protocolMax(), peer.protocolMax());
-    return new HandshakeResult(side, peer, wanted, scope, protocol);
+    return new HandshakeResult(side, peer, keys, wanted, scope, protocol);
   }
 
   private Optional<HandshakeRejection.Fault> fault(Hello peer) {
@@ -182,23 +199,11 @@ public record Handshake(
 
   private Optional<HandshakeRejection.Fault> fault(Hello peer, HandshakeMessage.Proof proof) {
     if (!verifies(peer, Transcript.Key.NODE, peer.nodeKey(), proof.node())) {
-      return Optional.of(HandshakeRejection.badProof("node", "an invalid signature"));
+      return Optional.of(HandshakeRejection.badProof("node"));
     }
-    if (peer.validatorKey().isPresent() != proof.validator().isPresent()) {
-      String found =
-          proof.validator().isPresent()
-              ? "a signature although the hello names no validator key"
-              : "none";
-      return Optional.of(HandshakeRejection.badProof("validator", found));
-    }
-    boolean speaksForValidator =
-        peer.validatorKey()
-            .flatMap(
-                key -> proof.validator().map(s -> verifies(peer, Transcript.Key.VALIDATOR, key, s)))
-            .orElse(true);
-    return speaksForValidator
+    return proof.validators().stream().allMatch(key -> verifies(peer, key))
         ? Optional.empty()
-        : Optional.of(HandshakeRejection.badProof("validator", "an invalid signature"));
+        : Optional.of(HandshakeRejection.badProof("validator"));
   }
 
   private boolean verifies(Hello peer, Transcript.Key kind, PublicKey key, Signature signature) {
@@ -209,8 +214,11 @@ public record Handshake(
   private HandshakeMessage.Proof proof(Hello peer) {
     Transcript transcript = Transcript.of(side, own(peer), peer);
     return new HandshakeMessage.Proof(
-        nodeKey.sign(transcript.signingBytes(side, Transcript.Key.NODE)),
-        validatorKey.map(k -> k.sign(transcript.signingBytes(side, Transcript.Key.VALIDATOR))));
+        nodeKey.sign(transcript.signingBytes(side, Transcript.Key.NODE)), List.of());
+  }
+
+  private static List<PublicKey> keys(HandshakeMessage.Proof proof) {
+    return proof.validators().stream().map(PeerMessage.KeyProof::key).distinct().toList();
   }
 
   private HandshakeStep refuse(HandshakeRejection.Fault fault) {

@@ -22,18 +22,29 @@ public sealed interface HandshakeMessage extends WireMessage
     permits Hello, HandshakeMessage.Proof, HandshakeMessage.Welcome, HandshakeMessage.Refusal {
 
   /**
-   * Proves that the sender has the keys that its hello message names. It holds the node key's
-   * signature over both sides' hello messages. If the sender's hello names a validator key, it also
-   * holds that key's signature.
+   * Proves the sender's keys, with their signatures over both sides' hello messages.
+   *
+   * @param node the signature of the node key that the sender's hello names
+   * @param validators at most {@link Limits#MAX_PROVEN_KEYS} validator keys. More may follow after
+   *     the handshake.
    */
-  record Proof(Signature node, Optional<Signature> validator) implements HandshakeMessage {
+  record Proof(Signature node, List<PeerMessage.KeyProof> validators) implements HandshakeMessage {
     public static final Codec<Proof> CODEC =
         Codec.of(
             "proof",
             Codec.SMALL_BYTES,
             Field.of(1, "node", FieldType.SIGNATURE, Proof::node),
-            Field.optional(2, "validator", FieldType.SIGNATURE, Proof::validator),
+            Field.list(
+                2,
+                "validators",
+                Limits.MAX_PROVEN_KEYS,
+                PeerMessage.KeyProof.CODEC,
+                Proof::validators),
             Proof::new);
+
+    public Proof {
+      validators = Bounds.limited(validators, Limits.MAX_PROVEN_KEYS);
+    }
   }
 
   /**

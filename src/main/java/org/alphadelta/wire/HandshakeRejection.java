@@ -78,14 +78,11 @@ public sealed interface HandshakeRejection extends Rejection {
     return fault(RefusalCode.SELF_CONNECTION, "this node's own key " + nodeKey, "another node");
   }
 
-  /**
-   * Rejects the peer's proof of its keys. A signature in the proof is invalid or missing, or the
-   * proof has a validator signature although the peer's hello names no validator key.
-   */
-  static Fault badProof(String key, String found) {
+  /** Rejects the peer's proof of its keys, because a signature in it is invalid. */
+  static Fault badProof(String key) {
     return fault(
         RefusalCode.BAD_PROOF,
-        found,
+        "an invalid signature",
         "the " + key + " key's signature over this connection's transcript");
   }
 

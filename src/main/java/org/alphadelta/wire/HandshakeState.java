@@ -1,9 +1,23 @@
 package org.alphadelta.wire;
 
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.PublicKey;
+
 /** The state of one side of a handshake. {@link Handshake} lists the legal transitions. */
 public sealed interface HandshakeState {
   /** Returns the kind of message expected next. A refusal may also arrive at any time. */
   FrameKind awaited();
+
+  /** Returns the peer's hello, once it has arrived. */
+  default Optional<Hello> peer() {
+    return switch (this) {
+      case AwaitsHello awaiting -> Optional.empty();
+      case DialerAwaitsProof awaiting -> Optional.of(awaiting.listener());
+      case DialerAwaitsWelcome awaiting -> Optional.of(awaiting.listener());
+      case ListenerAwaitsProof awaiting -> Optional.of(awaiting.dialer());
+    };
+  }
 
   /** The initial state. A dialer has sent its hello, and a listener has sent nothing. */
   record AwaitsHello() implements HandshakeState {
@@ -28,7 +42,12 @@ public sealed interface HandshakeState {
    * The dialer has verified the listener's keys and has sent the proof of its own keys. It waits
    * for the listener's welcome message.
    */
-  record DialerAwaitsWelcome(Hello listener) implements HandshakeState {
+  record DialerAwaitsWelcome(Hello listener, List<PublicKey> validatorKeys)
+      implements HandshakeState {
+    public DialerAwaitsWelcome {
+      validatorKeys = List.copyOf(validatorKeys);
+    }
+
     @Override
     public FrameKind awaited() {
       return FrameKind.WELCOME;

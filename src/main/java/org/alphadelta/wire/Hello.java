@@ -10,7 +10,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The first message that each side sends in a handshake. The keys in it are unproven until the
+ * The first message that each side sends in a handshake. Its node key is unproven until the
  * sender's {@link HandshakeMessage.Proof} arrives.
  *
  * @param wanted the chains that the dialer asks for; the listener may serve several chains, so its
@@ -26,7 +26,6 @@ public record Hello(
     Wanted wanted,
     Bytes nonce,
     PublicKey nodeKey,
-    Optional<PublicKey> validatorKey,
     Optional<ListenAddress> listen,
     Optional<Long> activation,
     String software)
@@ -40,7 +39,6 @@ public record Hello(
           Field.of(3, "wanted", Wanted.CODEC, Hello::wanted),
           Field.of(4, "nonce", FieldType.BYTES, Hello::nonce),
           Field.of(5, "node_key", FieldType.PUBLIC_KEY, Hello::nodeKey),
-          Field.optional(6, "validator_key", FieldType.PUBLIC_KEY, Hello::validatorKey),
           Field.optional(7, "listen", ListenAddress.CODEC, Hello::listen),
           Field.optional(8, "activation_height", FieldType.UINT64, Hello::activation),
           Field.of(9, "software", FieldType.TEXT, Hello::software),
@@ -76,15 +74,6 @@ public record Hello(
    * height at which an upgrade of those chains will take effect, if any.
    */
   Hello answering(Wanted dialed, Optional<Long> scheduled) {
-    return new Hello(
-        protocolMin,
-        protocolMax,
-        dialed,
-        nonce,
-        nodeKey,
-        validatorKey,
-        listen,
-        scheduled,
-        software);
+    return new Hello(protocolMin, protocolMax, dialed, nonce, nodeKey, listen, scheduled, software);
   }
 }

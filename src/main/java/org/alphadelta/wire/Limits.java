@@ -141,5 +141,11 @@ public final class Limits {
   public static final int MAX_ENDPOINTS = Committee.MAX_MEMBERS;
   public static final int MAX_CERTIFICATES = 4;
 
+  /**
+   * The most validator keys that one connection speaks for. A validator has several while it
+   * rotates: Alpha's, the next one, and those that Delta still needs.
+   */
+  public static final int MAX_PROVEN_KEYS = 8;
+
   private Limits() {}
 }

@@ -8,7 +8,7 @@ public enum PeerClass {
   PINNED,
   /**
    * A committee member. The peer has proven a validator key that is in the committee of a chain
-   * that this node serves.
+   * that this node serves, or that is scheduled to join it.
    */
   MEMBER
 }

@@ -5,12 +5,15 @@ import java.util.List;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.core.codec.DecodingRejection;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
+import org.alphadelta.core.codec.Numbered;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.SignedTransaction;
 
@@ -25,6 +28,8 @@ public sealed interface PeerMessage extends WireMessage
         PeerMessage.Pong,
         PeerMessage.Goodbye,
         PeerMessage.UpgradeScheduled,
+        PeerMessage.KeyProof,
+        PeerMessage.Recognition,
         GenesisMessage {
   /** A message that concerns only Alpha or only Delta. {@link #chain} says which. */
   sealed interface OfChain extends PeerMessage {
@@ -173,6 +178,53 @@ public sealed interface PeerMessage extends WireMessage
 
     public UpgradeScheduled {
       Bounds.require(activation >= 1, "an activation height", activation);
+    }
+  }
+
+  /**
+   * Proves that the sender holds a validator key. The signature covers the hello messages of this
+   * connection, so it is valid on no other ({@link Handshake#prove}). It is part of the handshake's
+   * proof, or follows later if the key is new or its signer was away.
+   */
+  record KeyProof(PublicKey key, Signature signature) implements PeerMessage {
+    public static final Codec<KeyProof> CODEC =
+        Codec.of(
+            "key proof",
+            Codec.SMALL_BYTES,
+            Field.of(1, "key", FieldType.PUBLIC_KEY, KeyProof::key),
+            Field.of(2, "signature", FieldType.SIGNATURE, KeyProof::signature),
+            KeyProof::new);
+  }
+
+  /**
+   * Says whether the sender counts the receiver as a committee member. A node that is behind does
+   * not know the newer members. It would drop their votes, and disconnect them for a large block.
+   */
+  record Recognition(Verdict verdict) implements PeerMessage {
+    public static final Codec<Recognition> CODEC =
+        Codec.of(
+            "recognition",
+            Codec.SMALL_BYTES,
+            Field.of(1, "verdict", Verdict.TYPE, Recognition::verdict),
+            Recognition::new);
+
+    /** The receiver's standing with the sender. */
+    public enum Verdict implements Numbered {
+      MEMBER(1),
+      NO_MEMBER(2);
+
+      static final FieldType<Verdict> TYPE = Numbered.type("verdict", Verdict.class);
+
+      private final int number;
+
+      Verdict(int number) {
+        this.number = number;
+      }
+
+      @Override
+      public int number() {
+        return number;
+      }
     }
   }
 

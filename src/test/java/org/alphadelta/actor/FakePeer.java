@@ -57,12 +57,11 @@ public final class FakePeer {
     return new PeerConnection(
         peer,
         KeyPair.ofSeed(Sha256.plain(Bytes.utf8(name)).bytes()).publicKey(),
-        Optional.empty(),
         new Wanted.Unknown(NetworkId.TESTNET, 0),
         Scope.BOOTSTRAP,
         false,
         name + ":1",
-        new PeerClassification(peerClass, Optional.empty()));
+        new PeerClassification(peerClass, List.of(), Optional.empty()));
   }
 
   /** Returns an inbound connection from a numbered validator of this pair. */
@@ -71,12 +70,11 @@ public final class FakePeer {
     return new PeerConnection(
         peer,
         Actors.v(validator),
-        Optional.of(Actors.v(validator)),
         new Wanted.Pair(pair.id()),
         Scope.FULL,
         true,
         "member " + validator,
-        new PeerClassification(PeerClass.MEMBER, Optional.empty()));
+        new PeerClassification(PeerClass.MEMBER, List.of(Actors.v(validator)), Optional.empty()));
   }
 
   /** Returns the next command for this peer's connection, of any kind. */

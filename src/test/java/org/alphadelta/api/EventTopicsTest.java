@@ -94,12 +94,11 @@ class EventTopicsTest {
         new PeerConnection(
             null,
             Actors.v(2),
-            Optional.of(Actors.v(2)),
             new Wanted.Pair(world.pair.id()),
             Scope.FULL,
             true,
             "10.1.2.3:4130",
-            new PeerClassification(PeerClass.STRANGER, Optional.empty()));
+            new PeerClassification(PeerClass.STRANGER, List.of(Actors.v(2)), Optional.empty()));
     Departure why = new Departure(Optional.of(GoodbyeReason.STOPPING), true);
     node.feed().peers().add(new PeerChange(peer, Optional.of(why), 1));
   }

@@ -21,7 +21,7 @@ class FrameKindTest {
 
   @ParameterizedTest
   @CsvSource({
-    "CONNECTION, HELLO PROOF WELCOME REFUSAL PING PONG GOODBYE UPGRADE_SCHEDULED",
+    "CONNECTION, HELLO PROOF WELCOME REFUSAL PING PONG GOODBYE UPGRADE_SCHEDULED KEY_PROOF RECOGNITION",
     "ADDRESSES, ENDPOINTS",
     "CONSENSUS, PROPOSAL VOTE POLKA VALUE_REQUEST VALUE_RESPONSE HEIGHT_QUERY HEIGHT_ANSWER",
     "BLOCK_FETCHER, CHAIN_STATUS BLOCKS_RESPONSE",
@@ -50,7 +50,9 @@ class FrameKindTest {
             FrameKind.VALUE_REQUEST,
             FrameKind.HEIGHT_QUERY,
             FrameKind.PING,
-            FrameKind.PONG);
+            FrameKind.PONG,
+            FrameKind.KEY_PROOF,
+            FrameKind.RECOGNITION);
     assertThat(of(Lane.PROPOSALS))
         .containsExactly(
             FrameKind.PROPOSAL,

@@ -16,6 +16,8 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Decision;
+import org.alphadelta.harness.WireClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +73,10 @@ class HandshakeTest {
       return keys(name + " validator");
     }
 
+    List<Signer> validatorKeys() {
+      return validator ? List.of(validatorKey()) : List.of();
+    }
+
     Hello hello() {
       return new Hello(
           protocolMin,
@@ -78,21 +84,13 @@ class HandshakeTest {
           wanted,
           hash(nonce).bytes(),
           nodeKey().publicKey(),
-          validator ? Optional.of(validatorKey().publicKey()) : Optional.empty(),
           Optional.of(new ListenAddress("127.0.0.1", 4000)),
           Optional.of(120L),
           "adn 0.1");
     }
 
     Handshake side(Side side, PublicKey tlsPeer) {
-      return new Handshake(
-          side,
-          hello(),
-          nodeKey(),
-          validator ? Optional.of(validatorKey()) : Optional.empty(),
-          tlsPeer,
-          Ed25519.verifier(),
-          admission);
+      return new Handshake(side, hello(), nodeKey(), tlsPeer, Ed25519.verifier(), admission);
     }
   }
 
@@ -142,11 +140,25 @@ class HandshakeTest {
     Ending ending = connect(ann, bob);
     Hello answer = Records.with(bob.hello(), "activation", Optional.empty());
     assertThat(ending.dialerResult())
-        .isEqualTo(new HandshakeResult(Side.DIALER, answer, WANTED, Scope.FULL, 1));
+        .isEqualTo(
+            new HandshakeResult(
+                Side.DIALER,
+                answer,
+                List.of(bob.validatorKey().publicKey()),
+                WANTED,
+                Scope.FULL,
+                1));
     assertThat(ending.listenerResult())
-        .isEqualTo(new HandshakeResult(Side.LISTENER, ann.hello(), WANTED, Scope.FULL, 1));
+        .isEqualTo(
+            new HandshakeResult(
+                Side.LISTENER,
+                ann.hello(),
+                List.of(ann.validatorKey().publicKey()),
+                WANTED,
+                Scope.FULL,
+                1));
     assertThat(ending.dialerResult().nodeKey()).isEqualTo(bob.nodeKey().publicKey());
-    assertThat(ending.listenerResult().validatorKey()).contains(ann.validatorKey().publicKey());
+    assertThat(ending.listenerResult().validatorKeys()).contains(ann.validatorKey().publicKey());
     assertThat(ending.listenerResult().peer().listen())
         .contains(new ListenAddress("127.0.0.1", 4000));
   }
@@ -154,8 +166,8 @@ class HandshakeTest {
   @Test
   void anObserverIsAdmittedWithoutAValidatorKey() {
     Ending ending = connect(ann.observing(), bob);
-    assertThat(ending.listenerResult().validatorKey()).isEmpty();
-    assertThat(ending.dialerResult().validatorKey()).isPresent();
+    assertThat(ending.listenerResult().validatorKeys()).isEmpty();
+    assertThat(ending.dialerResult().validatorKeys()).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -308,16 +320,16 @@ class HandshakeTest {
   @Test
   void aProofCannotBeReflectedToItsSigner() {
     Node mallory = Node.named("mallory");
-    Hello claimsBob = Records.with(mallory.hello(), "validatorKey", bob.hello().validatorKey());
+    Hello claimsBob = mallory.hello();
     Handshake listener = bob.side(Side.LISTENER, mallory.nodeKey().publicKey());
     HandshakeStep.Continue answered =
         (HandshakeStep.Continue) listener.on(new HandshakeState.AwaitsHello(), claimsBob);
-    HandshakeMessage.Proof bobs = (HandshakeMessage.Proof) answered.send().get(1);
-    Transcript transcript = new Transcript(claimsBob, bob.hello());
+    Hello bobs = (Hello) answered.send().getFirst();
+    Transcript transcript = new Transcript(claimsBob, bobs);
     HandshakeMessage.Proof reflected =
         new HandshakeMessage.Proof(
             mallory.nodeKey().sign(transcript.signingBytes(Side.DIALER, Transcript.Key.NODE)),
-            bobs.validator());
+            List.of(listener.prove(claimsBob, bob.validatorKey())));
     assertBadProof(listener.on(answered.state(), reflected));
   }
 
@@ -327,18 +339,26 @@ class HandshakeTest {
     Bytes forNode = transcript.signingBytes(Side.DIALER, Transcript.Key.NODE);
     HandshakeMessage.Proof proof =
         new HandshakeMessage.Proof(
-            ann.nodeKey().sign(forNode), Optional.of(ann.validatorKey().sign(forNode)));
+            ann.nodeKey().sign(forNode),
+            List.of(
+                new PeerMessage.KeyProof(
+                    ann.validatorKey().publicKey(), ann.validatorKey().sign(forNode))));
     assertBadProof(listening(bob, ann.hello(), proof));
   }
 
   @Test
-  void aClaimedValidatorMustSignAndAnUnclaimedOneMustNot() {
-    HandshakeMessage.Proof full = proofOf(connect(ann, bob), 1);
-    assertBadProof(listening(bob, ann.hello(), Records.with(full, "validator", Optional.empty())));
-    HandshakeMessage.Proof observers = proofOf(connect(ann.observing(), bob), 1);
-    HandshakeMessage.Proof unclaimed =
-        new HandshakeMessage.Proof(observers.node(), full.validator());
-    assertBadProof(listening(bob, ann.observing().hello(), unclaimed));
+  void everyValidatorKeyMustSignThisConnection() {
+    Handshake dialer = ann.side(Side.DIALER, bob.nodeKey().publicKey());
+    Hello answer = connect(ann, bob).dialerResult().peer();
+    HandshakeMessage.Proof honest = proofOf(connect(ann, bob), 1);
+    PeerMessage.KeyProof first = honest.validators().getFirst();
+    PeerMessage.KeyProof next = dialer.prove(answer, keys("next"));
+    assertThat(
+            listening(bob, ann.hello(), Records.with(honest, "validators", List.of(first, next))))
+        .isInstanceOf(HandshakeStep.Established.class);
+    PeerMessage.KeyProof elsewhere = dialer.prove(bob.withNonce("other").hello(), keys("next"));
+    assertBadProof(
+        listening(bob, ann.hello(), Records.with(honest, "validators", List.of(first, elsewhere))));
   }
 
   @Test
@@ -355,7 +375,7 @@ class HandshakeTest {
         List.of(
             new HandshakeState.AwaitsHello(),
             new HandshakeState.DialerAwaitsProof(bob.hello()),
-            new HandshakeState.DialerAwaitsWelcome(bob.hello()),
+            new HandshakeState.DialerAwaitsWelcome(bob.hello(), List.of()),
             new HandshakeState.ListenerAwaitsProof(bob.hello(), Scope.FULL));
     assertThat(states.stream().map(Object::getClass))
         .hasSameSizeAs(Samples.leaves(HandshakeState.class));
@@ -449,13 +469,13 @@ class HandshakeTest {
         HandshakeMessage message = transmitted(toListener.remove(0), Phase.ACCEPTING, said);
         if (listenerStep instanceof HandshakeStep.Continue at) {
           listenerStep = listener.on(at.state(), message);
-          toDialer.addAll(listenerStep.send());
+          toDialer.addAll(WireClient.proving(listener, listenerStep, listening.validatorKeys()));
         }
       } else {
         HandshakeMessage message = transmitted(toDialer.remove(0), Phase.DIALING, said);
         if (dialerStep instanceof HandshakeStep.Continue at) {
           dialerStep = dialer.on(at.state(), message);
-          toListener.addAll(dialerStep.send());
+          toListener.addAll(WireClient.proving(dialer, dialerStep, dialing.validatorKeys()));
         }
       }
     }

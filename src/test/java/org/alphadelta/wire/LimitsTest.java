@@ -165,7 +165,6 @@ class LimitsTest {
             new Wanted.Pair(new GenesisPairId(NetworkId.DEVNET, ROUND, hash(1), hash(2))),
             Bytes.ofHex("a5".repeat(Hello.NONCE_BYTES)),
             key(1),
-            Optional.of(key(2)),
             Optional.of(address),
             Optional.of(HEIGHT),
             "s".repeat(Text.MAX_LABEL));

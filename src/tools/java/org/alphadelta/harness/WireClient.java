@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.Bytes;
@@ -147,7 +148,6 @@ public final class WireClient implements AutoCloseable {
             wanted,
             Bytes.of(nonce),
             nodeKey.publicKey(),
-            validator.map(Signer::publicKey),
             Optional.empty(),
             Optional.empty(),
             "adn chaos");
@@ -156,7 +156,6 @@ public final class WireClient implements AutoCloseable {
             side,
             hello,
             nodeKey,
-            validator,
             there,
             Ed25519.verifier(),
             dialer ->
@@ -164,7 +163,7 @@ public final class WireClient implements AutoCloseable {
                     dialer.wanted().pairId().isPresent() ? Scope.FULL : Scope.BOOTSTRAP));
     HandshakeStep step = handshake.begin();
     while (true) {
-      for (HandshakeMessage message : step.send()) {
+      for (HandshakeMessage message : proving(handshake, step, validator.stream().toList())) {
         write(Frames.encode(message).toArray());
       }
       switch (step) {
@@ -179,6 +178,25 @@ public final class WireClient implements AutoCloseable {
             step = handshake.on(next.state(), awaited(next.state()));
       }
     }
+  }
+
+  /** Returns the messages that a handshake step sends, with these validator keys in its proof. */
+  public static List<HandshakeMessage> proving(
+      Handshake handshake, HandshakeStep step, List<? extends Signer> keys) {
+    if (!(step instanceof HandshakeStep.Continue(HandshakeState state, var send))) {
+      return step.send();
+    }
+    return send.stream()
+        .map(
+            message ->
+                message instanceof HandshakeMessage.Proof proof
+                    ? new HandshakeMessage.Proof(
+                        proof.node(),
+                        keys.stream()
+                            .map(key -> handshake.prove(state.peer().orElseThrow(), key))
+                            .toList())
+                    : message)
+        .toList();
   }
 
   /** Returns what the other side has proven about itself. */

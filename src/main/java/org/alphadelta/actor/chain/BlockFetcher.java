@@ -173,7 +173,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       }
       case PeerConnection.Closed closed -> {
         sync.left(connection);
-        connection.validator().ifPresent(memberClocks::left);
+        connection.keys().forEach(memberClocks::left);
       }
       case PeerConnection.Received received -> {
         received(connection, received.message());
@@ -222,7 +222,6 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
     if (head.kind() == ChainKind.ALPHA
         && status.clockMillis() > 0
-        && head.committee().contains(validator)
         && !self.equals(Optional.of(validator))) {
       memberClocks.announced(validator, status.clockMillis(), wallClock.millis(), clock.millis());
     }
@@ -231,10 +230,13 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void received(PeerConnection connection, PeerMessage message) {
     if (message instanceof PeerMessage.ChainStatus status) {
       sync.claimed(connection, status.height());
-      connection.validator().ifPresent(validator -> compareClock(validator, status));
       connection
-          .validator()
-          .ifPresent(member -> heights.heard(head.chain(), member, status.height()));
+          .keyIn(head.committee())
+          .ifPresent(
+              member -> {
+                compareClock(member, status);
+                heights.heard(head.chain(), member, status.height());
+              });
       if (status.height() > head.nextHeight()) {
         ask();
       }

@@ -6,8 +6,10 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import com.google.common.collect.Streams;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.consensus.engine.Effect;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineInput;
+import org.alphadelta.consensus.engine.PeerIdentity;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.SignedVote;
@@ -36,6 +39,7 @@ import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 
 /**
  * Runs the consensus {@link Engine} of one chain. It feeds peer messages, timeouts and validation
@@ -163,6 +167,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private final ActorRef<ChainLedger.Answer> answers;
   private long working;
 
+  /** The committee of the height {@link #working}. */
+  private Committee committee = Committee.EMPTY;
+
   static Behavior<Command> create(Setup setup, ActorRef<Notification> pair) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new Consensus(context, timers, setup, pair)));
@@ -209,7 +216,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     Set<PublicKey> validators = new LinkedHashSet<>();
     connections.values().stream()
         .filter(connection -> heard.contains(connection.name()))
-        .forEach(connection -> connection.validator().ifPresent(validators::add));
+        .forEach(connection -> validators.addAll(connection.memberKeys()));
     heard.clear();
     signatures.tick();
     int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
@@ -219,6 +226,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private void start(Start start) {
     if (start.height() > working) {
       working = start.height();
+      committee = start.committee();
       signatures.started(working, start.committee());
       run(new EngineInput.StartHeight(start.height(), start.committee()));
     }
@@ -271,7 +279,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
           if (connections.containsKey(connection.name())) {
             heard.add(connection.name());
           }
-          connection.validator().ifPresent(sender -> signatures.sent(sender, frame.message()));
+          connection.memberKeys().forEach(sender -> signatures.sent(sender, frame.message()));
           run(new EngineInput.Receive(peer(connection), frame.message()));
         }
         received.done();
@@ -279,9 +287,9 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     }
   }
 
-  private static org.alphadelta.consensus.engine.PeerIdentity peer(PeerConnection connection) {
-    return new org.alphadelta.consensus.engine.PeerIdentity(
-        connection.name(), connection.validator());
+  /** Names a peer by the key that it has at the current height, if it has one there. */
+  private PeerIdentity peer(PeerConnection connection) {
+    return new PeerIdentity(connection.name(), connection.keyIn(committee).or(connection::member));
   }
 
   private void run(EngineInput input) {
@@ -304,7 +312,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case Effect.SendToMembers send ->
           send(
               connections.values().stream()
-                  .filter(s -> s.validator().filter(send.members()::contains).isPresent())
+                  .filter(s -> !Collections.disjoint(s.keys(), send.members()))
                   .toList(),
               send.message());
       case Effect.Schedule schedule ->
@@ -357,15 +365,23 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   /**
    * Broadcasts a consensus message. Peers outside the committee receive a proposal without its
    * block, and fetch the block once it is final. At most {@link #MAX_OBSERVERS} untrusted peers
-   * receive the message.
+   * receive the message. A member gets the block only if it counts this node as a member too.
    */
   private void broadcast(ConsensusMessage message) {
-    send(of(PeerClass.MEMBER).toList(), message);
+    send(of(PeerClass.MEMBER).filter(peer -> says(peer, Verdict.MEMBER)).toList(), message);
     send(
-        Stream.concat(of(PeerClass.PINNED), of(PeerClass.STRANGER).limit(MAX_OBSERVERS)).toList(),
+        Streams.concat(
+                of(PeerClass.MEMBER).filter(peer -> !says(peer, Verdict.MEMBER)),
+                of(PeerClass.PINNED),
+                of(PeerClass.STRANGER).limit(MAX_OBSERVERS))
+            .toList(),
         message instanceof ConsensusMessage.ProposalMessage whole
             ? new ConsensusMessage.ProposalMessage(whole.proposal(), Optional.empty())
             : message);
+  }
+
+  private static boolean says(PeerConnection peer, Verdict ofThisNode) {
+    return peer.standing().recognition().equals(Optional.of(ofThisNode));
   }
 
   private Stream<PeerConnection> of(PeerClass peerClass) {
@@ -374,8 +390,11 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   /**
    * Sends a message to several peers. It is encoded once, so slow peers share one copy of a block.
+   * Peers that would drop the message are left out.
    */
   private void send(Collection<PeerConnection> to, ConsensusMessage message) {
-    PeerConnection.broadcast(to, PeerMessage.ConsensusFrame.fitting(kind, message));
+    PeerConnection.broadcast(
+        to.stream().filter(peer -> !says(peer, Verdict.NO_MEMBER)).toList(),
+        PeerMessage.ConsensusFrame.fitting(kind, message));
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.actor.chain;
 
 import akka.actor.typed.ActorRef;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -9,8 +10,10 @@ import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.GovernanceSnapshot;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.wire.Scope;
 
 /**
@@ -52,8 +55,15 @@ public record PairLinks(
             pair.id(),
             closed ? Scope.READ_ONLY : Scope.FULL,
             !closed,
-            pair.committee(),
+            committee(pair, chains),
             chains.values().stream().flatMap(c -> c.recipients().stream()).toList()));
+  }
+
+  /** Returns Alpha's committee according to its store, for the moment until it reports its head. */
+  private static Committee committee(GenesisPair pair, Map<ChainKind, OpenChain> chains) {
+    OpenChain alpha = chains.get(ChainKind.ALPHA);
+    List<CommitteeChange> changes = alpha == null ? List.of() : alpha.store().changes();
+    return changes.isEmpty() ? pair.committee() : changes.getLast().next();
   }
 
   /** Sends evidence of misbehaviour to the actor that journals it. */

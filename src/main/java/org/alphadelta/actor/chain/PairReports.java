@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.UpgradeProtocol;
+import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.ChainHead;
@@ -27,6 +28,7 @@ final class PairReports {
   private final ActorRef<Submission> submissions;
   private final GovernanceSnapshots snapshots;
   private final Map<ChainKind, ChainSummary> summaries = new EnumMap<>(ChainKind.class);
+  private final MemberWatch members = new MemberWatch();
   private int polls;
 
   /**
@@ -85,10 +87,16 @@ final class PairReports {
     Optional.ofNullable(summaries.get(kind)).ifPresent(summary -> summary.included(transactions));
   }
 
-  /** Sends a chain's position to the node, and logs the chain's summary if it is due. */
+  /**
+   * Sends a chain's position to the node and changed members to the peers, and logs the chain's
+   * summary if it is due.
+   */
   void position(ChainPair.Advanced now, long nowMillis) {
     links.node().tell(now);
     ChainHead head = now.view().head();
+    members
+        .advanced(head)
+        .ifPresent(changed -> links.peers().tell(new Peers.Follow(pair, changed)));
     summaries
         .computeIfAbsent(now.kind(), kind -> new ChainSummary(nowMillis, head.height()))
         .update(nowMillis, head.height(), now.round(), now.activity())

@@ -105,7 +105,7 @@ final class GenesisGossip {
     GenesisPairId id = source.id();
     Committee members = committees.getOrDefault(id, source.committee());
     connections.stream()
-        .filter(of -> !of.inbound() || of.validator().filter(members::contains).isPresent())
+        .filter(of -> !of.inbound() || of.keyIn(members).isPresent())
         .forEach(
             of -> of.send(new GenesisMessage.CertificatesRequest(id.network(), id.generation())));
   }

@@ -202,8 +202,7 @@ final class InheritanceSearch {
     long members =
         offers.entrySet().stream()
             .filter(offer -> offer.getValue().root().equals(root))
-            .flatMap(offer -> offer.getKey().validator().stream())
-            .filter(committee::contains)
+            .flatMap(offer -> offer.getKey().keyIn(committee).stream())
             .distinct()
             .count();
     return Quorum.oneHonest(members, committee.size());

@@ -68,7 +68,7 @@ final class NodeFacts {
             .toList();
     return new Facts.Peers(
         (int) useful.stream().map(PeerConnection::nodeKey).distinct().count(),
-        useful.stream().flatMap(peer -> peer.validator().stream()).collect(Collectors.toSet()),
+        useful.stream().flatMap(peer -> peer.keys().stream()).collect(Collectors.toSet()),
         setup.peers().peers().size(),
         connections.foreign());
   }

@@ -2,7 +2,6 @@ package org.alphadelta.actor.peer;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.ListenAddress;
@@ -73,44 +71,30 @@ final class AddressBook {
   private final Map<Entry, KnownEndpoint> book;
   private final BoundedMap<ListenAddress, PublicKey> nodeAt = new BoundedMap<>(MAX_FOUND);
   private final Set<ListenAddress> archives = new LinkedHashSet<>();
-  private Map<NetworkId, SignedEndpoint> own = Map.of();
-  private Set<NetworkId> networks = Set.of();
-  private long renewedMillis;
 
-  AddressBook(PeerSettings settings, NodeEnvironment environment, ServedPairs served, long now) {
+  AddressBook(PeerSettings settings, NodeEnvironment environment, ServedPairs served) {
     this.settings = settings;
     this.environment = environment;
     this.served = served;
     this.book = settings.endpoints().entries;
-    environment
-        .validator()
-        .ifPresent(
-            self -> book.keySet().removeIf(entry -> entry.validator().equals(self.publicKey())));
-    renew(now);
+    forgetUnwanted();
   }
 
-  private void renew(long nowMillis) {
-    networks = served.networks();
-    own = new EnumMap<>(NetworkId.class);
-    for (NetworkId network : networks) {
-      settings
-          .ownEndpoint(environment.validator(), network)
-          .ifPresent(signed -> own.put(network, signed));
-    }
-    renewedMillis = nowMillis;
+  /** Drops the endpoints of this validator's own keys, and of keys that have left the chains. */
+  void forgetUnwanted() {
+    book.keySet().removeIf(entry -> isUnwanted(entry.validator()));
   }
 
-  /**
-   * Signs this validator's own endpoints again and returns them, if the renewal interval has passed
-   * or the set of networks that this node serves has changed. Otherwise returns an empty list.
-   */
-  List<SignedEndpoint> renewal(long nowMillis) {
-    if (nowMillis - renewedMillis < KnownEndpoint.RENEWAL.toMillis()
-        && networks.equals(served.networks())) {
-      return List.of();
-    }
-    renew(nowMillis);
-    return List.copyOf(own.values());
+  private boolean isUnwanted(PublicKey validator) {
+    return isRetired(validator) || isOwn(validator);
+  }
+
+  boolean isOwn(PublicKey validator) {
+    return environment.keys().filter(own -> own.holds(validator)).isPresent();
+  }
+
+  boolean isRetired(PublicKey validator) {
+    return served.isRetired(validator);
   }
 
   /**
@@ -125,8 +109,7 @@ final class AddressBook {
     PublicKey validator = gossiped.endpoint().validator();
     Optional<KnownEndpoint> known = Optional.ofNullable(book.get(Entry.of(gossiped)));
     boolean foreign =
-        !served.networks().contains(gossiped.endpoint().network())
-            || environment.validator().filter(v -> v.publicKey().equals(validator)).isPresent();
+        !served.networks().contains(gossiped.endpoint().network()) || isUnwanted(validator);
     return !foreign
         && known.filter(k -> !k.isReplacedBy(gossiped, nowMillis)).isEmpty()
         && (known.isPresent() || isPreferred(validator) || hasRoom(sender, nowMillis));
@@ -219,12 +202,12 @@ final class AddressBook {
   }
 
   /**
-   * Returns the addresses to dial for the chains that this committee validates. These are the
-   * configured peers, the committee's members, and the {@link #ARCHIVE_PORT} of hosts that have
-   * been upgraded to another network but may still serve their old chains.
+   * Returns the addresses to dial for the chains that these members validate. These are the
+   * configured peers, the members, and the {@link #ARCHIVE_PORT} of hosts that have been upgraded
+   * to another network but may still serve their old chains.
    */
-  List<ListenAddress> ofMembers(Committee committee, long nowMillis) {
-    return Stream.concat(dialable(committee::contains, nowMillis).stream(), archives.stream())
+  List<ListenAddress> ofMembers(Set<PublicKey> members, long nowMillis) {
+    return Stream.concat(dialable(members::contains, nowMillis).stream(), archives.stream())
         .distinct()
         .toList();
   }
@@ -249,31 +232,32 @@ final class AddressBook {
         .toList();
   }
 
+  /** Returns the current endpoints of these validators. */
+  List<SignedEndpoint> endpoints(Predicate<PublicKey> wanted, long nowMillis) {
+    return book.entrySet().stream()
+        .filter(e -> wanted.test(e.getKey().validator()) && e.getValue().isCurrent(nowMillis))
+        .map(e -> e.getValue().signed())
+        .toList();
+  }
+
   private List<ListenAddress> dialable(Predicate<PublicKey> wanted, long nowMillis) {
     Set<ListenAddress> targets = new LinkedHashSet<>(settings.peers().keySet());
-    book.forEach(
-        (entry, known) -> {
-          if (wanted.test(entry.validator())
-              && known.isCurrent(nowMillis)
-              && !known.signed().endpoint().nodeKey().equals(settings.nodeKey())) {
-            targets.add(known.signed().endpoint().address());
-          }
-        });
+    endpoints(wanted, nowMillis).stream()
+        .map(SignedEndpoint::endpoint)
+        .filter(endpoint -> !endpoint.nodeKey().equals(settings.nodeKey()))
+        .forEach(endpoint -> targets.add(endpoint.address()));
     return List.copyOf(targets);
   }
 
   /**
-   * Returns the validator endpoints to send to a peer of this network. This validator's own
-   * endpoint comes first, then those of committee members and trusted validators, then the rest.
+   * Returns the validator endpoints to send to a peer of this network. Those of committee members
+   * and trusted validators come first.
    */
   List<SignedEndpoint> shared(NetworkId network, long nowMillis) {
-    List<SignedEndpoint> all = new ArrayList<>();
-    Optional.ofNullable(own.get(network)).ifPresent(all::add);
-    book.entrySet().stream()
-        .filter(e -> e.getKey().network() == network && e.getValue().isCurrent(nowMillis))
-        .sorted(Comparator.comparing(e -> !isPreferred(e.getKey().validator())))
-        .forEach(e -> all.add(e.getValue().signed()));
-    return all;
+    return endpoints(validator -> true, nowMillis).stream()
+        .filter(signed -> signed.endpoint().network() == network)
+        .sorted(Comparator.comparing(signed -> !isPreferred(signed.endpoint().validator())))
+        .toList();
   }
 
   /**
@@ -304,17 +288,16 @@ final class AddressBook {
 
   /**
    * Determines whether a peer is now a committee member, a configured peer or an untrusted peer,
-   * and stores the result in its connection.
+   * and stores the result in its connection. {@code proven} are its validator keys, newest first.
    */
-  void classify(PeerConnection peer) {
-    peer.standing().become(classOf(peer));
-  }
-
-  private PeerClass classOf(PeerConnection peer) {
-    if (peer.validator().filter(served::isMember).isPresent()) {
-      return PeerClass.MEMBER;
-    }
-    return isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.STRANGER;
+  void classify(PeerConnection peer, Stream<PublicKey> proven) {
+    List<PublicKey> keys = served.ranked(proven);
+    List<PublicKey> memberKeys = keys.stream().filter(served::isMember).toList();
+    PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.STRANGER;
+    peer.standing()
+        .become(
+            new PeerClassification.Rank(
+                memberKeys.isEmpty() ? other : PeerClass.MEMBER, keys, memberKeys));
   }
 
   /**

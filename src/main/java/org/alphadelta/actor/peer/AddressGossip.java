@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.wire.GenesisMessage;
@@ -21,7 +22,7 @@ import org.alphadelta.wire.SignedEndpoint;
  * address is stored but not forwarded, and only peers that connect later receive it. Otherwise an
  * attacker could flood the network with addresses of made-up validators.
  */
-record AddressGossip(AddressBook book, SignatureChecks checks) {
+record AddressGossip(AddressBook book, OwnEndpoints own, SignatureChecks checks) {
   /** A peer's message and the result of verifying the new endpoints in it. */
   record Checked(
       PeerConnection.Received message, SignatureChecks.Checked<SignedEndpoint> endpoints) {}
@@ -83,16 +84,11 @@ record AddressGossip(AddressBook book, SignatureChecks checks) {
         : from.nodeKey();
   }
 
-  /** Gossips this validator's own addresses again when they are due for renewal. */
-  void renew(List<PeerConnection> connections, long nowMillis) {
-    tell(connections, book.renewal(nowMillis));
-  }
-
   /**
    * Sends validator endpoints to the given peers. Each peer receives only the endpoints of the
    * network that it is connected for.
    */
-  private static void tell(List<PeerConnection> connections, List<SignedEndpoint> endpoints) {
+  static void tell(List<PeerConnection> connections, List<SignedEndpoint> endpoints) {
     Map<NetworkId, List<SignedEndpoint>> networks =
         endpoints.stream()
             .collect(
@@ -105,9 +101,11 @@ record AddressGossip(AddressBook book, SignatureChecks checks) {
                 new GenesisMessage.Endpoints(some)));
   }
 
-  /** Sends the known endpoints to a newly connected peer. */
+  /** Sends the known endpoints to a newly connected peer, with this validator's own first. */
   void greet(PeerConnection newcomer, long nowMillis) {
-    List<SignedEndpoint> shared = book.shared(newcomer.wanted().network(), nowMillis);
+    NetworkId network = newcomer.wanted().network();
+    List<SignedEndpoint> shared =
+        Stream.concat(own.of(network).stream(), book.shared(network, nowMillis).stream()).toList();
     if (!shared.isEmpty()) {
       newcomer.send(GenesisMessage.Endpoints.fitting(shared));
     }

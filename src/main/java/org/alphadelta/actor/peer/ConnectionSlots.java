@@ -74,7 +74,7 @@ record ConnectionSlots(PublicKey self, int limit) {
     /** Returns the key for which the connection may use a reserved slot, if any. */
     private Optional<PublicKey> owner() {
       return switch (connection.peerClass()) {
-        case MEMBER -> connection.validator();
+        case MEMBER -> connection.member();
         case PINNED -> Optional.of(connection.nodeKey());
         case STRANGER -> Optional.empty();
       };

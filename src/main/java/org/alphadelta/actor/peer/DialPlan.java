@@ -9,12 +9,14 @@ import java.util.stream.Collectors;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.Wanted;
 
 /**
  * Decides which addresses to dial. A node dials its configured peers and the committee members of
  * the chains that it runs. While a node is searching for a genesis, it also dials the validators
- * that the operator trusts and a few addresses learned through gossip.
+ * that the operator trusts and a few addresses learned through gossip. So does a node that knows
+ * only members that have left.
  */
 final class DialPlan {
   /**
@@ -70,21 +72,42 @@ final class DialPlan {
   private List<Dialing.Attempt> all(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     List<Dialing.Attempt> due = new ArrayList<>();
     served.forEachDialed(
-        (pair, to) ->
-            due.addAll(
-                due(
-                    book.ofMembers(to.members(), nowMillis),
-                    new Wanted.Pair(pair),
-                    connected,
-                    nowMillis)));
+        (pair, members) -> {
+          Wanted wanted = new Wanted.Pair(pair);
+          due.addAll(due(book.ofMembers(members, nowMillis), wanted, connected, nowMillis));
+          if (isCutOff(wanted, members, connected, nowMillis)) {
+            due.addAll(gossiped(wanted, connected, nowMillis));
+          }
+        });
     if (served.isSearching()) {
       due.addAll(due(book.trusted(nowMillis), unknown, connected, nowMillis));
-      due(book.gossiped(nowMillis), unknown, connected, nowMillis).stream()
-          .sorted(Comparator.comparingInt(dialing::tries))
-          .limit(Math.max(0, MAX_GOSSIPED - busy(connected, nowMillis)))
-          .forEach(due::add);
+      due.addAll(gossiped(unknown, connected, nowMillis));
     }
     return due;
+  }
+
+  private List<Dialing.Attempt> gossiped(
+      Wanted wanted, Collection<ConnectionSlots.Slot> connected, long nowMillis) {
+    return due(book.gossiped(nowMillis), wanted, connected, nowMillis).stream()
+        .sorted(Comparator.comparingInt(dialing::tries))
+        .limit(Math.max(0, MAX_GOSSIPED - busy(wanted, connected, nowMillis)))
+        .toList();
+  }
+
+  /**
+   * Returns whether this node has neither a trusted peer for these chains nor the address of any
+   * other member. That happens to a node that is so far behind that all its members have left.
+   */
+  private boolean isCutOff(
+      Wanted wanted,
+      Set<PublicKey> members,
+      Collection<ConnectionSlots.Slot> connected,
+      long nowMillis) {
+    return connected.stream()
+            .map(ConnectionSlots.Slot::connection)
+            .noneMatch(c -> c.wanted().equals(wanted) && c.peerClass() != PeerClass.STRANGER)
+        && !members.stream().allMatch(book::isOwn)
+        && book.endpoints(members::contains, nowMillis).isEmpty();
   }
 
   /**
@@ -95,7 +118,7 @@ final class DialPlan {
   List<PeerConnection> exhausted(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     boolean others =
         served.isSearching()
-            && busy(connected, nowMillis) >= MAX_GOSSIPED
+            && busy(unknown, connected, nowMillis) >= MAX_GOSSIPED
             && due(book.gossiped(nowMillis), unknown, connected, nowMillis).stream()
                 .anyMatch(attempt -> dialing.tries(attempt) == 0);
     if (!others) {
@@ -112,9 +135,9 @@ final class DialPlan {
         .toList();
   }
 
-  private long busy(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
+  private long busy(Wanted wanted, Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     return book.gossiped(nowMillis).stream()
-        .map(address -> new Dialing.Attempt(address, unknown))
+        .map(address -> new Dialing.Attempt(address, wanted))
         .filter(a -> dialing.isUnderWay(a) || isConnected(a, connected))
         .count();
   }

@@ -1,7 +1,7 @@
 package org.alphadelta.actor.peer;
 
 import java.security.SecureRandom;
-import java.util.Optional;
+import java.util.List;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -11,13 +11,17 @@ import org.alphadelta.wire.Handshake;
 import org.alphadelta.wire.Hello;
 import org.alphadelta.wire.Wanted;
 
-/** Creates this node's side of each handshake. */
-record HandshakeFactory(PeerSettings settings, NodeEnvironment environment, Admission admission) {
+/**
+ * Creates this node's side of each handshake.
+ *
+ * @param keys the validator keys to prove
+ */
+record HandshakeFactory(
+    PeerSettings settings, NodeEnvironment environment, Admission admission, List<Signer> keys) {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Starts a handshake. {@code proven} is the node key that the peer authenticated with in TLS. */
   Handshake begin(ConnectionOrigin origin, PublicKey proven) {
-    Optional<Signer> validator = environment.validator();
     Wanted wanted = origin.wanted(environment.pins());
     return new Handshake(
         origin.side(),
@@ -27,12 +31,10 @@ record HandshakeFactory(PeerSettings settings, NodeEnvironment environment, Admi
             wanted,
             nonce(),
             settings.nodeKey(),
-            validator.map(Signer::publicKey),
             settings.advertised(),
             admission.activation(wanted),
             settings.software()),
         settings.nodeKeys(),
-        validator,
         proven,
         environment.verifier(),
         admission);

@@ -41,6 +41,7 @@ final class KnownHosts {
     named = book.knownHosts(nowMillis);
     learned.values().forEach(hosts -> hosts.values().removeIf(at -> nowMillis - at > STAY_MILLIS));
     learned.values().removeIf(Map::isEmpty);
+    learned.keySet().removeIf(book::isRetired);
   }
 
   boolean isNamed(AddressRange range) {
@@ -61,7 +62,7 @@ final class KnownHosts {
       return false;
     }
     Map<AddressRange, Long> hosts =
-        learned.computeIfAbsent(peer.validator().orElseThrow(), key -> new HashMap<>());
+        learned.computeIfAbsent(peer.member().orElseThrow(), key -> new HashMap<>());
     return hosts.size() < MAX_PER_VALIDATOR && hosts.put(range.get(), nowMillis) == null;
   }
 }

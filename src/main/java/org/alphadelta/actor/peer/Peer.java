@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.core.Signer;
 import org.alphadelta.metrics.PeerMetrics;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GoodbyeReason;
@@ -66,6 +67,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
+  /** Sets the validator keys that this node proves on the connection. */
+  record Show(List<Signer> keys) implements Command {}
+
+  private record KeysSigned(KeySigning.Signed<PeerMessage.KeyProof> signed) implements Command {}
+
+  private record KeysDue() implements Command {}
+
   /** The socket is ready for reading or writing. */
   private record SocketDue() implements Command {}
 
@@ -111,6 +119,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   private final PeerSettings settings;
   private final PeerHandshake handshake;
+  private final KeyProver prover;
   private final ActorRef<Peers.Command> peers;
   private final TimerScheduler<Command> timers;
   private final PeerSocket socket;
@@ -158,7 +167,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
             new TlsRecords(reader::spend),
             () -> self.tell(new SocketDue()));
     this.writer = new FrameWriter(socket, shared.budgets().memory(), other);
-    this.handshake = new PeerHandshake(shared, other, log, this::send, this::end);
+    this.prover =
+        new KeyProver(
+            shared.handshakes().keys(), KeySigning.of(context.getSystem()), new Prove(self));
+    this.handshake = new PeerHandshake(shared, other, prover, this::send, this::end);
     timers.startSingleTimer(new HandshakeLate(), settings.handshakeTimeout());
     timers.startTimerWithFixedDelay(new Quiet(), settings.silence().dividedBy(2));
     timers.startTimerWithFixedDelay(new SilenceTick(), Silence.tickOf(settings.silence()));
@@ -168,6 +180,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   public Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
       sayStopping();
+      prover.close();
       socket.close();
       writer.release();
       reader.giveUp();
@@ -205,6 +218,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
             .forEach(r -> getContext().watchWith(r, new RecipientStopped(r)));
         reader.route(to.recipients());
       }
+      case Show(List<Signer> keys) -> prover.show(keys);
+      case KeysSigned(var signed) -> prover.signed(signed);
+      case KeysDue due -> prover.due();
       case Close close -> close(close.reason(), close.text());
       case HandshakeLate late -> {
         if (other.connection().isEmpty()) {
@@ -277,6 +293,10 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         other
             .connection()
             .ifPresent(c -> c.standing().announces(Optional.of(scheduled.activation())));
+      } else if (message instanceof PeerMessage.Recognition(var verdict)) {
+        other.connection().ifPresent(c -> c.standing().recognizes(verdict));
+      } else if (message instanceof PeerMessage.KeyProof proof && !handshake.receive(proof)) {
+        close(GoodbyeReason.MISBEHAVED, "the proof of a validator key has an invalid signature");
       }
     }
 
@@ -293,6 +313,30 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     @Override
     public void close(GoodbyeReason reason, String text) {
       Peer.this.close(reason, text);
+    }
+  }
+
+  /** The callbacks through which the prover acts on this connection. */
+  private final class Prove implements KeyProver.Connection {
+    private final ActorRef<Command> self;
+
+    Prove(ActorRef<Command> self) {
+      this.self = self;
+    }
+
+    @Override
+    public void send(WireMessage message) {
+      Peer.this.send(message);
+    }
+
+    @Override
+    public void wake(Duration after) {
+      timers.startSingleTimer(new KeysDue(), after);
+    }
+
+    @Override
+    public void signed(KeySigning.Signed<PeerMessage.KeyProof> signed) {
+      self.tell(new KeysSigned(signed));
     }
   }
 
@@ -399,6 +443,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private Behavior<Command> gone(String reason) {
     log.gone(reason);
     handshake.closed(reason);
+    prover.close();
     socket.close();
     writer.release();
     closing = true;

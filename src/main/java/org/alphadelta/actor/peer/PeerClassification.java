@@ -1,27 +1,41 @@
 package org.alphadelta.actor.peer;
 
+import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage;
 
 /**
- * The facts about a connected peer that can change: its trust level ({@link PeerClass}), which
- * depends on the current committees, the upgrade height that it has announced, how long it has been
- * silent, and why it left. Any thread may read them.
+ * The facts about a connected peer that can change: its validator keys, its trust level ({@link
+ * PeerClass}), which depends on the current committees, whether it counts this node as a member,
+ * the upgrade height that it has announced, how long it has been silent, and why it left. Any
+ * thread may read them.
  */
 public final class PeerClassification {
+  /**
+   * A trust level and the keys from which it follows. They change together.
+   *
+   * @param keys the proven validator keys, those of members first
+   * @param memberKeys those of them that count as members; empty unless the class is {@code MEMBER}
+   */
+  record Rank(PeerClass peerClass, List<PublicKey> keys, List<PublicKey> memberKeys) {}
+
   private final Optional<AddressRange> range;
   private final Silence silence = new Silence();
-  private volatile PeerClass current;
+  private volatile Rank rank;
+  private volatile Optional<PeerMessage.Recognition.Verdict> recognition = Optional.empty();
   private volatile Optional<Long> activation = Optional.empty();
   private Departure departure = Departure.LOST;
 
   /**
    * Creates the classification of a newly connected peer. {@code first} is the peer's initial trust
-   * level. {@code range} is the IP range from which an inbound peer connected.
+   * level, and {@code keys} are the validator keys of its handshake. {@code range} is the IP range
+   * from which an inbound peer connected.
    */
-  public PeerClassification(PeerClass first, Optional<AddressRange> range) {
+  public PeerClassification(PeerClass first, List<PublicKey> keys, Optional<AddressRange> range) {
     this.range = range;
-    this.current = first;
+    this.rank = new Rank(first, keys, first == PeerClass.MEMBER ? keys : List.of());
   }
 
   Optional<AddressRange> range() {
@@ -32,12 +46,21 @@ public final class PeerClassification {
     return silence;
   }
 
-  PeerClass current() {
-    return current;
+  Rank rank() {
+    return rank;
   }
 
-  void become(PeerClass next) {
-    current = next;
+  void become(Rank next) {
+    rank = next;
+  }
+
+  /** Returns whether the peer counts this node as a member, or empty if it has not said. */
+  public Optional<PeerMessage.Recognition.Verdict> recognition() {
+    return recognition;
+  }
+
+  void recognizes(PeerMessage.Recognition.Verdict verdict) {
+    recognition = Optional.of(verdict);
   }
 
   /** Returns the activation height of the upgrade that the peer has announced, if any. */

@@ -2,9 +2,11 @@ package org.alphadelta.actor.peer;
 
 import akka.actor.typed.ActorRef;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
@@ -19,7 +21,6 @@ import org.alphadelta.wire.Wanted;
 public record PeerConnection(
     ActorRef<Peer.Command> peer,
     PublicKey nodeKey,
-    Optional<PublicKey> validator,
     Wanted wanted,
     Scope scope,
     boolean inbound,
@@ -36,12 +37,40 @@ public record PeerConnection(
    * Returns the peer's current trust level: committee member, configured peer or untrusted peer.
    */
   public PeerClass peerClass() {
-    return standing.current();
+    return standing.rank().peerClass();
   }
 
-  /** Returns the peer's validator key if it is in a committee. Anybody can prove some key. */
+  /**
+   * Returns the validator keys that the peer has proven. It has several around a rotation, and
+   * anybody can prove some key.
+   */
+  public List<PublicKey> keys() {
+    return standing.rank().keys();
+  }
+
+  /** Returns the peer's keys that count as {@link Members}, with the one that Alpha names first. */
+  public List<PublicKey> memberKeys() {
+    return standing.rank().memberKeys();
+  }
+
+  /** Returns the key under which the peer belongs to this committee, if any. */
+  public Optional<PublicKey> keyIn(Committee committee) {
+    for (PublicKey key : keys()) { // no stream: this runs for every vote
+      if (committee.contains(key)) {
+        return Optional.of(key);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the first of the {@link #memberKeys}. */
   public Optional<PublicKey> member() {
-    return validator.filter(key -> peerClass() == PeerClass.MEMBER);
+    return memberKeys().stream().findFirst();
+  }
+
+  /** Returns the validator key by which to show the peer, even if it is no member. */
+  public Optional<PublicKey> validator() {
+    return keys().stream().findFirst();
   }
 
   public void send(PeerMessage message) {

@@ -158,7 +158,11 @@ final class PeerConnector {
         context.spawnAnonymous(
             Peer.create(
                 new Peer.Shared(
-                    new HandshakeFactory(settings, environment, served.admission()),
+                    new HandshakeFactory(
+                        settings,
+                        environment,
+                        served.admission(),
+                        environment.keys().map(served::shown).orElse(List.of())),
                     budgets,
                     context.getSelf()),
                 new PeerSocket.Connection(origin, channel)),

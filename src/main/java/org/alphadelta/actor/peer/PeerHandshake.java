@@ -13,6 +13,8 @@ import org.alphadelta.wire.HandshakeMessage;
 import org.alphadelta.wire.HandshakeRejection;
 import org.alphadelta.wire.HandshakeState;
 import org.alphadelta.wire.HandshakeStep;
+import org.alphadelta.wire.Hello;
+import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.RefusalCode;
 import org.alphadelta.wire.Wanted;
 import org.alphadelta.wire.WireMessage;
@@ -23,6 +25,7 @@ final class PeerHandshake {
   private final ConnectionOrigin origin;
   private final RemotePeer other;
   private final ConnectionLog log;
+  private final KeyProver prover;
   private final Consumer<WireMessage> send;
   private final Consumer<Duration> closeAfter;
   private Optional<Handshake> handshake = Optional.empty();
@@ -33,13 +36,14 @@ final class PeerHandshake {
   PeerHandshake(
       Peer.Shared shared,
       RemotePeer other,
-      ConnectionLog log,
+      KeyProver prover,
       Consumer<WireMessage> send,
       Consumer<Duration> closeAfter) {
     this.shared = shared;
     this.origin = other.origin();
     this.other = other;
-    this.log = log;
+    this.log = new ConnectionLog(other);
+    this.prover = prover;
     this.send = send;
     this.closeAfter = closeAfter;
   }
@@ -67,6 +71,17 @@ final class PeerHandshake {
     step(begun.begin());
   }
 
+  /**
+   * Reports a key that the peer proves after the handshake. Returns false if the proof is invalid.
+   */
+  boolean receive(PeerMessage.KeyProof proof) {
+    boolean valid = handshake.orElseThrow().verifies(state.peer().orElseThrow(), proof);
+    if (valid) {
+      shared.peers().tell(new Peers.KeyProven(other.connection().orElseThrow(), proof.key()));
+    }
+    return valid;
+  }
+
   /** Reports a failed dial if the socket has closed before the handshake was complete. */
   void closed(String reason) {
     if (other.connection().isEmpty() && origin instanceof ConnectionOrigin.Dialed dialed) {
@@ -77,12 +92,27 @@ final class PeerHandshake {
   }
 
   private void step(HandshakeStep step) {
-    step.send().forEach(send);
+    if (step instanceof HandshakeStep.Continue next) {
+      state = next.state();
+    }
+    step.send().forEach(this::send);
     switch (step) {
-      case HandshakeStep.Continue next -> state = next.state();
-      case HandshakeStep.Established established ->
-          shared.peers().tell(new Peers.Established(other.proven(established.result())));
+      case HandshakeStep.Continue next -> {}
+      case HandshakeStep.Established established -> {
+        shared.peers().tell(new Peers.Established(other.proven(established.result())));
+        prover.established();
+      }
       case HandshakeStep.Failed failed -> refused(failed.rejection());
+    }
+  }
+
+  private void send(HandshakeMessage message) {
+    if (message instanceof HandshakeMessage.Proof ofNode) {
+      Handshake own = handshake.orElseThrow();
+      Hello peer = state.peer().orElseThrow();
+      prover.begin(ofNode, key -> own.prove(peer, key));
+    } else {
+      send.accept(message);
     }
   }
 

@@ -7,11 +7,8 @@ import java.util.Optional;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.NodeTls;
-import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.ListenAddress;
-import org.alphadelta.wire.SignedEndpoint;
 
 /**
  * The settings for connections to other nodes.
@@ -46,21 +43,5 @@ public record PeerSettings(
 
   public PublicKey nodeKey() {
     return nodeKeys.publicKey();
-  }
-
-  /**
-   * Signs this validator's endpoint (advertised address and node key) for a network. The endpoint's
-   * serial number is the current time, so it supersedes older endpoints. Returns empty if this node
-   * has no validator key or advertises no address.
-   */
-  Optional<SignedEndpoint> ownEndpoint(Optional<Signer> validator, NetworkId network) {
-    return validator.flatMap(
-        signer ->
-            advertised.map(
-                address ->
-                    SignedEndpoint.sign(
-                        new Endpoint(
-                            network, signer.publicKey(), nodeKey(), address, clock.millis()),
-                        signer)));
   }
 }

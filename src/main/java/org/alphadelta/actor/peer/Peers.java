@@ -13,18 +13,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 import org.alphadelta.wire.Scope;
+import org.alphadelta.wire.SignedEndpoint;
 
 /**
  * Manages all peer connections. It allocates connection slots, introduces each connection to the
@@ -40,7 +49,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    * add recipients.
    *
    * @param dial whether this node dials the committee members of these chains
-   * @param members the committee, whose members get reserved connection slots
+   * @param members the committee, whose members get reserved connection slots. It counts only until
+   *     the first {@link Follow}.
    * @param recipients the actors that receive peer messages about these chains
    */
   public record Serve(
@@ -54,6 +64,9 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       recipients = List.copyOf(recipients);
     }
   }
+
+  /** Sets the members of a chain pair that is served, and reclassifies the open connections. */
+  public record Follow(GenesisPairId pair, Members members) implements Command {}
 
   /**
    * Starts dialing peers to ask them for the genesis, which this node does not have yet. {@code to}
@@ -120,6 +133,11 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   /** A peer's handshake is complete. */
   record Established(PeerConnection connection) implements Command {}
 
+  /** A peer has proven a validator key after its handshake. */
+  record KeyProven(PeerConnection connection, PublicKey key) implements Command {}
+
+  private record EndpointsSigned(KeySigning.Signed<SignedEndpoint> signed) implements Command {}
+
   /** A connection's socket has closed, but some of its messages are still being handled. */
   record HungUp(ActorRef<Peer.Command> peer) implements Command {}
 
@@ -164,6 +182,8 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private static final Duration DIAL_EVERY = Duration.ofMillis(200);
 
   private final PeerSettings settings;
+  private final Optional<ValidatorKeys> keys;
+  private final KeySigning signing;
   private final ServedPairs served;
   private final Map<ActorRef<Peer.Command>, ConnectionSlots.Slot> connections =
       new LinkedHashMap<>();
@@ -178,6 +198,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   private final StaleNodes stale;
   private final UnreachablePeers unreachable;
   private final PeerRoster roster;
+  private List<Signer> shown = List.of();
   private Consumer<PeerChange> changes = change -> {};
   private Consumer<List<UpgradeCertificate>> refusals = certificates -> {};
 
@@ -195,10 +216,12 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       NodeEnvironment environment) {
     super(context);
     this.settings = settings;
+    this.keys = environment.keys();
+    this.signing = KeySigning.of(context.getSystem());
     this.served = new ServedPairs(environment.pins().network());
-    this.book = new AddressBook(settings, environment, served, now());
+    this.book = new AddressBook(settings, environment, served);
     this.hosts = new KnownHosts(book, now());
-    this.gossip = new AddressGossip(book, environment.checks());
+    this.gossip = new AddressGossip(book, new OwnEndpoints(settings, served), environment.checks());
     this.plan = new DialPlan(settings, environment, served, book, dialing);
     this.slots = new ConnectionSlots(settings.nodeKey(), settings.maxPeers());
     this.connector = new PeerConnector(context, settings, environment, served, hosts);
@@ -207,6 +230,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.unreachable =
         new UnreachablePeers(settings.peers().keySet(), this::isReached, LogCode::log);
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
+    showKeys();
     timers.startTimerWithFixedDelay(new DialDue(), DIAL_EVERY);
     timers.startTimerWithFixedDelay(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
   }
@@ -215,6 +239,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Serve serve -> serve(serve);
+      case Follow(GenesisPairId pair, Members members) -> follow(pair, members);
       case Bootstrap search -> served.search(search.to());
       case ServeGenesis serve -> {
         refusals = serve.refusals();
@@ -238,6 +263,15 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                       served.announcements(connections()),
                       unreachable.foreign()));
       case Established established -> established(established.connection());
+      case KeyProven(PeerConnection connection, PublicKey key) -> {
+        if (reclassify(connection, Stream.concat(Stream.of(key), connection.keys().stream()))) {
+          recognize(connection);
+        }
+      }
+      case EndpointsSigned(var signed) -> {
+        gossip.own().signed(signed, now());
+        AddressGossip.tell(connections(), signed.results());
+      }
       case HungUp left -> hungUp(left.peer());
       case Ended ended -> ended(ended);
       case AddressesReceived(PeerConnection.Event event) -> {
@@ -273,7 +307,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     unreachable.update();
     connections().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
     hosts.renew(now());
-    gossip.renew(connections(), now());
+    showKeys();
     served
         .announcements(connections())
         .ifPresent(u -> stale.newWarnings(u, now()).forEach(LogCode.PEER_OUTDATED::log));
@@ -303,7 +337,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
 
   private void serve(Serve serve) {
     List<Recipient<?>> fresh = served.serve(serve);
-    connections().forEach(book::classify);
+    membersChanged();
     if (fresh.isEmpty()) {
       return; // a second Opened event would reset a recipient's state for the connection
     }
@@ -312,6 +346,99 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         .forEach(connection -> introduce(connection, fresh));
     // Dial immediately: after a failover the validator misses votes until it is connected.
     plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
+  }
+
+  private void follow(GenesisPairId pair, Members members) {
+    Set<PublicKey> joining =
+        members.keys().stream().filter(key -> !served.isMember(key)).collect(Collectors.toSet());
+    served.follow(pair, members);
+    membersChanged();
+    // These endpoints were not forwarded while their keys were unknown.
+    AddressGossip.tell(connections(), book.endpoints(joining::contains, now()));
+    plan.due(connections.values(), now()).forEach(attempt -> connector.dial(attempt, dialing));
+  }
+
+  private void membersChanged() {
+    book.forgetUnwanted();
+    showKeys();
+    for (PeerConnection connection : connections()) {
+      boolean wasMember = connection.member().isPresent();
+      if (reclassify(connection, connection.keys().stream())
+          && wasMember != connection.member().isPresent()) {
+        recognize(connection);
+      }
+    }
+  }
+
+  /** Proves and advertises this validator's keys, if they have changed or a renewal is due. */
+  private void showKeys() {
+    List<Signer> now = keys.map(served::shown).orElse(List.of());
+    if (!now.equals(shown)) {
+      shown = now;
+      connections.keySet().forEach(peer -> peer.tell(new Peer.Show(now)));
+    }
+    List<Supplier<SignedEndpoint>> tasks = gossip.own().due(now, now());
+    if (!tasks.isEmpty()) {
+      ActorRef<Command> self = getContext().getSelf();
+      signing.sign(tasks, () -> true, signed -> self.tell(new EndpointsSigned(signed)));
+    }
+  }
+
+  /**
+   * Classifies an open connection again. A former member must now compete for its slot. Returns
+   * whether the connection stays open.
+   */
+  private boolean reclassify(PeerConnection connection, Stream<PublicKey> proven) {
+    if (!connections.containsKey(connection.peer())) {
+      return false;
+    }
+    boolean wasMember = connection.member().isPresent();
+    book.classify(connection, proven);
+    if (wasMember == connection.member().isPresent()) {
+      return true;
+    }
+    if (!wasMember) {
+      return !movesToMembersThread(connection);
+    }
+    hosts.renew(now());
+    ConnectionSlots.Slot slot = slot(connection);
+    ConnectionSlots.Allocation allocation =
+        slots.allocate(
+            slot,
+            connections.values().stream().filter(s -> !s.connection().equals(connection)).toList());
+    connections.put(connection.peer(), slot);
+    evict(allocation);
+    return allocation.stays();
+  }
+
+  /** Asks a member to reconnect if it shares the thread of untrusted peers. */
+  private boolean movesToMembersThread(PeerConnection connection) {
+    boolean moves = hosts.learn(connection, now());
+    if (moves) {
+      connection.close(GoodbyeReason.SLOT_NEEDED, "reconnect to be served as a committee member");
+    }
+    return moves;
+  }
+
+  /** Tells a peer that has a validator key whether it counts as a member here. */
+  private static void recognize(PeerConnection connection) {
+    if (!connection.keys().isEmpty()) {
+      Verdict verdict = connection.member().isPresent() ? Verdict.MEMBER : Verdict.NO_MEMBER;
+      PeerInterceptor.transmit(connection, new PeerMessage.Recognition(verdict), () -> {});
+    }
+  }
+
+  private ConnectionSlots.Slot slot(PeerConnection connection) {
+    return new ConnectionSlots.Slot(
+        connection, connection.standing().range().filter(r -> !hosts.isNamed(r)), now());
+  }
+
+  private void evict(ConnectionSlots.Allocation allocation) {
+    for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
+      PeerConnection leaving = eviction.connection();
+      leaving.close(eviction.reason(), eviction.text());
+      hungUp(leaving.peer());
+    }
   }
 
   /**
@@ -332,31 +459,27 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     dialing
         .established(connection.peer())
         .ifPresent(attempt -> book.found(attempt.address(), connection.nodeKey()));
-    book.classify(connection);
-    if (hosts.learn(connection, now())) { // It must reconnect to be served on the thread for
-      // committee members.
-      connection.close(GoodbyeReason.SLOT_NEEDED, "reconnect to be served as a committee member");
+    book.classify(connection, connection.keys().stream());
+    if (movesToMembersThread(connection)) {
       return;
     }
-    ConnectionSlots.Slot slot =
-        new ConnectionSlots.Slot(
-            connection, connection.standing().range().filter(r -> !hosts.isNamed(r)), now());
+    ConnectionSlots.Slot slot = slot(connection);
     ConnectionSlots.Allocation allocation = slots.allocate(slot, connections.values());
     if (allocation.stays()) {
       // Before the evictions, so that a peer whose connection is replaced does not leave.
       roster.opened(connection);
     }
-    for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
-      PeerConnection leaving = eviction.connection();
-      leaving.close(eviction.reason(), eviction.text());
-      hungUp(leaving.peer());
-    }
+    evict(allocation);
     if (!allocation.stays()) {
       return;
     }
     connections.put(connection.peer(), slot);
     settings.interceptor().opened(connection);
     introduce(connection, served.recipients(connection));
+    recognize(connection);
+    if (keys.isPresent()) {
+      connection.peer().tell(new Peer.Show(shown)); // they may have changed since the dial
+    }
     gossip.greet(connection, now());
     served.announceUpgrade(connection); // it may have been scheduled after the hello
   }

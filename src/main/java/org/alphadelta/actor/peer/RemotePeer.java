@@ -55,13 +55,13 @@ final class RemotePeer {
    * key.
    */
   CostOwner holder() {
-    PeerClass current = peerClass();
+    Optional<PeerClassification.Rank> rank = connection.map(peer -> peer.standing().rank());
+    PeerClass current = rank.map(PeerClassification.Rank::peerClass).orElse(PeerClass.STRANGER);
     CostAccount account =
         switch (current) {
           case STRANGER -> origin.account();
           case PINNED -> CostAccount.single(connection.orElseThrow().nodeKey());
-          case MEMBER ->
-              CostAccount.single(connection.flatMap(PeerConnection::validator).orElseThrow());
+          case MEMBER -> CostAccount.single(rank.orElseThrow().memberKeys().getFirst());
         };
     return new CostOwner(current, account, peer);
   }
@@ -73,13 +73,13 @@ final class RemotePeer {
         new PeerConnection(
             peer,
             shaken.nodeKey(),
-            shaken.validatorKey(),
             shaken.wanted(),
             shaken.scope(),
             origin.side() == Side.LISTENER,
             origin.address(),
             new PeerClassification(
                 PeerClass.STRANGER,
+                shaken.validatorKeys(),
                 origin instanceof ConnectionOrigin.Listened from
                     ? Optional.of(from.range())
                     : Optional.empty()));

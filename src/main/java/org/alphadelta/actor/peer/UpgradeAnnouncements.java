@@ -35,13 +35,10 @@ public record UpgradeAnnouncements(
   public Optional<Long> activation() {
     Map<Long, SortedSet<PublicKey>> said = new TreeMap<>();
     for (PeerConnection peer : peers) {
-      if (peer.validator().filter(members::contains).isPresent()) {
-        peer.standing()
-            .activation()
-            .ifPresent(
-                height ->
-                    said.computeIfAbsent(height, key -> new TreeSet<>())
-                        .add(peer.validator().orElseThrow()));
+      Optional<PublicKey> member = peer.keyIn(members);
+      Optional<Long> height = peer.standing().activation();
+      if (member.isPresent() && height.isPresent()) {
+        said.computeIfAbsent(height.get(), key -> new TreeSet<>()).add(member.get());
       }
     }
     return own.or(

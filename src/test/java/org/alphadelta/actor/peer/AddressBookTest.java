@@ -8,9 +8,12 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -35,7 +38,7 @@ class AddressBookTest {
   private static final ServedPairs SERVED = served();
 
   private final AddressBook book =
-      new AddressBook(settings(Optional.empty()), Pairs.observer(Path.of("home"), PAIR), SERVED, 0);
+      new AddressBook(settings(Optional.empty()), Pairs.observer(Path.of("home"), PAIR), SERVED);
 
   /** Returns a registry with testnet's chains and the devnet chains that preceded them. */
   private static ServedPairs served() {
@@ -61,17 +64,17 @@ class AddressBookTest {
   void theNextNodeOfAProcessKnowsTheAddressesOfOtherValidators() {
     PeerSettings process = settings(Optional.empty());
     SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
-    new AddressBook(process, Pairs.observer(Path.of("home"), PAIR), SERVED, 0)
+    new AddressBook(process, Pairs.observer(Path.of("home"), PAIR), SERVED)
         .learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
 
     AddressBook next =
         new AddressBook(
             process,
             Pairs.machine(Path.of("home"), Pairs.pins(PAIR), Optional.of(Actors.pair(1))),
-            SERVED,
-            1);
+            SERVED);
 
-    assertThat(next.ofMembers(MEMBERS, 1)).containsExactly(other.endpoint().address());
+    assertThat(next.ofMembers(Set.copyOf(MEMBERS.keys()), 1))
+        .containsExactly(other.endpoint().address());
   }
 
   private static KeyPair key(int number) {
@@ -169,19 +172,45 @@ class AddressBookTest {
   @Test
   void aValidatorSignsItsAddressForANetworkAsSoonAsItHasAChainThere() {
     ServedPairs served = new ServedPairs(NetworkId.DEVNET);
-    AddressBook own =
-        new AddressBook(
-            settings(Optional.of(new ListenAddress("10.0.0.1", 1))),
-            Pairs.machine(Path.of("home"), Pairs.pins(PAIR), Optional.of(Actors.pair(1))),
-            served,
-            0);
-    assertThat(own.shared(NetworkId.DEVNET, 0)).hasSize(1);
-    assertThat(own.shared(NetworkId.TESTNET, 0)).isEmpty();
-    assertThat(own.renewal(1)).isEmpty();
+    OwnEndpoints own =
+        new OwnEndpoints(settings(Optional.of(new ListenAddress("10.0.0.1", 1))), served);
+    List<Signer> keys = List.of(Actors.pair(1));
+    assertThat(sign(own, keys, 0)).hasSize(1);
+    assertThat(own.of(NetworkId.TESTNET)).isEmpty();
+    assertThat(sign(own, keys, 1)).isEmpty();
     served.serve(new Peers.Serve(PAIR.id(), Scope.FULL, true, MEMBERS, List.of()));
-    assertThat(own.renewal(2)).hasSize(2).allMatch(e -> e.verify(TestChains.VERIFIER));
-    assertThat(own.shared(NetworkId.TESTNET, 2)).hasSize(1);
-    assertThat(own.renewal(3)).isEmpty();
+    assertThat(sign(own, keys, 2)).hasSize(2).allMatch(e -> e.verify(TestChains.VERIFIER));
+    assertThat(own.of(NetworkId.TESTNET)).hasSize(1);
+    assertThat(sign(own, keys, 3)).isEmpty();
+    sign(own, List.of(Actors.pair(9)), 4);
+    assertThat(own.of(NetworkId.TESTNET))
+        .as("after a rotation")
+        .map(signed -> signed.endpoint().validator())
+        .containsExactly(Actors.v(9));
+  }
+
+  private static List<SignedEndpoint> sign(OwnEndpoints own, List<Signer> keys, long nowMillis) {
+    List<SignedEndpoint> signed = own.due(keys, nowMillis).stream().map(Supplier::get).toList();
+    if (!signed.isEmpty()) {
+      own.signed(new KeySigning.Signed<>(signed, Optional.empty()), nowMillis);
+    }
+    return signed;
+  }
+
+  @Test
+  void aRemovedKeyLosesItsAddressAlthoughItIsPinnedAndInAnArchivedCommittee() {
+    ServedPairs served = served();
+    AddressBook own =
+        new AddressBook(settings(Optional.empty()), Pairs.observer(Path.of("home"), PAIR), served);
+    own.learn(List.of(endpoint(Actors.pair(1), 1, 1)), "a", 0);
+    Committee rest = MEMBERS.without(Set.of(Actors.v(1)));
+    GenesisPairId next =
+        new GenesisPairId(NetworkId.TESTNET, 1, PAIR.id().alpha(), PAIR.id().delta());
+    served.follow(next, new Members(rest, rest.keys(), Set.of(Actors.v(1))));
+    own.forgetUnwanted();
+    assertThat(served.isMember(Actors.v(1))).isFalse();
+    assertThat(own.knownHosts(0)).isEmpty();
+    assertThat(own.learn(List.of(endpoint(Actors.pair(1), 1, 2)), "a", 0)).isEmpty();
   }
 
   @Test
@@ -195,7 +224,8 @@ class AddressBookTest {
           .hasSize(1)
           .allMatch(signed -> signed.endpoint().network() == network);
     }
-    assertThat(ports(book.ofMembers(MEMBERS, 0))).containsExactlyInAnyOrder(1, 2);
+    assertThat(ports(book.ofMembers(Set.copyOf(MEMBERS.keys()), 0)))
+        .containsExactlyInAnyOrder(1, 2);
   }
 
   @Test
@@ -241,6 +271,6 @@ class AddressBookTest {
     return Records.with(
         Records.with(member, "nodeKey", key(host).publicKey()),
         "standing",
-        new PeerClassification(peerClass, Optional.of(range)));
+        new PeerClassification(peerClass, member.keys(), Optional.of(range)));
   }
 }

@@ -74,7 +74,6 @@ class AdmissionPolicyTest {
             Actors.v(1),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty(),
             "test");
     return ((Admission.Decision.Refused) policy.admit(hello)).refusal().certificates();
   }

@@ -51,12 +51,11 @@ class ConnectionSlotsTest {
         new PeerConnection(
             TestInbox.<Peer.Command>create().getRef(),
             node,
-            validator,
             new Wanted.Unknown(NetworkId.TESTNET, 0),
             scope,
             inbound,
             "peer:1",
-            new PeerClassification(peerClass, Optional.empty())),
+            new PeerClassification(peerClass, validator.stream().toList(), Optional.empty())),
         range,
         since);
   }

@@ -54,7 +54,7 @@ class DialPlanTest {
                 Destination.GENESIS_SEARCH,
                 TestInbox.<PeerConnection.Event>create().getRef(),
                 event -> event)));
-    AddressBook book = new AddressBook(settings, environment, served, 0);
+    AddressBook book = new AddressBook(settings, environment, served);
     return new Planned(new DialPlan(settings, environment, served, book, dialing), book);
   }
 

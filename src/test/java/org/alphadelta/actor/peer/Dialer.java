@@ -9,12 +9,15 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.Admission;
 import org.alphadelta.wire.Envelope;
 import org.alphadelta.wire.FrameKind;
@@ -23,8 +26,10 @@ import org.alphadelta.wire.FrameReader;
 import org.alphadelta.wire.Frames;
 import org.alphadelta.wire.Handshake;
 import org.alphadelta.wire.HandshakeMessage;
+import org.alphadelta.wire.HandshakeResult;
 import org.alphadelta.wire.HandshakeStep;
 import org.alphadelta.wire.Hello;
+import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.Phase;
 import org.alphadelta.wire.Scope;
 import org.alphadelta.wire.Side;
@@ -40,6 +45,8 @@ final class Dialer implements AutoCloseable {
   private final SSLSocket socket;
   private final FrameReader reader = new FrameReader();
   private Phase phase = Phase.DIALING;
+  private Optional<Handshake> handshake = Optional.empty();
+  private Optional<HandshakeResult> result = Optional.empty();
 
   private Dialer(String from, int port) throws IOException {
     NodeTls tls = NodeTls.of(nodeKey); // before the handshake timeout starts
@@ -70,10 +77,11 @@ final class Dialer implements AutoCloseable {
   static Dialer established(String from, int port, Optional<KeyPair> validator, Wanted wanted)
       throws IOException {
     Dialer dialer = encrypted(from, port);
-    Handshake handshake = dialer.handshake(validator, wanted);
+    Handshake handshake = dialer.handshake(wanted);
     HandshakeStep step = handshake.begin();
     while (step instanceof HandshakeStep.Continue next) {
-      for (HandshakeMessage message : step.send()) {
+      for (HandshakeMessage message :
+          WireClient.proving(handshake, step, validator.stream().toList())) {
         dialer.send(message);
       }
       step = handshake.on(next.state(), (HandshakeMessage) dialer.read());
@@ -81,18 +89,34 @@ final class Dialer implements AutoCloseable {
     if (!(step instanceof HandshakeStep.Established done)) {
       throw new IOException("no connection: " + step);
     }
+    dialer.result = Optional.of(done.result());
+    dialer.handshake = Optional.of(handshake);
     dialer.phase = done.result().scope().phase();
     return dialer;
   }
 
+  /** Returns the proof of a further validator key for this connection. */
+  PeerMessage.KeyProof proof(KeyPair key) {
+    return handshake.orElseThrow().prove(result.orElseThrow().peer(), key);
+  }
+
+  boolean verifies(PeerMessage.KeyProof proof) {
+    return handshake.orElseThrow().verifies(result.orElseThrow().peer(), proof);
+  }
+
+  /** Returns the validator keys that the node has proven in the handshake. */
+  List<PublicKey> keysOfNode() {
+    return result.orElseThrow().validatorKeys();
+  }
+
   /** Sends only a hello. */
   void greet(Wanted wanted) throws IOException {
-    for (HandshakeMessage message : handshake(Optional.empty(), wanted).begin().send()) {
+    for (HandshakeMessage message : handshake(wanted).begin().send()) {
       send(message);
     }
   }
 
-  private Handshake handshake(Optional<KeyPair> validator, Wanted wanted) throws IOException {
+  private Handshake handshake(Wanted wanted) throws IOException {
     byte[] nonce = new byte[Hello.NONCE_BYTES];
     new SecureRandom().nextBytes(nonce);
     return new Handshake(
@@ -103,12 +127,10 @@ final class Dialer implements AutoCloseable {
             wanted,
             Bytes.of(nonce),
             nodeKey.publicKey(),
-            validator.map(KeyPair::publicKey),
             Optional.empty(),
             Optional.empty(),
             "test"),
         nodeKey,
-        validator.map(key -> key),
         NodeTls.peerKey(socket.getSession()),
         Ed25519.verifier(),
         nobody -> new Admission.Decision.Granted(Scope.FULL));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.Committee;
@@ -78,6 +79,14 @@ final class ListeningNode implements AutoCloseable {
 
   ListeningNode(
       Path home, Patience patience, List<ListenAddress> named, PeerInterceptor interceptor) {
+    this(Pairs.observer(home, PAIR), patience, named, interceptor);
+  }
+
+  ListeningNode(
+      NodeEnvironment environment,
+      Patience patience,
+      List<ListenAddress> named,
+      PeerInterceptor interceptor) {
     this.port = Ports.free(1, (int) ProcessHandle.current().pid()).getFirst();
     PeerSettings settings =
         new PeerSettings(
@@ -95,7 +104,7 @@ final class ListeningNode implements AutoCloseable {
             InstantSource.system(),
             MonotonicClock.system(),
             interceptor);
-    this.peers = kit.spawn(Peers.create(settings, Pairs.observer(home, PAIR)));
+    this.peers = kit.spawn(Peers.create(settings, environment));
     serve(chain.getRef());
     try {
       PeerPort.bind(kit.system(), settings, peers);

@@ -78,12 +78,11 @@ class PeersTest extends ActorSystemTest {
     return new PeerConnection(
         all.getRef().narrow(),
         KeyPair.generate(new SecureRandom()).publicKey(),
-        Optional.of(MEMBERS.keys().getFirst()),
         new Wanted.Pair(PAIR.id()),
         scope,
         true,
         "127.0.0.1:2",
-        new PeerClassification(PeerClass.STRANGER, Optional.empty()));
+        new PeerClassification(PeerClass.STRANGER, List.of(), Optional.empty()));
   }
 
   @Test

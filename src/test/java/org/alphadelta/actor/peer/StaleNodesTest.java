@@ -25,7 +25,8 @@ class StaleNodesTest {
 
   private static PeerConnection peer(int key, PeerClass peerClass) {
     PeerConnection member = FakePeer.ofMember(TestInbox.<Peer.Command>create().getRef(), key, PAIR);
-    return Records.with(member, "standing", new PeerClassification(peerClass, Optional.empty()));
+    return Records.with(
+        member, "standing", new PeerClassification(peerClass, member.keys(), Optional.empty()));
   }
 
   private List<String> look(long nowMillis) {

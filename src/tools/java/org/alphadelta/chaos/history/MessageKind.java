@@ -40,6 +40,8 @@ public enum MessageKind implements Labeled {
       case PeerMessage.Pong m -> CONNECTION;
       case PeerMessage.Goodbye m -> CONNECTION;
       case PeerMessage.UpgradeScheduled m -> CONNECTION;
+      case PeerMessage.KeyProof m -> CONNECTION;
+      case PeerMessage.Recognition m -> CONNECTION;
       case GenesisMessage.Endpoints m -> CONNECTION;
       case GenesisMessage m -> GENESIS;
     };

@@ -251,7 +251,8 @@ public final class JoinRun {
     InetSocketAddress to = new InetSocketAddress(peer.address().host(), peer.address().port());
     try (WireClient client = WireClient.dial(new Socket(), to, pair, stranger, Optional.empty())) {
       HandshakeResult found = client.handshake();
-      String known = roster.nameOf(found.validatorKey().orElse(found.nodeKey()));
+      String known =
+          roster.nameOf(found.validatorKeys().stream().findFirst().orElse(found.nodeKey()));
       return Optional.of(new Contact(known, found.nodeKey(), peer.address(), Optional.empty()))
           .filter(contact -> peer.nodeKey().orElse(found.nodeKey()).equals(found.nodeKey()));
     } catch (IOException unreachable) {

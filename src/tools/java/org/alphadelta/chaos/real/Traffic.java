@@ -74,6 +74,9 @@ final class Traffic implements Link.Listener {
     WireMessage message = frame.message().orElse(null);
     if (over) {
       link.release(frame);
+    } else if (message instanceof PeerMessage.KeyProof
+        || message instanceof PeerMessage.Recognition) {
+      pass(link, frame); // they complete the handshake
     } else if (message instanceof PeerMessage && !flowing) {
       early.add(() -> read(link, frame));
     } else if (message instanceof PeerMessage content) {
