@@ -166,8 +166,8 @@ final class ChangeMission {
     String step = "rotate";
     run.begin(step, node + " rotates its key while it keeps running");
     JsonNode request = validator(step, node, "rotate-key", "--yes");
-    members.put(node, key(request.path("new_address").asText()));
-    changed(step, request.path("change_id").asText());
+    members.put(node, key(request.at("/change/new_key").asText()));
+    changed(step, request.at("/change/change_id").asText());
   }
 
   private void remove(Participant founder) {
@@ -315,7 +315,7 @@ final class ChangeMission {
   private String propose(String step, String... change) {
     String[] words = Stream.concat(Stream.of("propose"), Stream.of(change)).toArray(String[]::new);
     return validator(step, run.one(List.copyOf(members.keySet())), words)
-        .path("change_id")
+        .at("/change/change_id")
         .asText();
   }
 
@@ -345,6 +345,7 @@ final class ChangeMission {
                   running.stream()
                       .flatMap(
                           node -> node.ask("/v1/validators/changes/" + id, JsonNode.class).stream())
+                      .map(detail -> detail.path("change"))
                       .filter(wanted)
                       .toList();
               return views.size() == running.size()

@@ -250,5 +250,9 @@ public interface ValidatorApi {
    * @param outlook the quorum check; empty after a No
    */
   record SubmittedChangeJson(
-      Hash changeId, Hash transaction, String summary, Optional<OutlookJson> outlook) {}
+      Hash changeId,
+      Hash transaction,
+      Address sender,
+      String summary,
+      Optional<OutlookJson> outlook) {}
 }

@@ -204,7 +204,7 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
     };
   }
 
-  private static SubmittedChangeJson response(
+  private SubmittedChangeJson response(
       CommitteeView view,
       Hash id,
       Hash transaction,
@@ -213,6 +213,7 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
     return new SubmittedChangeJson(
         id,
         transaction,
+        new Address(view.network(), self(view)),
         change.summary(key -> new Address(view.network(), key).toString()),
         outlook.map(one -> OutlookJson.of(view.network(), one)));
   }

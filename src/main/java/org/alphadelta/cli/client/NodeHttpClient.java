@@ -50,6 +50,7 @@ public final class NodeHttpClient {
   /** The variable that names a PEM file with more certificate authorities, as for OpenSSL. */
   private static final String AUTHORITIES = "SSL_CERT_FILE";
 
+  private static final String REFUSED = "refused by the node: ";
   private static final String NOT_READY = "node not ready: ";
 
   private record Response(int status, Bytes body) {}
@@ -140,6 +141,11 @@ public final class NodeHttpClient {
 
   public JsonNode post(String path, Object body) {
     return post(path, "application/json", Json.write(body));
+  }
+
+  /** Posts a body and reads the response. Fails with exit code 3 if it is not a {@code type}. */
+  public <T> T post(String path, String contentType, Bytes body, Class<T> type) {
+    return read(post(path, contentType, body), type);
   }
 
   public JsonNode post(String path, String contentType, Bytes body) {
@@ -239,8 +245,13 @@ public final class NodeHttpClient {
           detail.startsWith(JournalDamage.CODE + ":")
               ? OperatorError.no(detail)
               : new OperatorError(ExitCode.FAILURE, "internal error in the node: " + detail);
-      default -> new OperatorError(ExitCode.NO, "refused by the node: " + detail);
+      default -> new OperatorError(ExitCode.NO, REFUSED + detail);
     };
+  }
+
+  /** Returns whether a request failed because the node refused it with this code. */
+  public static boolean isRefusal(OperatorError failure, String code) {
+    return failure.lines().getFirst().startsWith(REFUSED + code + ":");
   }
 
   /** Returns whether a request failed because the node runs but cannot answer it yet. */

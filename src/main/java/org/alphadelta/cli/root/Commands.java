@@ -32,6 +32,7 @@ import org.alphadelta.cli.node.StatusCommand;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.node.WatchCommand;
 import org.alphadelta.cli.proposal.ProposalCommand;
+import org.alphadelta.cli.validator.ValidatorCommand;
 import org.alphadelta.cli.wallet.AccountCommand;
 import org.alphadelta.cli.wallet.BlockCommand;
 import org.alphadelta.cli.wallet.TxCommand;
@@ -140,6 +141,7 @@ public final class Commands {
     all.put("keys", () -> KeysCommand.tree(context));
     all.put("genesis", () -> GenesisCommandGroup.tree(context));
     all.put("proposal", () -> ProposalCommand.tree(context));
+    all.put("validator", () -> ValidatorCommand.tree(context));
     all.put("certificate", () -> CertificateCommand.tree(context));
     all.put("proof", () -> ProofCommand.tree(context));
     all.put("account", () -> AccountCommand.tree(context));

@@ -1,0 +1,164 @@
+package org.alphadelta.cli.validator;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.ChangeStatus;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn validator propose}: a governor's proposals to change the committee. */
+@Command(
+    name = "propose",
+    description = "Propose a validator change to the governors. Proposing is not voting.",
+    footer = "  adn validator propose add application.json --home node1")
+final class ValidatorPropose extends CommandGroup {
+  private ValidatorPropose() {}
+
+  static CommandLine tree(CliContext context) {
+    return new CommandLine(new ValidatorPropose())
+        .addSubcommand(new Add(context))
+        .addSubcommand(new Remove(context))
+        .addSubcommand(new Replace(context))
+        .addSubcommand(new SetRole(context));
+  }
+
+  @Command
+  private abstract static class Propose extends ChangeCommand {
+    Propose(CliContext context) {
+      super(context);
+    }
+
+    abstract ChangeRequestJson request() throws IOException;
+
+    @Override
+    protected final int run() throws IOException, ConfigException, InterruptedException {
+      Hash id = send("/changes", Json.write(request())).changeId();
+      if (report(id, change -> true).change().status() == ChangeStatus.OPEN) {
+        shell()
+            .say(
+                "Every governor, this one included, votes with: adn validator vote "
+                    + id.brief()
+                    + " yes");
+      }
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(
+      name = "add",
+      description = "Propose to admit the validator that has written an application.",
+      footer = "  adn validator propose add application.json --role governor --home node1")
+  private static final class Add extends Propose {
+    @Parameters(
+        index = "0",
+        paramLabel = "FILE",
+        description = "Application written by 'adn validator apply', or - for standard input.")
+    private Path file = Path.of("");
+
+    @Option(
+        names = "--role",
+        paramLabel = "governor|public",
+        description = "The newcomer's role (default: public).")
+    private Role role = Role.PUBLIC;
+
+    Add(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    ChangeRequestJson request() throws IOException {
+      return new ChangeRequestJson(
+          "add", Optional.empty(), Optional.of(ValidatorApply.read(file)), Optional.of(role));
+    }
+  }
+
+  @Command(
+      name = "remove",
+      description = "Propose to remove a validator.",
+      footer = "  adn validator propose remove axtest1... --home node1")
+  private static final class Remove extends Propose {
+    @Parameters(
+        index = "0",
+        paramLabel = "VALIDATOR",
+        description = "The validator's name, or any address that it has had.")
+    private String validator = "";
+
+    Remove(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    ChangeRequestJson request() {
+      return new ChangeRequestJson(
+          "remove", Optional.of(validator), Optional.empty(), Optional.empty());
+    }
+  }
+
+  @Command(
+      name = "replace",
+      description =
+          "Propose to replace a validator's lost or stolen key by the key in an application.",
+      footer = "  adn validator propose replace axtest1... application.json --home node1")
+  private static final class Replace extends Propose {
+    @Parameters(
+        index = "0",
+        paramLabel = "VALIDATOR",
+        description = "The validator's name, or any address that it has had.")
+    private String validator = "";
+
+    @Parameters(
+        index = "1",
+        paramLabel = "FILE",
+        description = "Application written by 'adn validator apply', or - for standard input.")
+    private Path file = Path.of("");
+
+    Replace(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    ChangeRequestJson request() throws IOException {
+      return new ChangeRequestJson(
+          "replace",
+          Optional.of(validator),
+          Optional.of(ValidatorApply.read(file)),
+          Optional.empty());
+    }
+  }
+
+  @Command(
+      name = "role",
+      description = "Propose to make a validator a governor or a public validator.",
+      footer = "  adn validator propose role axtest1... governor --home node1")
+  private static final class SetRole extends Propose {
+    @Parameters(
+        index = "0",
+        paramLabel = "VALIDATOR",
+        description = "The validator's name, or any address that it has had.")
+    private String validator = "";
+
+    @Parameters(index = "1", paramLabel = "governor|public", description = "The new role.")
+    private Role role = Role.PUBLIC;
+
+    SetRole(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    ChangeRequestJson request() {
+      return new ChangeRequestJson(
+          "role", Optional.of(validator), Optional.empty(), Optional.of(role));
+    }
+  }
+}

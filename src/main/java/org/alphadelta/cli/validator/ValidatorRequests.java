@@ -1,0 +1,83 @@
+package org.alphadelta.cli.validator;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.DepartureRequestJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * The subcommands of {@code adn validator} with which a validator changes itself, without a vote.
+ */
+final class ValidatorRequests {
+  private ValidatorRequests() {}
+
+  @Command(
+      name = "rotate-key",
+      description = {
+        "Give this validator a new key, while it keeps signing. The node stores the new key and switches to it at the effective height.",
+        "If the old key may be stolen, ask the governors to replace it instead, because the thief can rotate too."
+      },
+      footer = "  adn validator rotate-key --home node1 --wait")
+  static final class RotateKey extends ChangeCommand {
+    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+    RotateKey(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws IOException, ConfigException, InterruptedException {
+      confirmation.require(
+          shell(),
+          "The current key can never be a validator of this chain again. Its credits stay in its account.");
+      report(send("/rotation", Bytes.EMPTY).changeId(), change -> true);
+      shell().say("Back up the new key now. The old key alone can no longer run this validator.");
+      return ExitCode.DONE;
+    }
+  }
+
+  @Command(
+      name = "leave",
+      description =
+          "Take this validator out of the committee. The node goes on following the chains.",
+      footer = "  adn validator leave --home node1 --wait")
+  static final class Leave extends ChangeCommand {
+    @Option(
+        names = "--force",
+        description =
+            "Go ahead even if the validators that this node has seen lately would not form a quorum. A chain without a quorum stalls.")
+    private boolean force;
+
+    @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+    Leave(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws IOException, ConfigException, InterruptedException {
+      confirmation.require(
+          shell(),
+          "Leaving cannot be taken back, and this key can never be a validator of this chain again.");
+      Hash id =
+          send("/departure", Json.write(new DepartureRequestJson(Optional.of(force)))).changeId();
+      if (report(id, change -> true).deltaEffectiveHeight().isEmpty()) {
+        shell()
+            .say(
+                "Keep the node running until 'adn validator show "
+                    + id.brief()
+                    + "' names a Delta height. The chains need its signature until then.");
+      }
+      return ExitCode.DONE;
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package org.alphadelta.cli.validator;
+
+import com.google.common.base.Strings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
+import org.alphadelta.api.json.ValidatorApi.OutlookJson;
+import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
+import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.governance.Ballot;
+
+/** Formats validators and their changes as text. The command replaces addresses by names. */
+final class ValidatorText {
+  /** With fewer governors, 67 % are all of them. */
+  private static final int GOVERNORS_TO_SPARE_ONE = 4;
+
+  private ValidatorText() {}
+
+  static List<String> validators(ValidatorsJson all, ValidatorNames names) {
+    if (all.alpha().isEmpty()) {
+      return List.of("The node has not started its chains yet.");
+    }
+    ChainValidatorsJson alpha = all.alpha().get();
+    List<CommitteeMemberJson> members = alpha.validators();
+    long governors = members.stream().filter(member -> member.role() == Role.GOVERNOR).count();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Alpha height "
+            + alpha.height()
+            + ": "
+            + size(members.size(), governors, alpha.tolerates()));
+    int width =
+        members.stream().mapToInt(member -> names.of(member.address()).length()).max().orElse(0);
+    members.forEach(
+        member ->
+            lines.add(member(member, Strings.padEnd(names.of(member.address()), width, ' '))));
+    all.delta()
+        .filter(delta -> !roles(delta).equals(roles(alpha)))
+        .ifPresent(
+            delta ->
+                lines.add(
+                    "Delta still has an earlier committee at height "
+                        + delta.height()
+                        + ". Keep its validators running."));
+    Stream.concat(all.scheduled().stream(), all.open().stream())
+        .forEach(change -> lines.add("change " + line(change)));
+    return lines;
+  }
+
+  private static List<String> roles(ChainValidatorsJson chain) {
+    return Json.list(chain.validators(), member -> member.key().hex() + member.role());
+  }
+
+  private static String member(CommitteeMemberJson member, String name) {
+    return String.format(
+        Locale.ROOT,
+        "  %s  %-8s  since %s, %s%s",
+        name,
+        member.role(),
+        member.since(),
+        member.lastSeen().map(height -> "last signed " + height).orElse("has not signed recently"),
+        member.identity().equals(member.address()) ? "" : ", first key " + member.identity());
+  }
+
+  private static String size(long members, long governors, String tolerates) {
+    return Quantities.counted(members, "validator")
+        + ", "
+        + Quantities.counted(governors, "governor")
+        + ", faults tolerated: "
+        + tolerates;
+  }
+
+  /** Returns one line for a list of changes. */
+  static String line(ChangeJson change) {
+    return String.format(
+        Locale.ROOT,
+        "%s  %-9s  %s (%s)",
+        change.changeId().brief(),
+        change.status(),
+        change.summary(),
+        progress(change));
+  }
+
+  private static String progress(ChangeJson change) {
+    if (change.effectiveHeight().isPresent()) {
+      return "from Alpha height " + change.effectiveHeight().get();
+    }
+    if (change.closedAtHeight().isPresent()) {
+      return "at Alpha height " + change.closedAtHeight().get();
+    }
+    long yes = change.votes().stream().filter(vote -> vote.ballot() == Ballot.YES).count();
+    return change
+        .votingEndsHeight()
+        .map(end -> yes + " Yes, voting ends at Alpha height " + end)
+        .orElse("needs no votes, and waits only for other changes and proposals");
+  }
+
+  static List<String> detail(ChangeDetailJson detail) {
+    ChangeJson change = detail.change();
+    List<String> lines = new ArrayList<>();
+    lines.add(field("change", change.changeId().hex()));
+    lines.add(field("what", change.summary()));
+    lines.add(field("by", change.proposer() + " at Alpha height " + change.createdAtHeight()));
+    lines.add(field("status", change.status() + " (" + progress(change) + ")"));
+    detail
+        .deltaEffectiveHeight()
+        .ifPresent(height -> lines.add(field("delta", "from Delta height " + height)));
+    change
+        .votes()
+        .forEach(
+            vote ->
+                lines.add(
+                    field(
+                        "vote " + vote.ballot(),
+                        vote.voter() + " at Alpha height " + vote.height())));
+    detail
+        .tally()
+        .ifPresent(
+            tally -> {
+              lines.add(
+                  field(
+                      "needed",
+                      tally.needed()
+                          + " Yes from "
+                          + Quantities.counted(tally.governors(), "governor")));
+              tally
+                  .silent()
+                  .forEach(governor -> lines.add(field("not voted", governor.toString())));
+            });
+    if (change.awaitsConfirmation()) {
+      lines.add(field("newcomer", "has not confirmed yet that its node is in sync"));
+    }
+    change
+        .confirmedAtHeight()
+        .ifPresent(height -> lines.add(field("newcomer", "was in sync at Alpha height " + height)));
+    detail.outlook().ifPresent(outlook -> lines.addAll(outlook(outlook)));
+    return lines;
+  }
+
+  /** Describes the committee that a change would leave. */
+  static List<String> outlook(OutlookJson outlook) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        field("afterwards", size(outlook.members(), outlook.governors(), outlook.tolerates())));
+    lines.add(
+        field(
+            "quorum",
+            "a block needs "
+                + outlook.needed()
+                + "; this node has seen "
+                + outlook.seen()
+                + " lately"
+                + (outlook.quorum() ? "" : ", so THE CHAINS WOULD STALL")));
+    outlook.unseen().forEach(validator -> lines.add(field("not seen", validator.toString())));
+    outlook
+        .lapsingChanges()
+        .forEach(id -> lines.add(field("would lapse", "validator change " + id.brief())));
+    outlook
+        .lapsingUpgrades()
+        .forEach(id -> lines.add(field("would lapse", "upgrade proposal " + id.brief())));
+    if (outlook.governors() < GOVERNORS_TO_SPARE_ONE) {
+      lines.add(
+          field(
+              "note", "with fewer than four governors, a lost governor's key cannot be replaced"));
+    }
+    return lines;
+  }
+
+  private static String field(String name, String value) {
+    return Strings.padEnd(name, 13, ' ') + value;
+  }
+}
