@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.log.LogCode;
@@ -51,7 +50,11 @@ public record JournalLog(EventCodecs codecs, Supplier<NetworkId> network, Valida
         .map(
             about ->
                 line.with(
-                    about.subject() == Correlation.Subject.JOIN ? "genesis" : "proposal",
+                    switch (about.subject()) {
+                      case JOIN -> "genesis";
+                      case CHANGE -> "change";
+                      case PROPOSAL, UPGRADE -> "proposal";
+                    },
                     about.id().hex()))
         .orElse(line)
         .log("{}", names.in(codecs.on(network.get()).sentence(record)));

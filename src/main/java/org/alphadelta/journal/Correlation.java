@@ -13,17 +13,20 @@ import org.alphadelta.core.codec.Numbered;
 /**
  * Says which proposal, upgrade or joining of a network a journal record is about, so that related
  * records in different streams can be found. For a proposal or an upgrade, {@code id} is the
- * proposal id. For joining a network, it is the Alpha genesis hash.
+ * proposal id. For a validator change, it is the change's id. For joining a network, it is the
+ * Alpha genesis hash.
  */
 public record Correlation(Subject subject, Hash id) implements Canonical {
   /**
-   * What a group of related journal records is about: a governance proposal, an upgrade, or this
-   * node joining a network. {@code adn journal explain} shows the records of one such group.
+   * What a group of related journal records is about: a governance proposal, an upgrade, a
+   * validator change, or this node joining a network. {@code adn journal explain} shows the records
+   * of one such group.
    */
   public enum Subject implements Numbered, Labeled {
     PROPOSAL,
     UPGRADE,
-    JOIN;
+    JOIN,
+    CHANGE;
 
     /** Lets a codec encode this enum as a numeric field. */
     public static final FieldType<Subject> TYPE = Numbered.type("subject", Subject.class);
@@ -48,6 +51,10 @@ public record Correlation(Subject subject, Hash id) implements Canonical {
 
   public static Optional<Correlation> upgrade(Hash proposal) {
     return Optional.of(new Correlation(Subject.UPGRADE, proposal));
+  }
+
+  public static Optional<Correlation> change(Hash id) {
+    return Optional.of(new Correlation(Subject.CHANGE, id));
   }
 
   public static Optional<Correlation> join(Hash alphaGenesis) {

@@ -14,6 +14,7 @@ public final class NodeEvents {
     List<EventCodec<?>> all = new ArrayList<>();
     all.addAll(GovernorCodecs.ALL);
     all.addAll(RatifierCodecs.ALL);
+    all.addAll(ChangeCodecs.ALL);
     all.addAll(GenesisCodecs.ALL);
     all.addAll(EvidenceCodecs.ALL);
     all.addAll(NodeCodecs.ALL);

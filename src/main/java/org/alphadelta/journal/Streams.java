@@ -10,6 +10,7 @@ import org.alphadelta.core.chain.ChainKind;
 public final class Streams {
   public static final String GOVERNOR = "governor";
   public static final String RATIFIER = "ratifier";
+  public static final String VALIDATORS = "validators";
   public static final String GENESIS = "genesis";
 
   /**
@@ -25,7 +26,7 @@ public final class Streams {
 
   /** Returns whether any build of this version writes a stream of this name. */
   public static boolean isKnown(String name) {
-    return List.of(GOVERNOR, RATIFIER, GENESIS, NODE, SUCCESSION).contains(name)
+    return List.of(GOVERNOR, RATIFIER, VALIDATORS, GENESIS, NODE, SUCCESSION).contains(name)
         || Stream.of(ChainKind.values()).map(Streams::evidence).anyMatch(name::equals);
   }
 

@@ -117,6 +117,22 @@ public enum LogCode {
   GOVERNANCE_PROPOSAL_APPROVED(INFO, ALL, "A proposal is approved."),
   GOVERNANCE_PROPOSAL_CLOSED(INFO, ALL, "A proposal has ended without approval. Gives its status."),
 
+  // Validator changes
+  VALIDATORS_CHANGE_REQUESTED(
+      INFO, ALL, "This validator sends a proposal, or asks to rotate or leave."),
+  VALIDATORS_REQUEST_ABANDONED(
+      WARN, ALL, "This validator has given up a proposal or request. Says why."),
+  VALIDATORS_BALLOT_CAST(INFO, ALL, "This validator sends a vote on a validator change."),
+  VALIDATORS_BALLOT_ABANDONED(
+      INFO, ALL, "This validator has given up a vote on a change. Says why."),
+  VALIDATORS_CHANGE_PROPOSED(INFO, ALL, "A block holds a new validator change."),
+  VALIDATORS_BALLOT_COUNTED(INFO, ALL, "A block holds a governor's vote on a validator change."),
+  VALIDATORS_SYNC_CONFIRMED(INFO, ALL, "A newcomer has shown on chain that it is in sync."),
+  VALIDATORS_CHANGE_SCHEDULED(INFO, ALL, "A validator change is approved. Gives its height."),
+  VALIDATORS_CHANGE_CLOSED(INFO, ALL, "A validator change has ended without approval."),
+  VALIDATORS_CHANGE_EFFECTIVE(INFO, ALL, "A new committee signs Alpha."),
+  VALIDATORS_DELTA_FOLLOWED(INFO, ALL, "Delta has passed to the new committee."),
+
   // Upgrades
   UPGRADE_PREFLIGHTED(INFO, ALL, "The preflight checks of an upgrade have passed."),
   UPGRADE_OBSTACLE(WARN, FEW, "An obstacle would block an upgrade. Remove it now."),

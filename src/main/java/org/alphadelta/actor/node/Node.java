@@ -24,6 +24,7 @@ import org.alphadelta.actor.chain.OpenRelays;
 import org.alphadelta.actor.genesis.GenesisFetcher;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.governance.CertificateAssembler;
+import org.alphadelta.actor.governance.CommitteeClerk;
 import org.alphadelta.actor.governance.Governor;
 import org.alphadelta.actor.governance.Ratifier;
 import org.alphadelta.actor.peer.PeerLog;
@@ -357,6 +358,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
               .tell(new CertificateAssembler.Reached(advanced.pair(), advanced.view().height()));
         }
         boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
+        children
+            .clerk()
+            .tell(
+                new CommitteeClerk.Observe(
+                    advanced, isCurrent ? pairs.of(advanced.pair()) : Optional.empty()));
         feed.advanced(advanced.pair(), advanced.view(), isCurrent);
       }
       case ChainPair.AlphaMarked marked -> {

@@ -12,6 +12,7 @@ import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
+import org.alphadelta.actor.governance.CommitteeClerk;
 import org.alphadelta.actor.node.NodePort.Offence;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Hash;
@@ -74,6 +75,10 @@ record NodeQueries(
       case AskGenesis ask -> askGenesis(ask);
       case AskView request -> request(request);
       case Broadcast broadcast -> broadcast(broadcast);
+      case Submit(var kind, Payload.ProposeChange asked, var replyTo) ->
+          children.clerk().tell(new CommitteeClerk.Propose(asked.change(), replyTo));
+      case Submit(var kind, Payload.VoteOnChange vote, var replyTo) ->
+          children.clerk().tell(new CommitteeClerk.Vote(vote.change(), vote.ballot(), replyTo));
       case Submit submit -> submit(submit);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade());
     }

@@ -13,7 +13,8 @@ public interface ValidatorPort {
 
   /**
    * Signs the payload as the next transaction of this validator's account and submits it. Use
-   * {@link #castVote} for votes, because they must be journaled first.
+   * {@link #castVote} for votes on upgrades, because they must be journaled first. A validator
+   * change, or a vote on one, is journaled and resent by this method.
    */
   CompletionStage<CommandResult> submit(ChainKind kind, Payload payload);
 

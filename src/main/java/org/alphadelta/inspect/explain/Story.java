@@ -41,7 +41,8 @@ public record Story(List<Sentence> sentences) {
    */
   public static EventCodecs named(EventCodecs codecs, RecordSource source) {
     EventCodecs[] named = {codecs};
-    List<String> without = List.of(Streams.GOVERNOR, Streams.RATIFIER, Streams.NODE);
+    List<String> without =
+        List.of(Streams.GOVERNOR, Streams.RATIFIER, Streams.VALIDATORS, Streams.NODE);
     Timeline.read(
         source,
         source.streams().stream().filter(stream -> !without.contains(stream)).toList(),

@@ -1,0 +1,241 @@
+package org.alphadelta.governance;
+
+import com.google.common.collect.Streams;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.governance.ChangeEvent.BallotAbandoned;
+import org.alphadelta.governance.ChangeEvent.BallotCast;
+import org.alphadelta.governance.ChangeEvent.BallotCounted;
+import org.alphadelta.governance.ChangeEvent.ChangeClosed;
+import org.alphadelta.governance.ChangeEvent.ChangeProposed;
+import org.alphadelta.governance.ChangeEvent.ChangeRequested;
+import org.alphadelta.governance.ChangeEvent.DeltaFollowed;
+import org.alphadelta.governance.ChangeEvent.Own;
+import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
+import org.alphadelta.governance.ChangeEvent.Step;
+import org.pcollections.TreePMap;
+
+/**
+ * What a node has journaled about validator changes, as rebuilt from the stream {@code validators}.
+ * All methods are pure.
+ *
+ * @param recorded for each change, the number of its {@link ChangeEvent#steps} in the journal
+ * @param followed for each chain, the number of changes that Delta has followed
+ * @param requests the own proposal and the own request that are not on chain yet
+ * @param ballots the own votes that are not on chain yet, by change
+ */
+public record ClerkState(
+    TreePMap<Hash, Integer> recorded,
+    TreePMap<Hash, Integer> followed,
+    List<ChangeRequested> requests,
+    TreePMap<Hash, BallotCast> ballots) {
+  public static final ClerkState EMPTY =
+      new ClerkState(TreePMap.empty(), TreePMap.empty(), List.of(), TreePMap.empty());
+
+  /** The most steps in one journal write. A node that starts from a snapshot may find many. */
+  public static final int MAX_STEPS = 1_000;
+
+  /** The code of the refusal of a command while an earlier one is still being sent. */
+  public static final String STILL_SENDING = "still-sending";
+
+  public ClerkState after(ChangeEvent event) {
+    return switch (event) {
+      case ChangeRequested e ->
+          with(
+              Stream.concat(without(e.chain(), e.change()).stream(), Stream.of(e)).toList(),
+              ballots);
+      case RequestAbandoned e -> with(without(e.chain(), e.change()), ballots);
+      case BallotCast e -> with(requests, ballots.plus(e.id(), e));
+      case BallotAbandoned e -> with(requests, ballots.minus(e.id()));
+      case DeltaFollowed e ->
+          new ClerkState(recorded, counted(followed, e.chain()), requests, ballots);
+      case Step step ->
+          new ClerkState(
+              counted(recorded, step.id()),
+              followed,
+              requests.stream().filter(own -> !fulfils(step, own)).toList(),
+              ballot(step.id()).filter(own -> fulfils(step, own)).isPresent()
+                  ? ballots.minus(step.id())
+                  : ballots);
+    };
+  }
+
+  /**
+   * Returns up to {@link #MAX_STEPS} steps that Alpha has made and the journal lacks, oldest first.
+   *
+   * @param handled an earlier state of the chain, all of whose steps are in the journal
+   */
+  public List<Step> newSteps(
+      Hash chain, ValidatorChanges now, ValidatorChanges handled, CommitteeHistory committees) {
+    return now.changedSince(handled).stream()
+        .flatMap(
+            one ->
+                ChangeEvent.steps(chain, one, committees).stream()
+                    .skip(recorded.getOrDefault(one.id(), 0)))
+        .sorted(Comparator.comparingLong(Step::height))
+        .limit(MAX_STEPS)
+        .toList();
+  }
+
+  /** Returns the closing blocks that Delta has made for {@code changes} and the journal lacks. */
+  public List<DeltaFollowed> newClosings(
+      Hash chain, ValidatorChanges changes, CommitteeHistory delta) {
+    int known = followed.getOrDefault(chain, 0);
+    if (known >= Math.min(changes.effective().size(), delta.successors().size())) {
+      return List.of();
+    }
+    return Streams.zip(
+            changes.effective().values().stream(),
+            delta.successors().keySet().stream(),
+            (change, height) -> new DeltaFollowed(chain, change.id(), height))
+        .skip(known)
+        .limit(MAX_STEPS)
+        .toList();
+  }
+
+  /**
+   * Returns why this validator must not send a new proposal or request now, if there is a reason.
+   */
+  public Optional<Rejection> check(
+      ChangeRequested asked, GovernanceContext next, GovernanceState state) {
+    return refusal(asked, next, state)
+        .or(
+            () ->
+                requests.stream()
+                    .filter(
+                        own ->
+                            sameSlot(own, asked.chain(), asked.change())
+                                && !own.change().equals(asked.change()))
+                    .findFirst()
+                    .map(own -> stillSending("an earlier change (" + own.change().kind() + ")")));
+  }
+
+  /**
+   * Returns why this validator must not send a new vote now. Only a withdrawal may follow a vote.
+   */
+  public Optional<Rejection> check(BallotCast vote, GovernanceContext next, GovernanceState state) {
+    boolean withdraws =
+        vote.ballot() == Ballot.NO
+            && state
+                .changes()
+                .get(vote.id())
+                .filter(one -> one.proposer().equals(vote.voter()))
+                .isPresent();
+    return refusal(vote, next, state)
+        .or(
+            () ->
+                ballot(vote.id())
+                    .filter(own -> own.ballot() != vote.ballot() && !withdraws)
+                    .map(
+                        own ->
+                            stillSending(
+                                "its " + own.ballot() + " on this change, which is final")));
+  }
+
+  /** Returns whether the same proposal or request is already being sent. */
+  public boolean isSending(ChangeRequested asked) {
+    return requests.stream()
+        .anyMatch(own -> own.chain().equals(asked.chain()) && own.change().equals(asked.change()));
+  }
+
+  /** Returns whether the same vote is already being sent. */
+  public boolean isSending(BallotCast vote) {
+    return ballot(vote.id()).equals(Optional.of(vote));
+  }
+
+  /**
+   * Returns the events that give up the own transactions that the chain can no longer accept. The
+   * journal must hold all steps of {@code state}. A proposal or request is given up after one
+   * voting period, so that a node that was down does not act on an old wish.
+   */
+  public List<Own> abandoned(GovernanceContext next, GovernanceState state) {
+    Hash chain = next.chain().genesis();
+    List<Own> events = new ArrayList<>();
+    for (ChangeRequested own : requests) {
+      if (own.chain().equals(chain) && own.height() < next.height()) {
+        boolean late = next.height() - own.height() > next.parameters().votingPeriod();
+        refusal(own, next, state)
+            .map(Rejection::message)
+            .or(
+                () ->
+                    late
+                        ? Optional.of("No block included it within a voting period.")
+                        : Optional.empty())
+            .ifPresent(why -> events.add(new RequestAbandoned(chain, own.change(), why)));
+      }
+    }
+    for (BallotCast own : ballots.values()) {
+      if (own.chain().equals(chain) && state.changes().get(own.id()).isPresent()) {
+        refusal(own, next, state)
+            .ifPresent(why -> events.add(new BallotAbandoned(chain, own.id(), why.message())));
+      }
+    }
+    return events;
+  }
+
+  private static Optional<Rejection> refusal(
+      ChangeRequested own, GovernanceContext next, GovernanceState state) {
+    return refusal(ChangeRules.propose(next, state, own.sender(), 0, own.change()));
+  }
+
+  private static Optional<Rejection> refusal(
+      BallotCast own, GovernanceContext next, GovernanceState state) {
+    return refusal(ChangeRules.vote(next, state, own.voter(), own.id(), own.ballot()));
+  }
+
+  private static Optional<Rejection> refusal(GovernanceOutcome outcome) {
+    return outcome instanceof GovernanceOutcome.Refused(Rejection why)
+        ? Optional.of(why)
+        : Optional.empty();
+  }
+
+  private static Rejection stillSending(String what) {
+    return Rejection.of(
+        STILL_SENDING,
+        "This validator is still sending " + what + ". Wait until a block includes it.");
+  }
+
+  private static boolean fulfils(Step step, ChangeRequested own) {
+    return step instanceof ChangeProposed e
+        && sameSlot(own, e.chain(), e.change())
+        && e.proposer().equals(own.sender())
+        && e.height() > own.height();
+  }
+
+  private static boolean fulfils(Step step, BallotCast own) {
+    return (step instanceof BallotCounted e
+            && e.voter().equals(own.voter())
+            && e.ballot() == own.ballot())
+        || (step instanceof ChangeClosed end
+            && end.status() == ChangeStatus.WITHDRAWN
+            && own.ballot() == Ballot.NO);
+  }
+
+  /** The chain allows a validator one open proposal and one open request. */
+  private static boolean sameSlot(ChangeRequested own, Hash chain, ValidatorChange change) {
+    return own.chain().equals(chain) && own.change().isRequest() == change.isRequest();
+  }
+
+  private Optional<BallotCast> ballot(Hash change) {
+    return Optional.ofNullable(ballots.get(change));
+  }
+
+  private List<ChangeRequested> without(Hash chain, ValidatorChange change) {
+    return requests.stream().filter(own -> !sameSlot(own, chain, change)).toList();
+  }
+
+  private ClerkState with(
+      List<ChangeRequested> newRequests, TreePMap<Hash, BallotCast> newBallots) {
+    return new ClerkState(recorded, followed, newRequests, newBallots);
+  }
+
+  private static TreePMap<Hash, Integer> counted(TreePMap<Hash, Integer> counts, Hash key) {
+    return counts.plus(key, counts.getOrDefault(key, 0) + 1);
+  }
+}

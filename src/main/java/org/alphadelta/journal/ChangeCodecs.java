@@ -1,0 +1,121 @@
+package org.alphadelta.journal;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.governance.ChangeEvent;
+import org.alphadelta.governance.ChangeEvent.BallotAbandoned;
+import org.alphadelta.governance.ChangeEvent.BallotCast;
+import org.alphadelta.governance.ChangeEvent.BallotCounted;
+import org.alphadelta.governance.ChangeEvent.ChangeClosed;
+import org.alphadelta.governance.ChangeEvent.ChangeEffective;
+import org.alphadelta.governance.ChangeEvent.ChangeProposed;
+import org.alphadelta.governance.ChangeEvent.ChangeRequested;
+import org.alphadelta.governance.ChangeEvent.ChangeScheduled;
+import org.alphadelta.governance.ChangeEvent.DeltaFollowed;
+import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
+import org.alphadelta.governance.ChangeEvent.Step;
+import org.alphadelta.governance.ChangeEvent.SyncConfirmed;
+import org.alphadelta.governance.ChangeStatus;
+
+/** The codecs for the journal stream {@code validators}, which records validator changes. */
+final class ChangeCodecs {
+  static final List<EventCodec<?>> ALL =
+      EventCodec.family(
+          ChangeCodecs::subject,
+          List.of(
+              codec("change-requested", ChangeRequested.class, ChangeRequested.CODEC),
+              codec("request-abandoned", RequestAbandoned.class, RequestAbandoned.CODEC),
+              codec("ballot-cast", BallotCast.class, BallotCast.CODEC),
+              codec("ballot-abandoned", BallotAbandoned.class, BallotAbandoned.CODEC),
+              codec("change-proposed", ChangeProposed.class, ChangeProposed.CODEC),
+              codec("ballot-counted", BallotCounted.class, BallotCounted.CODEC),
+              codec("sync-confirmed", SyncConfirmed.class, SyncConfirmed.CODEC),
+              codec("change-scheduled", ChangeScheduled.class, ChangeScheduled.CODEC),
+              codec("change-closed", ChangeClosed.class, ChangeClosed.CODEC),
+              codec("change-effective", ChangeEffective.class, ChangeEffective.CODEC),
+              codec("delta-followed", DeltaFollowed.class, DeltaFollowed.CODEC)));
+
+  private ChangeCodecs() {}
+
+  private static <E extends ChangeEvent> EventCodec<E> codec(
+      String kind, Class<E> type, Codec<E> codec) {
+    return new EventCodec<E>(
+        Streams.VALIDATORS + "." + kind + ".1",
+        type,
+        codec,
+        (event, names) -> sentence(event, names.on(event.chain())));
+  }
+
+  /** A change gets its id only from the transaction that a block includes. */
+  private static Optional<Correlation> subject(ChangeEvent event) {
+    return switch (event) {
+      case ChangeRequested e -> Optional.empty();
+      case RequestAbandoned e -> Optional.empty();
+      case BallotCast e -> Correlation.change(e.id());
+      case BallotAbandoned e -> Correlation.change(e.id());
+      case Step e -> Correlation.change(e.id());
+      case DeltaFollowed e -> Correlation.change(e.id());
+    };
+  }
+
+  private static String sentence(ChangeEvent event, Names names) {
+    return switch (event) {
+      case ChangeRequested e ->
+          "This validator decided to ask the chain to " + e.change().summary(names::of) + ".";
+      case RequestAbandoned e ->
+          "This validator stopped asking the chain to "
+              + e.change().summary(names::of)
+              + ": "
+              + e.reason();
+      case BallotCast e ->
+          "This validator decided to vote " + e.ballot() + " on change " + e.id().brief() + ".";
+      case BallotAbandoned e ->
+          "This validator stopped sending its vote on change " + e.id().brief() + ": " + e.reason();
+      case ChangeProposed e ->
+          lenientFormat(
+              "%s %s change %s at height %s: %s.",
+              names.of(e.proposer()),
+              e.change().isRequest() ? "requested" : "proposed",
+              e.id().brief(),
+              e.height(),
+              e.change().summary(names::of));
+      case BallotCounted e ->
+          lenientFormat(
+              "%s voted %s on change %s at height %s.",
+              names.of(e.voter()), e.ballot(), e.id().brief(), e.height());
+      case SyncConfirmed e ->
+          lenientFormat(
+              "The new key of change %s showed at height %s that its node has block %s.",
+              e.id().brief(), e.height(), e.block().height());
+      case ChangeScheduled e ->
+          lenientFormat(
+              "Change %s was approved at height %s, and takes effect at height %s.",
+              e.id().brief(), e.height(), e.effectiveHeight());
+      case ChangeClosed e ->
+          lenientFormat(
+              "Change %s ended at height %s as %s: %s.",
+              e.id().brief(), e.height(), e.status(), cause(e.status()));
+      case ChangeEffective e ->
+          lenientFormat(
+              "Change %s took effect on Alpha at height %s: %s. Validators now: %s.",
+              e.id().brief(), e.height(), e.change().summary(names::of), e.members());
+      case DeltaFollowed e ->
+          lenientFormat(
+              "Delta followed change %s: its block %s is the last one of the old committee.",
+              e.id().brief(), e.closingHeight());
+    };
+  }
+
+  private static String cause(ChangeStatus status) {
+    return switch (status) {
+      case REJECTED -> "too many governors voted no";
+      case WITHDRAWN -> "its proposer voted no";
+      case EXPIRED -> "the voting period ended first";
+      case LAPSED -> "another change or an upgrade was approved first";
+      case OPEN, SCHEDULED, EFFECTIVE -> "this status is not valid here";
+    };
+  }
+}
