@@ -177,6 +177,7 @@ public enum LogCode {
   SIGNER_DISCONNECTED(
       WARN, MANY, "The connection to the remote signer has ended. Gives the reason."),
   SIGNER_REJECTED(WARN, FEW, "A connection to the signer port was not from the expected signer."),
+  SIGNER_KEY_NOT_SAVED(WARN, FEW, "The remote signer has a new key, which the home cannot record."),
   SIGNER_AWAITED(WARN, FEW, "The node cannot go on until its remote signer signs an attestation."),
   SEAT_TAKEN(INFO, MANY, "This machine holds the seat, and signs."),
   SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),

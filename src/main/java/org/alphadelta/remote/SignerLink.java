@@ -1,0 +1,230 @@
+package org.alphadelta.remote;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.SignerConnection;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.SigningFolder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A validator's link to its remote signer, for the life of the process. It listens for the signer,
+ * and supplies the {@link ValidatorKeys} whether or not the signer is there. The newest connection
+ * replaces the one before, so a restarted signer need not wait for a timeout.
+ *
+ * <p>Terminal marks are read from the home's signing states, and sent once per connection. A mark
+ * therefore reaches the signer whoever wrote it, and even if the signer was away at that time.
+ */
+public final class SignerLink implements AutoCloseable {
+  private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
+
+  /** How long a stopping node waits for the signer to confirm its last terminal marks. */
+  private static final Duration LAST_MARKS = Duration.ofSeconds(1);
+
+  private final HomeLayout home;
+  private final ValidatorKeys keys;
+  private final SignerPort port;
+  private final AtomicReference<@Nullable SignerSession> current = new AtomicReference<>();
+  private final Set<SignerMessage.Mark> confirmed = ConcurrentHashMap.newKeySet();
+  private volatile List<String> awaitingApproval = List.of();
+
+  /**
+   * Prepares the link without opening its port.
+   *
+   * @param known the validator's public keys, oldest first
+   * @param tls proves the node key to the signer
+   */
+  public SignerLink(HomeLayout home, List<PublicKey> known, NodeTls tls, PublicKey linkKey)
+      throws IOException {
+    this.home = home;
+    this.keys = new ValidatorKeys(known.stream().map(key -> new RemoteKey(key, this)).toList());
+    this.port = new SignerPort(tls, linkKey, this::connected);
+    keys.rotateWith(this::nextKey);
+  }
+
+  /** Starts to listen for the signer, and returns the port. */
+  public int open(InetSocketAddress address) throws IOException {
+    port.open(address);
+    return port.port();
+  }
+
+  public ValidatorKeys keys() {
+    return keys;
+  }
+
+  Optional<SignerSession> session() {
+    return Optional.ofNullable(current.get());
+  }
+
+  List<String> awaitingApproval() {
+    return awaitingApproval;
+  }
+
+  private void connected(SSLSocket secure, Socket plain) throws IOException {
+    SignerSession session = new SignerSession(new SignerConnection(secure, plain));
+    String from = plain.getInetAddress().getHostAddress();
+    Thread.ofPlatform().daemon().name("signer-read").start(() -> serve(session, from));
+  }
+
+  private void serve(SignerSession session, String from) {
+    AtomicReference<@Nullable Thread> pinger = new AtomicReference<>();
+    String reason =
+        session.read(
+            hello -> {
+              learn(hello);
+              if (pinger.get() == null) {
+                confirmed.clear();
+                Optional.ofNullable(current.getAndSet(session))
+                    .ifPresent(earlier -> earlier.end("the signer has connected again"));
+                LogCode.SIGNER_CONNECTED.log("the remote signer has connected from {}", from);
+                pinger.set(Thread.ofPlatform().daemon().name("signer-ping").start(() -> ping(session)));
+              }
+            });
+    if (pinger.get() == null) {
+      LogCode.SIGNER_REJECTED.log("cannot use the signer at {}: {}", from, reason);
+    } else if (current.compareAndSet(session, null)) {
+      LogCode.SIGNER_DISCONNECTED.log("the connection to the remote signer has ended: {}", reason);
+    }
+  }
+
+  /** Adds the keys that the signer has made since the newest key that this node knows. */
+  private synchronized void learn(SignerMessage.Hello hello) throws ProtocolException {
+    if (hello.version() != SignerMessage.VERSION) {
+      throw new ProtocolException(
+          "found protocol version " + hello.version() + ", expected " + SignerMessage.VERSION);
+    }
+    List<PublicKey> newer =
+        hello.keys().reversed().stream().takeWhile(key -> !keys.holds(key)).toList().reversed();
+    if (newer.size() == hello.keys().size()) {
+      throw new ProtocolException(
+          "it does not hold this validator's key " + keys.current().publicKey().hex());
+    }
+    if (keys.all().size() + newer.size() > PublicKeyFile.MAX_KEYS) {
+      throw new ProtocolException("a validator can have at most " + PublicKeyFile.MAX_KEYS + " keys");
+    }
+    if (!newer.isEmpty()) {
+      remember(Stream.concat(keys.all().stream().map(Signer::publicKey), newer.stream()).toList());
+      newer.forEach(key -> keys.add(new RemoteKey(key, this)));
+    }
+  }
+
+  /** The keys may be mounted read-only. The signer then names them again after each start. */
+  private void remember(List<PublicKey> all) {
+    Path file = PublicKeyFile.of(home.validatorKey());
+    try {
+      new AtomicFile(new FileDisk(), file).replace(Bytes.utf8(PublicKeyFile.text(all)));
+    } catch (DiskFailure failure) {
+      LogCode.SIGNER_KEY_NOT_SAVED.log(
+          "add the key {} to {}: {}", all.getLast().hex(), file, failure.getMessage());
+    }
+  }
+
+  private Signer nextKey() {
+    Signer newest = keys.all().getLast();
+    if (session().isEmpty()) {
+      throw SignerSession.away();
+    }
+    if (newest.publicKey().equals(keys.current().publicKey())) {
+      throw new SignerRefused(
+          Rejection.of(
+              "no-next-key",
+              "The remote signer has no unused key. Run 'adn signer add-key' on its host, and try again."));
+    }
+    return newest;
+  }
+
+  private void ping(SignerSession session) {
+    while (session.equals(current.get())) {
+      session.requireAnswers();
+      try {
+        var unused =
+            session
+                .ask(new SignerMessage.Ping(), SignerSession.MAX_OPEN)
+                .thenAccept(
+                    answer -> {
+                      if (answer instanceof SignerMessage.Pong(List<String> awaiting)) {
+                        awaitingApproval = awaiting;
+                      }
+                    });
+        unused = sendMarks(session);
+      } catch (SignerUnavailable | DiskFailure notNow) {
+        // The next turn repeats both.
+      }
+      LockSupport.parkNanos(PING_INTERVAL.toNanos());
+    }
+  }
+
+  private CompletableFuture<Void> sendMarks(SignerSession session) {
+    return CompletableFuture.allOf(
+        marks()
+            .filter(mark -> !confirmed.contains(mark))
+            .map(
+                mark ->
+                    session
+                        .ask(mark, SignerSession.MAX_OPEN)
+                        .thenAccept(
+                            answer -> {
+                              if (answer instanceof SignerMessage.State) {
+                                confirmed.add(mark);
+                              }
+                            }))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private Stream<SignerMessage.Mark> marks() {
+    return new SigningFolder(home)
+        .entries().stream()
+            .filter(SigningFolder.State.class::isInstance)
+            .map(entry -> ((SigningFolder.State) entry).record())
+            .flatMap(
+                record ->
+                    record.lastHeight().map(last -> new SignerMessage.Mark(record.chain(), last)).stream());
+  }
+
+  /** Sends the last terminal marks, as a node that hands over must, and closes the link. */
+  @Override
+  public void close() {
+    port.close();
+    SignerSession last = current.getAndSet(null);
+    if (last != null) {
+      try {
+        var unused =
+            sendMarks(last)
+                .handle((done, lost) -> true)
+                .completeOnTimeout(false, LAST_MARKS.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+      } catch (SignerUnavailable | DiskFailure notNow) {
+        // The next start sends them.
+      }
+      last.end("the node is stopping");
+    }
+  }
+}
