@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
@@ -41,7 +42,8 @@ record RemoteKey(PublicKey publicKey, SignerLink link) implements RemoteSigner {
   public Signature sign(Bytes message) {
     return send(message, Optional.empty(), MAX_BLOCKING, SIGN_WAIT)
         .poll()
-        .orElseThrow(() -> new SignerUnavailable("The remote signer is too slow. Try again later."));
+        .orElseThrow(
+            () -> new SignerUnavailable("The remote signer is too slow. Try again later."));
   }
 
   @Override
@@ -51,15 +53,17 @@ record RemoteKey(PublicKey publicKey, SignerLink link) implements RemoteSigner {
 
   private Request send(Bytes message, Optional<Bytes> context, int limit, Duration wait) {
     SignerSession session = link.session().orElseThrow(SignerSession::away);
-    long deadline = System.nanoTime() + wait.toNanos();
+    long deadline = MonotonicClock.system().nanos() + wait.toNanos();
     CompletableFuture<SignerMessage> answer =
         session.ask(new SignerMessage.Sign(publicKey, message, context), limit);
     return () -> await(answer, deadline).map(found -> signature(session, message, found));
   }
 
-  private static Optional<SignerMessage> await(CompletableFuture<SignerMessage> answer, long deadline) {
+  private static Optional<SignerMessage> await(
+      CompletableFuture<SignerMessage> answer, long deadline) {
     try {
-      return Optional.of(answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+      return Optional.of(
+          answer.get(deadline - MonotonicClock.system().nanos(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException notYet) {
       return Optional.empty();
     } catch (ExecutionException ended) {

@@ -105,7 +105,8 @@ public final class SignerLink implements AutoCloseable {
                 Optional.ofNullable(current.getAndSet(session))
                     .ifPresent(earlier -> earlier.end("the signer has connected again"));
                 LogCode.SIGNER_CONNECTED.log("the remote signer has connected from {}", from);
-                pinger.set(Thread.ofPlatform().daemon().name("signer-ping").start(() -> ping(session)));
+                pinger.set(
+                    Thread.ofPlatform().daemon().name("signer-ping").start(() -> ping(session)));
               }
             });
     if (pinger.get() == null) {
@@ -128,7 +129,8 @@ public final class SignerLink implements AutoCloseable {
           "it does not hold this validator's key " + keys.current().publicKey().hex());
     }
     if (keys.all().size() + newer.size() > PublicKeyFile.MAX_KEYS) {
-      throw new ProtocolException("a validator can have at most " + PublicKeyFile.MAX_KEYS + " keys");
+      throw new ProtocolException(
+          "a validator can have at most " + PublicKeyFile.MAX_KEYS + " keys");
     }
     if (!newer.isEmpty()) {
       remember(Stream.concat(keys.all().stream().map(Signer::publicKey), newer.stream()).toList());
@@ -206,7 +208,10 @@ public final class SignerLink implements AutoCloseable {
             .map(entry -> ((SigningFolder.State) entry).record())
             .flatMap(
                 record ->
-                    record.lastHeight().map(last -> new SignerMessage.Mark(record.chain(), last)).stream());
+                    record
+                        .lastHeight()
+                        .map(last -> new SignerMessage.Mark(record.chain(), last))
+                        .stream());
   }
 
   /** Sends the last terminal marks, as a node that hands over must, and closes the link. */

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
@@ -50,7 +51,7 @@ final class SignerSession {
       throw new SignerUnavailable("The remote signer is overloaded. Try again later.");
     }
     long id = lastId.incrementAndGet();
-    Open sent = new Open(new CompletableFuture<>(), System.nanoTime());
+    Open sent = new Open(new CompletableFuture<>(), MonotonicClock.system().nanos());
     open.put(id, sent);
     try {
       connection.write(new SignerFrame(id, request));
@@ -82,7 +83,7 @@ final class SignerSession {
 
   /** Ends the connection if the signer has left a request unanswered for too long. */
   void requireAnswers() {
-    long now = System.nanoTime();
+    long now = MonotonicClock.system().nanos();
     if (open.values().stream().anyMatch(one -> now - one.sentNanos() > ANSWER_TIMEOUT.toNanos())) {
       end("a request has had no answer for " + ANSWER_TIMEOUT.toSeconds() + " s");
     }

@@ -22,6 +22,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.governance.Proposal;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;
@@ -191,6 +192,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private Optional<PendingTransactions> pool = Optional.empty();
   private Optional<BlockContext> next = Optional.empty();
   private final OwnTransactions own = new OwnTransactions(new OwnPool());
+  private Optional<ChainState> state = Optional.empty();
   private Optional<Gather> gathering = Optional.empty();
   private Duration emptyBlockInterval;
   private long advancedAtMillis;
@@ -370,7 +372,18 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
     @Override
     public Optional<Bytes> context(Payload payload) {
-      return Optional.empty();
+      return payload instanceof Payload.CastVote vote
+          ? state.flatMap(now -> now.governance().proposal(vote.proposal())).map(this::submission)
+          : Optional.empty();
+    }
+
+    private Bytes submission(Proposal proposal) {
+      return new Transaction(
+              next.orElseThrow().chain(),
+              proposal.proposer(),
+              proposal.sequence(),
+              new Payload.SubmitProposal(proposal.terms()))
+          .canonical();
     }
 
     @Override
@@ -450,6 +463,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     // After a restart, skip the wait: the other validators' propose timers are already running.
     boolean resumed = next.isEmpty() && advanced.next().height() > 1;
     next = Optional.of(advanced.next());
+    state = Optional.of(advanced.state());
     blockTime = Duration.ofMillis(clock.millis() - advancedAtMillis);
     waitingSinceMillis =
         clock.millis()
