@@ -126,9 +126,9 @@ public sealed interface Inheritance extends Canonical {
           .or(() -> checkSource(heir))
           .or(
               () ->
-                  LastCommittee.check(
-                      source.chain(), founders, changes, activation.header().height(), verifier))
-          .or(() -> checkSplit(source.chain(), activation, verifier))
+                  new ChainTrust(source.chain(), founders, verifier)
+                      .follow(changes)
+                      .check(alpha -> alpha.checkSplit(activation)))
           .or(() -> closing.flatMap(block -> checkClosing(block, verifier)));
     }
 
@@ -159,12 +159,7 @@ public sealed interface Inheritance extends Canonical {
                   + " is not the Delta block that closes the upgrade of Alpha block "
                   + anchor.height()
                   + ".")
-          .or(() -> checkSplit(delta, block, verifier));
-    }
-
-    private Optional<Rejection> checkSplit(
-        ChainId chain, SplitProof split, SignatureVerifier verifier) {
-      return new ChainTrust(chain, committee(), verifier).checkSplit(split);
+          .or(() -> new ChainTrust(delta, committee(), verifier).checkSplit(block));
     }
 
     @Override

@@ -24,7 +24,7 @@ import org.alphadelta.ledger.Transaction;
 
 /**
  * Verifies one upgrade certificate in this order: the old chain's genesis, its attestations,
- * validator changes, proposal, votes, approval rules, activation block and commit certificate.
+ * proposal, votes, approval rules, activation block, validator changes and commit certificate.
  * Changing any byte of a certificate makes it invalid.
  */
 final class UpgradeCheck {
@@ -49,7 +49,6 @@ final class UpgradeCheck {
   Optional<Rejection> rejection() {
     return checkSource()
         .or(this::checkAttestations)
-        .or(this::checkChanges)
         .or(this::checkProposal)
         .or(this::checkVotes)
         .or(this::checkApproval)
@@ -96,16 +95,6 @@ final class UpgradeCheck {
                           0))
               .or(() -> pair.flatMap(p -> same("source pair", agreed.pair(), p)));
     };
-  }
-
-  private Optional<Rejection> checkChanges() {
-    return LastCommittee.check(
-            chain,
-            certificate.founders(),
-            certificate.changes(),
-            certificate.activation().height(),
-            verifier)
-        .map(why -> GenesisRejections.certificatePartRefused("validator change", why));
   }
 
   private Optional<Rejection> checkProposal() {
@@ -192,10 +181,17 @@ final class UpgradeCheck {
                     true));
   }
 
+  /** The earlier checks have taken the certificate's last committee on trust. This proves it. */
   private Optional<Rejection> checkCommit() {
-    return new ChainTrust(chain, certificate.committee(), verifier)
-        .checkSplit(certificate.activation(), certificate.commit(), certificate.stayers())
-        .map(why -> GenesisRejections.certificatePartRefused("activation block", why));
+    return switch (new ChainTrust(chain, certificate.founders(), verifier)
+        .follow(certificate.changes())) {
+      case ChainTrust.Followed.Refused(Rejection why) ->
+          Optional.of(GenesisRejections.certificatePartRefused("validator change", why));
+      case ChainTrust.Followed.Proven(ChainTrust trust) ->
+          trust
+              .checkSplit(certificate.activation(), certificate.commit(), certificate.stayers())
+              .map(why -> GenesisRejections.certificatePartRefused("activation block", why));
+    };
   }
 
   /** Validates the target committee's keys. This comes last, so that a forgery cannot cause it. */

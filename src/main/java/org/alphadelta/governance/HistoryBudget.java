@@ -3,7 +3,6 @@ package org.alphadelta.governance;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Limits the validator changes of a chain, so that the certificate of an upgrade can always carry
@@ -36,7 +35,7 @@ public final class HistoryBudget {
   /** Checks that a change fits, together with all changes that may take effect before it. */
   static Optional<Rejection> check(
       GovernanceContext context, ValidatorChanges changes, ValidatorChange change) {
-    if (context.chain().network() == NetworkId.MAINNET) {
+    if (Progression.isFinal(context.chain().network())) {
       return Optional.empty();
     }
     int members = context.committee().size();

@@ -17,9 +17,12 @@ public final class Progression {
     if (target.number() < source.number()) {
       return targetGeneration == 0;
     }
-    return target == source
-        && source != NetworkId.MAINNET
-        && (long) targetGeneration == generation + 1L;
+    return target == source && !isFinal(source) && (long) targetGeneration == generation + 1L;
+  }
+
+  /** Returns whether no upgrade leads away from this network. */
+  static boolean isFinal(NetworkId network) {
+    return network == NetworkId.MAINNET;
   }
 
   /**
@@ -27,7 +30,7 @@ public final class Progression {
    * for error messages.
    */
   public static String allowed(NetworkId source, int generation) {
-    if (source == NetworkId.MAINNET) {
+    if (isFinal(source)) {
       return "none, because mainnet cannot be upgraded";
     }
     String lower =

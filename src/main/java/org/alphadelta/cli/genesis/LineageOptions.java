@@ -96,7 +96,11 @@ final class LineageOptions {
     if (isUrl) {
       NodeHttpClient node = NodeHttpClient.at(url(from.get()));
       GenesisPair pair = RemoteGenesis.pair(node, pins, context.shell());
-      return after(SourcePair.at(node, pair, OptionalLong.empty()), Optional.of(node));
+      return after(
+          pins.isPresent()
+              ? SourcePair.proven(node, pair)
+              : SourcePair.at(node, pair, OptionalLong.empty()),
+          Optional.of(node));
     }
     Path home = path(from.get());
     if (from.get().matches("[^/]+:[0-9]+/?") && !Files.exists(home)) {

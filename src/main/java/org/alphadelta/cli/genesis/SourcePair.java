@@ -3,11 +3,17 @@ package org.alphadelta.cli.genesis;
 import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -31,6 +37,27 @@ public record SourcePair(GenesisPair pair, Committee members) {
     return new SourcePair(
         pair,
         RemoteGenesis.decoded(node.get(path, CommitteeAtJson.class).canonical(), Committee.CODEC));
+  }
+
+  /**
+   * Asks a node for the present members, and verifies them from the genesis.
+   *
+   * @throws OperatorError with exit code 3 if the node does not prove them
+   */
+  static SourcePair proven(NodeHttpClient node, GenesisPair pair) {
+    // Any entry comes with a certified header, which names the next committee.
+    StateKey any = Mappings.proposal(ChainKind.ALPHA, pair.id().alpha());
+    ProvenEntry entry = ProvenEntry.fetch(node, pair, any);
+    SourcePair claimed = at(node, pair, OptionalLong.of(entry.height() + 1));
+    Hash named = entry.header().map(Header::nextCommittee).orElse(pair.committee().hash());
+    if (!claimed.members().hash().equals(named)) {
+      throw OperatorError.no(
+          node
+              + ": its list of validators is not the one that block "
+              + entry.height()
+              + " names. Try another node.");
+    }
+    return claimed;
   }
 
   /** Reads the present members from the files of a running or stopped node. */

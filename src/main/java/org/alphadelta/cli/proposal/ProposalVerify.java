@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.CliContext;
@@ -126,7 +125,9 @@ final class ProposalVerify extends ReviewingCommand {
     progress().busy("Counting accounts");
     AccountCounts counts = files.counts(Optional.of(client), AccountCounts.THOROUGH);
     SourcePair source =
-        SourcePair.at(client, found.source(), OptionalLong.of(proposal.createdAtHeight()));
+        new SourcePair(
+            found.source(),
+            found.proven().trust().committee(proposal.createdAtHeight(), found.proven().split()));
     printResult(id, proposal, found.proven(), ProposalReview.of(shown, source, rebuilt, counts));
     return ExitCode.DONE;
   }

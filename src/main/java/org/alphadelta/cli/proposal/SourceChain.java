@@ -30,7 +30,7 @@ final class SourceChain {
       paramLabel = "FILE",
       description =
           "File with the Alpha and Delta genesis blocks of the network that is to be "
-              + "upgraded.")
+              + "upgraded. It lists only the first validators; if they have changed, use --node or --home.")
   private Optional<Path> file = Optional.empty();
 
   @Option(
@@ -63,10 +63,6 @@ final class SourceChain {
     if (file.isPresent()) {
       GenesisPair pair = InputFile.read(file.get(), GenesisPair.CODEC);
       Failures.requireValid(file.get(), GenesisGenerator.check(pair));
-      context
-          .shell()
-          .say(
-              "note: a genesis file lists only the first validators. If they have changed, use --node or --home.");
       return new Source(
           new SourcePair(pair, pair.committee()), OptionalLong.empty(), Optional.empty());
     }

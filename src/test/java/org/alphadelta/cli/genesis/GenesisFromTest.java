@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
+import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.FakeNode;
@@ -15,6 +18,7 @@ import org.alphadelta.cli.InputFile;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -49,6 +53,30 @@ class GenesisFromTest {
   @BeforeEach
   void startsANode() throws IOException {
     node = new FakeNode().on("GET /network/genesis", GenesisPairJson.of(SOURCE));
+    membersAre(SOURCE.committee());
+  }
+
+  private void membersAre(Committee now) {
+    node.on(
+        "GET /testnet/alpha/committee/latest?generation=0",
+        new CommitteeAtJson(
+            ChainIdJson.of(SOURCE.alpha().header().chain()),
+            9,
+            CommitteeJson.of(NetworkId.TESTNET, now),
+            now.canonical()));
+  }
+
+  @Test
+  void keepsThePresentMembersAndSaysThatTheyCannotReplaceAKey() throws IOException {
+    Committee now = Actors.committee(List.of(2, 3, 9), List.of());
+    membersAre(now);
+
+    Cli.Outcome made = create("-o json");
+
+    assertThat(created().committee()).isEqualTo(now);
+    assertThat(made.json().at("/changes/differences")).isEmpty();
+    assertThat(made.err()).contains("3 governors");
+    assertThat(FewGovernors.note(4)).isEmpty();
   }
 
   @AfterEach

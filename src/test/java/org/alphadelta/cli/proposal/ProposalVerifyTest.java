@@ -15,6 +15,8 @@ import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
 import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
 import org.alphadelta.api.json.GenesisApi.GenesisPairJson;
@@ -32,7 +34,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -160,6 +164,14 @@ class ProposalVerifyTest {
   /** Serves a proposal as a closed one, which needs no tally. */
   private Hash serveProposal(Hash id) {
     Proposal open = chains.alpha.state().governance().proposal(id).orElseThrow();
+    Committee voters = chains.alpha.committee();
+    node.on(
+        "GET /testnet/alpha/committee/" + open.createdAtHeight() + "?generation=0",
+        new CommitteeAtJson(
+            ChainIdJson.of(chains.alpha.chain()),
+            open.createdAtHeight(),
+            CommitteeJson.of(NetworkId.TESTNET, voters),
+            voters.canonical()));
     node.on("GET /v1/proposals/" + id, ProposalJson.of(open.withStatus(ProposalStatus.REJECTED)));
     return id;
   }
