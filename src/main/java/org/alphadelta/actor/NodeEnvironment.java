@@ -61,6 +61,11 @@ public record NodeEnvironment(
     return keys.flatMap(held -> held.in(committee));
   }
 
+  public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {
+    return new NodeEnvironment(
+        disk, home, verifier, checks, other, pins, budget, metrics, gateways);
+  }
+
   public NodeEnvironment with(ProposalBudget other) {
     return new NodeEnvironment(disk, home, verifier, checks, keys, pins, other, metrics, gateways);
   }

@@ -126,7 +126,7 @@ final class ClusteredNode {
     MachinePoller.Identity identity =
         new MachinePoller.Identity(
             keys.node().publicKey(),
-            keys.validator().orElseThrow().publicKey(),
+            keys.validator().orElseThrow().identity(),
             clusterKey.publicKey());
     database.requireUsable(home, identity);
     this.machines = new MachinePoller(database, home, identity, LogCode::log);
@@ -144,7 +144,7 @@ final class ClusteredNode {
             NodeStorage.local(disk, home),
             database,
             machines,
-            keys.validator().orElseThrow().publicKey());
+            keys.validator().orElseThrow().identity());
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
   }
 
@@ -266,7 +266,7 @@ final class ClusteredNode {
     HeldSeat seat = taken.seat();
     SharedHome shared = taken.shared();
     try {
-      shared.putFollowedAside(keys.validator().orElseThrow().publicKey());
+      shared.putFollowedAside(keys.validator().orElseThrow().identity());
       List<String> recovered =
           StartCheck.run(shared.disk(), home, new SharedJournal(seat), shared.blocks());
       LogCode.SEAT_TAKEN.log("this machine holds the seat at epoch " + seat.seat().epoch());
@@ -356,7 +356,7 @@ final class ClusteredNode {
    */
   private String awaitHandoff(HeldSeat seat, MemberHeights heights) throws InterruptedException {
     SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
-    PublicKey validator = keys.validator().orElseThrow().publicKey();
+    PublicKey validator = keys.validator().orElseThrow().identity();
     while (true) {
       machines.requireFit();
       if (machines.secondPrimary().isPresent()) {

@@ -44,7 +44,6 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -52,6 +51,7 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PemTls;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
@@ -85,7 +85,7 @@ final class NodeProcess {
   private final Pins pins;
   private final KeyPair nodeKey;
   private final StartSettings settings;
-  private final Optional<Signer> validator;
+  private final Optional<ValidatorKeys> validator;
   private final Optional<PublicKey> self;
   private final NodeStorage storage;
   private final HomeLayout home;
@@ -114,9 +114,9 @@ final class NodeProcess {
    * @param self the public key of the validator that this node belongs to; present even on a
    *     clustered validator's standby machine, where {@code validator} is empty
    */
-  record Keys(KeyPair node, Optional<KeyPair> validator, Optional<PublicKey> self) {
-    Keys(KeyPair node, Optional<KeyPair> validator) {
-      this(node, validator, validator.map(KeyPair::publicKey));
+  record Keys(KeyPair node, Optional<ValidatorKeys> validator, Optional<PublicKey> self) {
+    Keys(KeyPair node, Optional<ValidatorKeys> validator) {
+      this(node, validator, validator.map(ValidatorKeys::identity));
     }
   }
 
@@ -157,7 +157,7 @@ final class NodeProcess {
     this.network = pins.network();
     this.nodeKey = keys.node();
     this.settings = new StartSettings(context, config, nodeKey);
-    this.validator = keys.validator().map(key -> key);
+    this.validator = keys.validator();
     this.self = keys.self();
     this.freeSpace = FreeSpaceCheck.of(home, config.settings().get(ConfigKeys.DISK_WARN));
     metrics.disk().watch(home.home(), freeSpace.folders());
@@ -391,7 +391,8 @@ final class NodeProcess {
             Runtime.getRuntime().maxMemory(),
             new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())::warning);
     NodeEnvironment environment =
-        new NodeEnvironment(disk, home, verifier, validator, pins)
+        new NodeEnvironment(disk, home, verifier, Optional.empty(), pins)
+            .withKeys(validator)
             .with(budget)
             .with(metrics)
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));

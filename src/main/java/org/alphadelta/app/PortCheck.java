@@ -10,7 +10,6 @@ import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
-import org.alphadelta.config.RemoteSignerKeys;
 import org.alphadelta.config.Setting;
 import org.alphadelta.core.OperatorError;
 
@@ -33,10 +32,6 @@ final class PortCheck {
     require(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port(), wait);
     require(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port(), wait);
     require(ConfigKeys.ADMIN_PORT, LOOPBACK, config.adminPort(), wait);
-    if (config.hasRemoteSigner()) {
-      String host = config.settings().get(RemoteSignerKeys.HOST);
-      require(RemoteSignerKeys.PORT, host, config.settings().get(RemoteSignerKeys.PORT), wait);
-    }
     if (config.clustered()) {
       String host = config.settings().get(ClusterKeys.HOST);
       require(ClusterKeys.PORT, host, config.clusterPort(), wait);

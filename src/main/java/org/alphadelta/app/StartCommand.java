@@ -26,10 +26,12 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
@@ -147,24 +149,26 @@ final class StartCommand extends AdnCommand {
           context.build());
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.nodeKey(config);
-      Optional<KeyPair> validator =
-          config.role() == NodeRole.VALIDATOR
-              ? Optional.of(HomeFiles.validatorKey(config))
-              : Optional.empty();
-      Retention retention =
-          Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights());
-      long now = wiring.clock().millis();
-      Pins pins =
-          handedOver
-              .map(pair -> takeover(layout).run(pinned, pair, validator, retention, now))
-              .orElse(pinned);
-      return new NodeProcess(
-              new NodeProcess.Definition(context, config, pins),
-              new NodeProcess.Keys(nodeKey, validator),
-              NodeStorage.local(disk, layout),
-              wiring,
-              journaling -> Upgrades.succession(journaling, context::runs))
-          .run(recovered);
+      try (KeySource source = KeySource.open(config, nodeKey)) {
+        Optional<Signer> validator = source.keys().map(ValidatorKeys::current);
+        Retention retention =
+            Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights());
+        long now = wiring.clock().millis();
+        Pins pins =
+            handedOver
+                .map(
+                    pair ->
+                        KeySource.whenSigned(
+                            () -> takeover(layout).run(pinned, pair, validator, retention, now)))
+                .orElse(pinned);
+        return new NodeProcess(
+                new NodeProcess.Definition(context, config, pins),
+                new NodeProcess.Keys(nodeKey, source.keys()),
+                NodeStorage.local(disk, layout),
+                wiring,
+                journaling -> Upgrades.succession(journaling, context::runs))
+            .run(recovered);
+      }
     }
   }
 
@@ -205,13 +209,11 @@ final class StartCommand extends AdnCommand {
 
   private int startClustered(NodeConfig config, Pins pins)
       throws IOException, ConfigException, KeyFileException {
-    return ClusteredNode.run(
-        context,
-        config,
-        pins,
-        new NodeProcess.Keys(
-            HomeFiles.nodeKey(config), Optional.of(HomeFiles.validatorKey(config))),
-        wiring);
+    KeyPair nodeKey = HomeFiles.nodeKey(config);
+    try (KeySource source = KeySource.open(config, nodeKey)) {
+      return ClusteredNode.run(
+          context, config, pins, new NodeProcess.Keys(nodeKey, source.keys()), wiring);
+    }
   }
 
   /**

@@ -1,0 +1,70 @@
+package org.alphadelta.app;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.RemoteSignerKeys;
+import org.alphadelta.config.Settings;
+import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.remote.SignerLink;
+
+/**
+ * A node's validator keys, from its key files or from a remote signer.
+ *
+ * @param keys empty on an observer
+ */
+record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implements AutoCloseable {
+  private static final Duration RETRY = Duration.ofMillis(250);
+
+  /** Reads the key files, or starts to listen for the signer. */
+  static KeySource open(NodeConfig config, KeyPair nodeKey) throws IOException, KeyFileException {
+    if (config.role() != NodeConfig.NodeRole.VALIDATOR) {
+      return new KeySource(Optional.empty(), Optional.empty());
+    }
+    if (!config.hasRemoteSigner()) {
+      return new KeySource(
+          Optional.of(ValidatorKeys.of(HomeFiles.validatorKey(config))), Optional.empty());
+    }
+    Settings settings = config.settings();
+    String host = settings.get(RemoteSignerKeys.HOST);
+    int port = settings.get(RemoteSignerKeys.PORT);
+    PortCheck.require(
+        RemoteSignerKeys.PORT, host, port, new StartupWait(LogCode.NODE_WAITING::log));
+    SignerLink link =
+        new SignerLink(
+            HomeFiles.layout(config.home()),
+            HomeFiles.remoteKeys(config),
+            NodeTls.of(nodeKey),
+            settings.get(RemoteSignerKeys.LINK_KEY).orElseThrow());
+    link.open(new InetSocketAddress(host, port));
+    return new KeySource(Optional.of(link.keys()), Optional.of(link));
+  }
+
+  /** Repeats a step of the start until the remote signer has signed what the step needs. */
+  static <T> T whenSigned(Supplier<T> step) {
+    while (true) {
+      try {
+        return step.get();
+      } catch (SignerUnavailable | SignerRefused notNow) {
+        LogCode.SIGNER_AWAITED.log("cannot attest the genesis yet: {}", notNow.getMessage());
+        LockSupport.parkNanos(RETRY.toNanos());
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    link.ifPresent(SignerLink::close);
+  }
+}
