@@ -56,8 +56,7 @@ public final class Governance {
 
   /**
    * Submits a proposal without the expensive {@link ProposalRules#checkTerms}. The result of that
-   * check never changes while a chain accepts proposals, so the mempool runs it only once, after
-   * the signature check.
+   * check changes only with the committee, so the mempool runs it once, after the signature check.
    */
   public static GovernanceOutcome submitWithValidTerms(
       GovernanceContext context,

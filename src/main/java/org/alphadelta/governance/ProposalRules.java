@@ -39,6 +39,12 @@ public final class ProposalRules {
     return checkTermsExceptKeys(terms, source, committee).or(() -> checkKeys(terms, committee));
   }
 
+  /** Runs the part of {@link #checkTerms} that needs no curve arithmetic. */
+  public static Optional<Rejection> checkTermsExceptKeys(
+      ProposalTerms terms, ChainId source, Committee committee) {
+    return checkForm(terms, source).or(() -> checkCommittees(terms, committee));
+  }
+
   /** Validates the {@link #newKeys}. Each costs about as much as a signature check. */
   public static Optional<Rejection> checkKeys(ProposalTerms terms, Committee committee) {
     return newKeys(terms, committee).stream().flatMap(key -> checkKey(key).stream()).findFirst();
@@ -59,9 +65,8 @@ public final class ProposalRules {
         : Optional.of(GovernanceRejections.invalidKey(key));
   }
 
-  /** Runs the part of {@link #checkTerms} that needs no curve arithmetic. */
-  public static Optional<Rejection> checkTermsExceptKeys(
-      ProposalTerms terms, ChainId source, Committee committee) {
+  /** Runs the part of {@link #checkTerms} that does not depend on the committee. */
+  public static Optional<Rejection> checkForm(ProposalTerms terms, ChainId source) {
     if (source.kind() != ChainKind.ALPHA) {
       return Optional.of(GovernanceRejections.notAlpha(source.kind()));
     }
@@ -79,8 +84,7 @@ public final class ProposalRules {
     }
     return checkDeltaMin(terms)
         .or(() -> checkAlphaHeader(terms, source))
-        .or(() -> checkDeltaHeader(terms, source))
-        .or(() -> checkCommittees(terms, committee));
+        .or(() -> checkDeltaHeader(terms, source));
   }
 
   /**
@@ -175,7 +179,8 @@ public final class ProposalRules {
         : value.toString();
   }
 
-  private static Optional<Rejection> checkCommittees(ProposalTerms terms, Committee committee) {
+  /** Checks that this committee could approve the terms. */
+  public static Optional<Rejection> checkCommittees(ProposalTerms terms, Committee committee) {
     if (terms.minGovernorValidators() < 1) {
       return Optional.of(GovernanceRejections.noGovernorRequired(terms.minGovernorValidators()));
     }

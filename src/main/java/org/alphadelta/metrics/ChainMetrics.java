@@ -101,8 +101,18 @@ public final class ChainMetrics {
 
   /** Returns a validator's counters. Call it only for committee members, because it adds series. */
   Signatures signatures(ChainId chain, PublicKey validator) {
-    String[] labels = {chain.kind().label(), new Address(chain.network(), validator).toString()};
+    String[] labels = labels(chain, validator);
     return new Signatures(made.labelValues(labels), missed.labelValues(labels));
+  }
+
+  /** Removes the series of a key that has left the committee. */
+  void forget(ChainId chain, PublicKey validator) {
+    made.remove(labels(chain, validator));
+    missed.remove(labels(chain, validator));
+  }
+
+  private static String[] labels(ChainId chain, PublicKey validator) {
+    return new String[] {chain.kind().label(), new Address(chain.network(), validator).toString()};
   }
 
   public RecentVotes recentVotes() {

@@ -77,20 +77,31 @@ public final class SignatureTally {
     height = number;
     voters.headMap(number).clear();
     if (!members.equals(committee)) {
+      committee.keys().stream().filter(key -> !members.contains(key)).forEach(this::forget);
       committee = members;
       members.keys().forEach(key -> counters.put(key, metrics.signatures(chain, key)));
     }
   }
 
+  /** Ends the series of a key that has left, so that their number stays that of the members. */
+  private void forget(PublicKey member) {
+    counters.remove(member);
+    everVoted.remove(member);
+    awaited.values().forEach(late -> late.members().remove(member));
+    metrics.forget(chain, member);
+  }
+
   /**
-   * Takes a message from a peer that has proven the key {@code sender}. Only the sender's own vote
-   * counts, so nobody can vouch for another member, and no signature needs to be verified.
+   * Takes a message from a peer that has proven the key {@code sender}. The caller passes only
+   * members and keys that are about to join, whose first votes may come early. Only the sender's
+   * own vote counts, so nobody can vouch for another member, and no signature needs to be verified.
    */
   public void sent(PublicKey sender, ConsensusMessage message) {
     if (message instanceof ConsensusMessage.VoteMessage(SignedVote signed)
-        && signed.vote().validator().equals(sender)
-        && counters.containsKey(sender)) {
-      everVoted.add(sender);
+        && signed.vote().validator().equals(sender)) {
+      if (counters.containsKey(sender)) {
+        everVoted.add(sender);
+      }
       voted(sender, message.height());
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -122,6 +123,19 @@ class SignatureTallyTest {
 
     assertThat(madeAndMissed(4)).containsExactly(0.0, 1.0);
     assertThat(Scrape.of(metrics).series(MADE)).hasSize(4);
+  }
+
+  @Test
+  void aNewKeysEarlyVoteCountsAndTheOldKeysSeriesEnds() {
+    connected();
+    decide(1);
+    tally.sent(v(5), vote(5, 2));
+    tally.started(2, Actors.committee(5, 0).without(Set.of(v(4))));
+    tally.decided(
+        CommitCertificate.of(2, 0, CHAIN.genesis(), List.of(new VoteSignature(v(1), ANY))));
+    ticks(SignatureTally.GRACE_TICKS + 1);
+    assertThat(madeAndMissed(5)).containsExactly(1.0, 0.0);
+    assertThat(Scrape.of(metrics).series(MISSED)).hasSize(4);
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
@@ -20,8 +21,8 @@ import org.alphadelta.core.chain.Committee;
  * includes the minimum block interval.
  *
  * <p>A validator counts as absent after two periods without a message. If it has never been seen,
- * it gets three periods, because the network may be starting. The chain counts as stalled after
- * three periods without a block.
+ * it gets three periods, because it or the network may be starting. The chain counts as stalled
+ * after three periods without a block.
  */
 final class ChainMonitor {
   /**
@@ -44,10 +45,10 @@ final class ChainMonitor {
 
   private final Timeouts timeouts;
 
-  /**
-   * The time of the last message from each committee member. The map needs no size limit, because a
-   * chain's committee never grows.
-   */
+  /** The time since which each committee member has been in the committee, as far as watched. */
+  private final Map<PublicKey, Long> joined = new LinkedHashMap<>();
+
+  /** The time of the last message from each committee member. */
   private final Map<PublicKey, Long> heard = new LinkedHashMap<>();
 
   /** The time at which each member was first heard, or was heard again after an absence. */
@@ -65,10 +66,10 @@ final class ChainMonitor {
   }
 
   Liveness take(Sample sample) {
-    if (sample.committee().isEmpty()) {
+    Set<PublicKey> members = Set.copyOf(sample.committee().keys());
+    Stream.of(joined, heard, arrived).forEach(times -> times.keySet().retainAll(members));
+    if (members.isEmpty()) {
       watching = false;
-      heard.clear();
-      arrived.clear();
       return Liveness.IDLE;
     }
     if (!watching) {
@@ -89,9 +90,10 @@ final class ChainMonitor {
         heard.put(member, sample.millis());
         arrived.putIfAbsent(member, sample.millis());
       }
+      long since = joined.computeIfAbsent(member, first -> sample.millis());
       Optional<Long> last = Optional.ofNullable(heard.get(member));
       int patience = last.isPresent() ? ABSENT_AFTER : LATE_AFTER;
-      if (sample.millis() - last.orElse(began) > patience * longest(sample.round())) {
+      if (sample.millis() - last.orElse(since) > patience * longest(sample.round())) {
         missing.add(new Liveness.Missing(member, last.map(at -> sample.millis() - at)));
         arrived.remove(member);
       }

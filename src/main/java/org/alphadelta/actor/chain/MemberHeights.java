@@ -52,6 +52,10 @@ public final class MemberHeights {
   private static final class ChainHeights {
     private Committee committee = Committee.EMPTY;
     private long stored;
+
+    /** The height of the block that named {@link #committee}, or 0 for the genesis. */
+    private long changed;
+
     private long lag;
     private long lastSigned = Long.MAX_VALUE;
     private final Map<PublicKey, Announced> announced = new HashMap<>();
@@ -112,6 +116,10 @@ public final class MemberHeights {
   public synchronized void stored(ChainId id, Committee next, long height) {
     boolean opening = !chains.containsKey(id);
     ChainHeights chain = chains.computeIfAbsent(id, unknown -> new ChainHeights());
+    if (!opening && !next.equals(chain.committee)) {
+      chain.changed = height;
+      chain.announced.keySet().removeIf(member -> !next.contains(member));
+    }
     chain.committee = next;
     chain.stored = height;
     bound(chain);
@@ -121,6 +129,11 @@ public final class MemberHeights {
     chain.gapMillis = gap;
     chain.storedMillis = now;
     notifyAll();
+  }
+
+  /** Records the last block that changed the committee before this node opened the chain. */
+  synchronized void committeeChanged(ChainId id, long height) {
+    Optional.ofNullable(chains.get(id)).ifPresent(chain -> chain.changed = height);
   }
 
   /** Records the block interval of a chain that this node has opened. */
@@ -168,7 +181,8 @@ public final class MemberHeights {
    * <p>Suppose that this validator last signed at height h. Then more than two thirds of the
    * committee had precommitted block h - 1. At least one of them is honest and among the
    * announcers, and its announced height is at least h - 2. The bound is therefore the highest
-   * announced height plus two.
+   * announced height plus two. The announcers vouch only for the heights of their own committee, so
+   * the bound is not below its first two heights.
    */
   private static void bound(ChainHeights chain) {
     if (chain.lastSigned != Long.MAX_VALUE || chain.committee.isEmpty()) {
@@ -181,7 +195,7 @@ public final class MemberHeights {
             .filter(height -> height <= chain.stored)
             .toList();
     if (Quorum.agreement(shown.size(), chain.committee.size())) {
-      long working = Collections.max(shown) + 1;
+      long working = Math.max(Collections.max(shown), chain.changed) + 1;
       chain.lastSigned = working + 1;
     }
   }

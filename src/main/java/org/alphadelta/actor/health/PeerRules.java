@@ -32,9 +32,18 @@ final class PeerRules {
 
   /** Returns the committees from which this node expects the next blocks of its current chains. */
   private static Stream<Committee> awaited(Facts facts) {
-    return facts.chains().stream()
-        .filter(chain -> chain.current() && chain.liveness().committee() > 0)
-        .map(Chain::committee);
+    return facts.chains().stream().filter(PeerRules::isAwaited).map(Chain::committee);
+  }
+
+  private static boolean isAwaited(Chain chain) {
+    return chain.current() && chain.liveness().committee() > 0;
+  }
+
+  /** After a rotation, Delta names the validator by its previous key for a while. */
+  private static boolean isSoleMember(Facts facts, Chain chain) {
+    return chain.committee().size() == 1
+        && (chain.signing().isPresent()
+            || facts.self().filter(chain.committee()::contains).isPresent());
   }
 
   /**
@@ -45,7 +54,9 @@ final class PeerRules {
     Facts.Peers peers = facts.peers();
     boolean needsPeer =
         facts.search().isPresent()
-            || awaited(facts).anyMatch(all -> !all.keys().equals(facts.self().stream().toList()));
+            || facts.chains().stream()
+                .filter(PeerRules::isAwaited)
+                .anyMatch(chain -> !isSoleMember(facts, chain));
     if (peers.connected() > 0 || !needsPeer) {
       return Optional.empty();
     }

@@ -34,7 +34,6 @@ final class ConditionWatch {
   private final ActorRef<NodeJournal.Command> journal;
   private final NodeFeed feed;
   private final MonotonicClock clock;
-  private final ValidatorNames names;
   private final boolean signs;
 
   /**
@@ -47,14 +46,13 @@ final class ConditionWatch {
     this.feed = feed;
     this.journal = journal;
     this.clock = setup.peers().ticks();
-    this.names = setup.names();
     this.signs = setup.environment().validator().isPresent();
   }
 
   /** Evaluates the facts, and returns the active conditions. */
-  List<Condition> update(Facts facts) {
+  List<Condition> update(Facts facts, ValidatorNames names) {
     for (Change change : tracker.update(facts, clock.millis())) {
-      log(change);
+      log(change, names);
       unwritten.add(event(change));
     }
     if (!unwritten.isEmpty() && canJournal(facts)) {
@@ -96,7 +94,7 @@ final class ConditionWatch {
     };
   }
 
-  private void log(Change change) {
+  private static void log(Change change, ValidatorNames names) {
     Condition now = change.condition();
     if (change instanceof Ended ended) {
       line(LogCode.CONDITION_ENDED, now)

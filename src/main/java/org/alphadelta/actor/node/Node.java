@@ -171,7 +171,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                 context.messageAdapter(Ratifier.Notification.class, FromRatifier::new),
                 context.messageAdapter(UpgradeProtocol.Notification.class, FromUpgrade::new),
                 context.messageAdapter(EvidenceKeeper.Notification.class, FromKeeper::new)));
-    children.peers().tell(new Peers.Report(new PeerLog(setup.names()).andThen(feed.peers()::add)));
+    children.peers().tell(new Peers.Report(new PeerLog(board::names).andThen(feed.peers()::add)));
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
     this.queries =
         new NodeQueries(

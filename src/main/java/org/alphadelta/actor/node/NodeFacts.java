@@ -12,6 +12,7 @@ import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.health.MachineGauges;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
@@ -83,17 +84,35 @@ final class NodeFacts {
         next,
         chain.liveness(),
         freshness(chain),
-        setup
-            .environment()
-            .validator()
-            .map(Signer::publicKey)
-            .filter(self -> next.contains(self) && chain.liveness().committee() > 0)
-            .map(
-                self ->
-                    new Facts.Signing(
-                        chain.view().signedHeight(), chain.votedHeight(), chain.withheldHeight())),
+        keyIn(next)
+            .filter(self -> chain.liveness().committee() > 0)
+            .map(self -> signing(chain, self)),
         chain.clockAheadMillis(),
         catchUp(chain.view().head()));
+  }
+
+  private static Facts.Signing signing(ChainPair.Advanced chain, PublicKey self) {
+    long joined = chain.view().head().committees().joinedAfter(self);
+    return new Facts.Signing(
+        chain.view().signedHeight(), Math.max(chain.votedHeight(), joined), chain.withheldHeight());
+  }
+
+  /** Returns the key with which this process can sign in a committee, if any. */
+  Optional<PublicKey> keyIn(Committee committee) {
+    return setup.environment().keys().flatMap(own -> own.in(committee)).map(Signer::publicKey);
+  }
+
+  /** Returns the current key of this node's validator. A standby machine takes it from Alpha. */
+  Optional<PublicKey> self(Optional<ChainHead> alpha) {
+    return setup
+        .environment()
+        .validator()
+        .map(Signer::publicKey)
+        .or(() -> setup.follow().validator().map(first -> newestKey(alpha, first)));
+  }
+
+  private static PublicKey newestKey(Optional<ChainHead> alpha, PublicKey key) {
+    return alpha.map(head -> head.state().governance().changes().newestKey(key)).orElse(key);
   }
 
   private Facts.CatchUp catchUp(ChainHead head) {
@@ -122,14 +141,8 @@ final class NodeFacts {
         proposal.votingEndsHeight(),
         proposal.terms().activationHeight(),
         Tally.canStillPass(
-            proposal,
-            state,
-            alpha.origin().founders(),
-            alpha.parameters().freeze(),
-            alpha.height()),
-        setup
-            .follow()
-            .validator()
+            proposal, state, alpha.lastBeforeSplit(), alpha.parameters().freeze(), alpha.height()),
+        self(Optional.of(alpha))
             .filter(alpha.committee()::contains)
             .filter(self -> state.vote(proposal.id(), self).isEmpty())
             .isPresent(),

@@ -86,7 +86,7 @@ record NodeQueries(
 
   private void evaluate(PeersAre are) {
     are.connections().ifPresent(board::connected);
-    List<Condition> active = conditions.update(board.facts(pairs.current()));
+    List<Condition> active = conditions.update(board.facts(pairs.current()), board.names());
     are.replyTo().ifPresent(to -> to.tell(board.status(pairs.current(), active)));
   }
 

@@ -29,6 +29,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.Pins;
@@ -44,6 +45,7 @@ final class StatusBoard {
   private final Map<GenesisPairId, AwaitedAccounts> awaited = new LinkedHashMap<>();
   private final NodeFacts facts;
   private final RecentOffenders offenders;
+  private volatile ValidatorNames names;
   private GenesisProgress genesis;
   private Peers.Connections connections =
       new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of());
@@ -58,6 +60,7 @@ final class StatusBoard {
 
   StatusBoard(NodeSetup setup) {
     this.setup = setup;
+    this.names = setup.names();
     this.facts = new NodeFacts(setup);
     this.offenders = new RecentOffenders(setup.peers().ticks());
     long needed = setup.environment().pins().needed();
@@ -102,7 +105,17 @@ final class StatusBoard {
   }
 
   void advanced(ChainPair.Advanced advanced) {
-    chains.put(advanced.pair() + " " + advanced.kind(), advanced);
+    ChainPair.Advanced before = chains.put(advanced.pair() + " " + advanced.kind(), advanced);
+    ChainHead head = advanced.view().head();
+    if (advanced.kind() == ChainKind.ALPHA
+        && (before == null || !before.view().head().committee().equals(head.committee()))) {
+      names = names.following(head.state().governance().changes()::newestKey);
+    }
+  }
+
+  /** Returns the operator's names, each with its validator's newest key. Any thread may ask. */
+  ValidatorNames names() {
+    return names;
   }
 
   void upgrade(UpgradeProtocol.Progress progress) {
@@ -175,7 +188,7 @@ final class StatusBoard {
     return new Facts(
         facts.nowMillis(),
         current.map(GenesisPairId::network).orElse(pins.network()),
-        setup.follow().validator(),
+        facts.self(alpha(current)),
         current.isEmpty() && searching
             ? Optional.of(new Facts.Search(pins, genesis.have(), genesis.sentence(), unpinned))
             : Optional.empty(),
@@ -219,7 +232,7 @@ final class StatusBoard {
         phase(current),
         current,
         genesis,
-        chains.values().stream().map(c -> progress(c, self)).toList(),
+        chains.values().stream().map(this::progress).toList(),
         ConnectedPeer.of(connections),
         connections
             .upgrade()
@@ -243,7 +256,7 @@ final class StatusBoard {
         .orElse(NodePhase.RUNNING);
   }
 
-  private ChainProgress progress(ChainPair.Advanced chain, Optional<PublicKey> self) {
+  private ChainProgress progress(ChainPair.Advanced chain) {
     Committee next = chain.view().head().committee();
     return new ChainProgress(
         chain.pair(),
@@ -251,7 +264,7 @@ final class StatusBoard {
         chain.view().height(),
         chain.view().headHash(),
         chain.view().head().chain().genesis(),
-        self.flatMap(next::role),
+        facts.keyIn(next).flatMap(next::role),
         chain
             .activity()
             .given(

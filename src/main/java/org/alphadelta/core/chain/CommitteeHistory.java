@@ -62,6 +62,16 @@ public record CommitteeHistory(
     return next == null ? OptionalLong.empty() : OptionalLong.of(next);
   }
 
+  /** Returns the last height before a current member joined with this key, or 0 for a founder. */
+  public long joinedAfter(PublicKey key) {
+    long last = lastChange();
+    while (last > 0 && at(last).contains(key)) {
+      Long earlier = successors.lowerKey(last);
+      last = earlier == null ? 0 : earlier;
+    }
+    return last;
+  }
+
   /** Returns the last height that a key may sign, or empty if the key has not left. */
   public OptionalLong leftAfter(PublicKey key) {
     Long last = departed.get(key);

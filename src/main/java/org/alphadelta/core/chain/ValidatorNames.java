@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.alphadelta.core.PublicKey;
 
@@ -57,6 +58,21 @@ public record ValidatorNames(SortedMap<PublicKey, String> names, Optional<Public
   /** Returns the key to which the operator has given this name, if any. */
   public Optional<PublicKey> key(String name) {
     return names.keySet().stream().filter(key -> name.equals(names.get(key))).findFirst();
+  }
+
+  /**
+   * Returns these names after validators have changed their keys. A name passes to the newest key,
+   * unless that key has a name of its own.
+   */
+  public ValidatorNames following(UnaryOperator<PublicKey> newestKey) {
+    SortedMap<PublicKey, String> moved = new TreeMap<>(names);
+    names.forEach(
+        (key, name) -> {
+          if (moved.putIfAbsent(newestKey.apply(key), name) == null) {
+            moved.remove(key);
+          }
+        });
+    return new ValidatorNames(moved, own.map(newestKey));
   }
 
   /** Returns the operator's name for a validator, without the mark of this node. */

@@ -35,11 +35,11 @@ public sealed interface CostlyCheck {
     }
   }
 
-  /** Checks a proposal's terms, except for its keys. */
-  record OfTerms(ChainId chain, ProposalTerms terms, Committee committee) implements CostlyCheck {
+  /** Checks a proposal's terms, except for its keys and its chances with the committee. */
+  record OfTerms(ChainId chain, ProposalTerms terms) implements CostlyCheck {
     @Override
     public Optional<Rejection> run(SignatureVerifier verifier) {
-      return ProposalRules.checkTermsExceptKeys(terms, chain, committee);
+      return ProposalRules.checkForm(terms, chain);
     }
   }
 
@@ -57,9 +57,7 @@ public sealed interface CostlyCheck {
       return List.of(new OfSignature(signed));
     }
     return Stream.<CostlyCheck>concat(
-            Stream.of(
-                new OfSignature(signed),
-                new OfTerms(signed.transaction().chain(), terms, committee)),
+            Stream.of(new OfSignature(signed), new OfTerms(signed.transaction().chain(), terms)),
             ProposalRules.newKeys(terms, committee).stream().map(OfKey::new))
         .toList();
   }

@@ -18,6 +18,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.governance.Governance;
 import org.alphadelta.governance.GovernanceOutcome;
 import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.ProposalRules;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
@@ -199,17 +200,30 @@ public final class TransactionPool {
         return new Check.Refused(invalid.get());
       }
     }
-    hold(signed, source);
-    return check;
+    return admit(signed, source, check);
   }
 
   /** Adds a transaction that has passed its {@link CostlyCheck}s, if it still applies. */
   public Check addVerified(SignedTransaction signed, Source source) {
     Check check = check(signed, source);
-    if (check instanceof Check.Applies) {
-      hold(signed, source);
+    return check instanceof Check.Applies ? admit(signed, source, check) : check;
+  }
+
+  /**
+   * Holds a transaction, unless it is a proposal that this committee cannot approve. That is no
+   * {@link CostlyCheck}, because an honest peer may still have another committee. It need not be
+   * repeated: scheduling a validator change drops every pending proposal.
+   */
+  private Check admit(SignedTransaction signed, Source source, Check applies) {
+    Optional<Rejection> hopeless =
+        signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
+            ? ProposalRules.checkCommittees(terms, next.committee())
+            : Optional.empty();
+    if (hopeless.isPresent()) {
+      return new Check.Refused(hopeless.get());
     }
-    return check;
+    hold(signed, source);
+    return applies;
   }
 
   private PooledTransaction hold(SignedTransaction signed, Source source) {

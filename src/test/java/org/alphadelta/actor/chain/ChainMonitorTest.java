@@ -104,6 +104,13 @@ class ChainMonitorTest {
   }
 
   @Test
+  void aNewMemberHasAsMuchTimeAsAFounderToBeHeard() {
+    sample(0, 7, TWO, 0, 2);
+    assertThat(sample(60_000, 50, FOUR, 0, 2).missing()).noneMatch(m -> m.silentMillis().isEmpty());
+    assertThat(sample(66_001, 60, FOUR, 0, 0).missing()).hasSize(4);
+  }
+
+  @Test
   void aMemberThatHasJustConnectedGetsTimeToVote() {
     unvoted = FOUR.keys().subList(2, 4);
     sample(0, 7, FOUR, 0, 3);

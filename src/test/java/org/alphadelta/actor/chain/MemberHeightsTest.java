@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Hash;
@@ -180,6 +181,16 @@ class MemberHeightsTest {
     List.of(1, 2).forEach(member -> heights.heard(next, KEYS.get(member), 1));
     assertThat(isReadyWhenSignerAt(50)).isTrue();
     assertThat(heights.isLull(KEYS.getFirst())).isTrue();
+  }
+
+  @Test
+  void membersThatLagBehindTheirCommitteesFirstHeightDoNotLowerTheBound() {
+    heights.stored(CHAIN, COMMITTEE.without(Set.of(KEYS.getLast())), 49);
+    heights.stored(CHAIN, COMMITTEE, 50);
+    told(1, 10);
+    told(2, 10);
+    told(3, 10);
+    assertThat(lastSignedWhenAt(60)).contains(52L);
   }
 
   @Test

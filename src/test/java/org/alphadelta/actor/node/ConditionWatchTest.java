@@ -10,6 +10,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.health.SampleFacts;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.FileDisk;
@@ -32,10 +33,11 @@ class ConditionWatchTest {
     Facts low = SampleFacts.disk(500);
     Facts lostDatabase = SampleFacts.causing(ConditionCode.DATABASE_TROUBLE);
 
-    assertThat(watch.update(SampleFacts.disk(1))).isNotEmpty();
-    assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()))).isNotEmpty();
+    assertThat(watch.update(SampleFacts.disk(1), ValidatorNames.NONE)).isNotEmpty();
+    assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))
+        .isNotEmpty();
     assertThat(journal.hasMessages()).isFalse();
-    watch.update(low);
+    watch.update(low, ValidatorNames.NONE);
     assertThat(journal.getAllReceived()).hasSize(1);
   }
 }

@@ -92,6 +92,25 @@ class DialPlanTest {
   }
 
   @Test
+  void aNodeWhoseMembersHaveAllLeftDialsGossipedAddresses() {
+    Planned planned = plan(0);
+    GenesisPair old = Pairs.testnet(4);
+    served.search(Optional.empty());
+    served.serve(new Peers.Serve(old.id(), Scope.FULL, true, old.committee(), List.of()));
+    planned.book().learn(List.of(endpointOf(9)), "a", 0);
+    assertThat(planned.plan().due(List.of(), 0)).map(a -> a.address().port()).containsExactly(9);
+    planned.book().learn(List.of(endpointOf(1)), "a", 0);
+    assertThat(planned.plan().due(List.of(), 0)).map(a -> a.address().port()).containsExactly(1);
+  }
+
+  private static SignedEndpoint endpointOf(int validator) {
+    PublicKey key = Actors.v(validator);
+    ListenAddress address = new ListenAddress("10.0.0.2", validator);
+    return SignedEndpoint.sign(
+        new Endpoint(NetworkId.TESTNET, key, key, address, 1), Actors.pair(validator));
+  }
+
+  @Test
   void dialsAtMostEightGossipedAddressesAtOnce() {
     Planned planned = plan(0);
     for (int i = 5; i <= 24; i++) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
@@ -18,11 +19,15 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.TermsBuilder;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.Execution;
+import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
@@ -257,6 +262,50 @@ class TransactionPoolTest {
     assertThat(add(sign(2, 1 + PoolCapacity.MAX_GOVERNANCE_PER_SENDER, withdraw)))
         .isEqualTo("mempool-full");
     assertThat(add(vote(3, 1, proposals.getFirst(), Ballot.YES))).isEqualTo("applies");
+  }
+
+  @Test
+  void aProposalThatOnlyAnotherCommitteeCouldApproveIsRefusedButIsNoOffence() {
+    Committee others = committee(8, 0).without(Set.of(v(1), v(2), v(3), v(4)));
+    TermsBuilder terms = TermsBuilder.from(chains.alpha.chain(), others).activation(40);
+    SignedTransaction proposal = sign(1, 0, new Payload.SubmitProposal(terms.build()));
+    assertThat(CostlyCheck.of(proposal, committee(4, 0)))
+        .allMatch(step -> step.run(verifier).isEmpty());
+    assertThat(pool.addVerified(proposal, STRANGER))
+        .isInstanceOf(TransactionPool.Check.Refused.class);
+  }
+
+  @Test
+  void aFullMempoolTakesOnlyTheNewcomersOneConfirmationAndProposesItFirst() {
+    pool = pool(4);
+    Application application =
+        Application.sign(chains.alpha.chain(), Actors.pair(9), Optional.empty());
+    block(sign(1, 0, new Payload.ProposeChange(new ValidatorChange.Add(application, Role.PUBLIC))));
+    block();
+    ChangeProposal change = chains.alpha.state().governance().changes().open().getFirst();
+    Payload confirm = new Payload.ConfirmSync(change.id(), change.challenges().getLast());
+    for (int i = 0; i < 4; i++) {
+      add(pay(2, i, 1));
+    }
+    assertThat(add(pay(3, 0, 1))).isEqualTo(LedgerRejections.MEMPOOL_FULL);
+    assertThat(add(sign(8, 0, confirm), STRANGER)).isEqualTo("confirmation-not-awaited");
+    assertThat(add(sign(9, 0, confirm), STRANGER)).isEqualTo("applies");
+    assertThat(add(sign(9, 1, confirm), STRANGER)).isEqualTo("confirmation-not-awaited");
+    assertThat(pool.candidates()).startsWith(sign(9, 0, confirm));
+  }
+
+  @Test
+  void aScheduledChangeDropsPendingProposalsAndKeepsTransfers() {
+    block(sign(2, 0, new Payload.ProposeChange(new ValidatorChange.Remove(v(4)))));
+    Hash id = chains.alpha.state().governance().changes().open().getFirst().id();
+    Payload yes = new Payload.VoteOnChange(id, Ballot.YES);
+    assertThat(add(proposalAdding(v(5)))).isEqualTo("applies");
+    block(sign(2, 1, yes), sign(3, 0, yes), sign(4, 0, yes));
+    assertThat(add(pay(4, 1, 1))).isEqualTo("applies");
+    while (chains.alpha.committee().contains(v(4))) {
+      block();
+    }
+    assertThat(pool.candidates()).containsExactly(pay(4, 1, 1));
   }
 
   @Test
