@@ -1,5 +1,6 @@
 package org.alphadelta.crypto;
 
+import org.alphadelta.core.chain.CommitteeHistory;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.List;
@@ -46,7 +47,11 @@ public final class ValidatorKeys {
   }
 
   public boolean holds(PublicKey key) {
-    return keys.stream().anyMatch(held -> held.publicKey().equals(key));
+    return get(key).isPresent();
+  }
+
+  public Optional<Signer> get(PublicKey key) {
+    return keys.stream().filter(held -> held.publicKey().equals(key)).findFirst();
   }
 
   /** Returns the key that is a member of this committee, if any. */
@@ -62,6 +67,17 @@ public final class ValidatorKeys {
   /** Makes the key that is in Alpha's next committee the current key, if there is one. */
   public void follow(Committee committee) {
     in(committee).ifPresent(named -> current = named);
+  }
+
+  /**
+   * Like {@link #follow(Committee)}, but a validator that has left Alpha gets its last key. That
+   * never replaces a newer key, which the chains after an upgrade may have named.
+   */
+  public synchronized void follow(CommitteeHistory alpha) {
+    for (Signer held : keys.subList(keys.indexOf(current), keys.size())) {
+      current = alpha.leftAfter(held.publicKey()).isPresent() ? held : current;
+    }
+    follow(alpha.current());
   }
 
   /** Adds a key, unless it is already held, and runs the listeners on the calling thread. */

@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import java.util.function.Predicate;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Strings.lenientFormat;
 
@@ -158,6 +159,11 @@ public record ChainHead(
   /** Returns whether a key has left the committee, by a validator change or an upgrade. */
   public boolean departed(PublicKey key) {
     return committees.leftAfter(key).isPresent();
+  }
+
+  /** Returns whether a key that {@code own} accepts has left the chain in its upgrade. */
+  public boolean leftInUpgrade(Predicate<PublicKey> own) {
+    return split.isPresent() && lastBeforeSplit().keys().stream().filter(own).anyMatch(this::departed);
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.alphadelta.ledger;
 
+import java.util.function.Predicate;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -13,16 +14,21 @@ public final class OwnSignatures {
    */
   private static final int LOOKED_BACK = 50;
 
-  private final Optional<PublicKey> self;
+  private final Predicate<PublicKey> own;
 
-  public OwnSignatures(Optional<PublicKey> self) {
-    this.self = self;
+  /** Creates a search for the signatures of the keys that {@code own} accepts. */
+  public OwnSignatures(Predicate<PublicKey> own) {
+    this.own = own;
+  }
+
+  public OwnSignatures(Optional<PublicKey> only) {
+    this(key -> only.filter(key::equals).isPresent());
   }
 
   /** Returns this validator's precommit in a certificate, as a list of zero or one vote. */
   public List<SignedVote> in(CommitCertificate certificate) {
     return certificate.signatures().stream()
-        .filter(s -> self.filter(s.validator()::equals).isPresent())
+        .filter(s -> own.test(s.validator()))
         .map(s -> new SignedVote(certificate.vote(s.validator()), s.signature()))
         .toList();
   }

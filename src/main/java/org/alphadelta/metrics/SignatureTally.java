@@ -1,5 +1,6 @@
 package org.alphadelta.metrics;
 
+import java.util.function.Predicate;
 import com.google.common.collect.Sets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +50,10 @@ public final class SignatureTally {
 
   private final ChainMetrics metrics;
   private final ChainId chain;
-  private final Optional<PublicKey> self;
+  private final Predicate<PublicKey> own;
+
+/** This validator's key at the newest height. */
+private Optional<PublicKey> self = Optional.empty();
   private final Map<PublicKey, ChainMetrics.Signatures> counters = new HashMap<>();
 
   /** The members that have voted, for each height that is not finished. */
@@ -66,14 +70,15 @@ public final class SignatureTally {
   private long ticks;
   private long ownHeight;
 
-  public SignatureTally(ChainMetrics metrics, ChainId chain, Optional<PublicKey> self) {
+  public SignatureTally(ChainMetrics metrics, ChainId chain, Predicate<PublicKey> own) {
     this.metrics = metrics;
     this.chain = chain;
-    this.self = self;
+    this.own = own;
   }
 
   /** Consensus has started a height. Heights must increase. */
   public void started(long number, Committee members) {
+    self = members.keys().stream().filter(own).findFirst();
     height = number;
     voters.headMap(number).clear();
     if (!members.equals(committee)) {

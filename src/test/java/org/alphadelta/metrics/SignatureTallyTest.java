@@ -33,7 +33,7 @@ class SignatureTallyTest {
 
   private final NodeMetrics metrics = new NodeMetrics();
   private final SignatureTally tally =
-      new SignatureTally(metrics.chains(), CHAIN, Optional.of(v(1)));
+      new SignatureTally(metrics.chains(), CHAIN, v(1)::equals);
 
   @Test
   void aLateVoteIsNotMissed() {

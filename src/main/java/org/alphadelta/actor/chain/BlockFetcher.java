@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import java.util.function.Predicate;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -74,7 +75,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final SignatureVerifier verifier;
   private final MonotonicClock clock;
   private final InstantSource wallClock;
-  private final Optional<PublicKey> self;
+  private final Predicate<PublicKey> own;
   private final MemberClocks memberClocks = new MemberClocks();
   private final ActorRef<ChainLedger.Command> ledger;
   private final ActorRef<Consensus.EvidenceFound> evidence;
@@ -115,7 +116,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     super(context);
     this.verifier = environment.node().verifier();
     this.clock = environment.monotonic();
-    this.self = environment.self();
+    this.own = environment::holds;
     this.wallClock = environment.clock();
     this.head = head;
     this.announcedMillis = clock.millis();
@@ -124,7 +125,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
     this.sync =
         new BlockSync<>(
-            environment.self(), peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
+            own, peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
     this.early = new EarlyVerification(verifier, ForkJoinPool.commonPool());
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
@@ -223,7 +224,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
     if (head.kind() == ChainKind.ALPHA
         && status.clockMillis() > 0
-        && !self.equals(Optional.of(validator))) {
+        && !own.test(validator)) {
       memberClocks.announced(validator, status.clockMillis(), wallClock.millis(), clock.millis());
     }
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.core.chain.Committee;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
@@ -19,7 +20,17 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
     return settings.monotonic();
   }
 
-  /** Returns this node's validator key, or empty on an observer. */
+  /** Returns whether this node holds a validator key, which may be an earlier or a later one. */
+  boolean holds(PublicKey key) {
+    return node.keys().filter(keys -> keys.holds(key)).isPresent();
+  }
+
+  /** Returns this node's key in a committee, if it has one there. */
+  Optional<PublicKey> selfIn(Committee committee) {
+    return node.keys().flatMap(keys -> keys.in(committee)).map(Signer::publicKey);
+  }
+
+  /** Returns this node's current validator key, or empty on an observer. */
   Optional<PublicKey> self() {
     return node.validator().map(Signer::publicKey);
   }

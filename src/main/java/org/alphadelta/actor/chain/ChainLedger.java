@@ -1,5 +1,7 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.core.chain.Committee;
+import java.util.function.Function;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -142,7 +144,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final SharedBlocks shared;
   private final AlphaView alpha;
   private final ActorRef<Notification> pair;
-  private final Optional<PublicKey> self;
+  private final Function<Committee, Optional<PublicKey>> selfIn;
   private final BlockExecutor executor;
   private final OwnSignatures own;
 
@@ -177,9 +179,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.shared = environment.settings().shared();
     this.alpha = chain.alpha();
     this.pair = pair;
-    this.self = environment.self();
+    this.selfIn = environment::selfIn;
     this.executor = new BlockExecutor(alpha, verifier);
-    this.own = new OwnSignatures(self);
+    this.own = new OwnSignatures(environment::holds);
     this.signedHeight = own.newest(store, head.height());
     timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
     tell(
@@ -245,7 +247,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   private void build(Build build) {
-    if (build.height() != head.nextHeight() || self.isEmpty()) {
+    Optional<PublicKey> self = selfIn.apply(head.committee());
+ if (build.height() != head.nextHeight() || self.isEmpty()) {
       return;
     }
     switch (executor.build(head, self.get(), build.candidates(), clock.millis())) {

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -30,7 +31,7 @@ import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors.
- * After each block it starts consensus on the next height, if this validator is in the committee.
+ * After each block it starts consensus on the next height, if one of this validator's keys is in the committee. A node that the committee does not name, or no longer names, follows the chains.
  *
  * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
  * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
@@ -170,7 +171,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.pair = pair;
     this.environment = environment;
     this.links = links;
-    this.watermarks = RaisedWatermarks.read(environment.node().home(), environment.self());
+    this.watermarks = RaisedWatermarks.read(environment.node().home(), environment.node().keys().map(ValidatorKeys::identity));
     this.monitor = new PairMonitor(environment);
     this.reports =
         new PairReports(
@@ -310,18 +311,27 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
               pair.id().chain(found.kind()),
               found.evidence(),
               environment.node().pins().retires(pair.id()));
-      case Consensus.Marked mark -> {
-        departure.marked(mark.kind());
-        if (mark.kind() == ChainKind.ALPHA) {
-          links.node().tell(new AlphaMarked(pair.id()));
-        }
-        closeIfOver();
-      }
+      case Consensus.Marked mark -> marked(mark.kind());
       case Consensus.SafetyStop stop -> links.node().tell(new Unsafe(pair.id(), stop.reason()));
     }
   }
 
+  /** Only an upgrade waits for terminal marks. A removed validator goes on as a follower. */
+  private void marked(ChainKind kind) {
+    if (departure.alphaLimit().isEmpty() && !lifecycle().leavesInUpgrade()) {
+      return;
+    }
+    departure.marked(kind);
+    if (kind == ChainKind.ALPHA) {
+      links.node().tell(new AlphaMarked(pair.id()));
+    }
+    closeIfOver();
+  }
+
   private void advanced(ChainLedger.Advanced advanced) {
+    if (advanced.kind() == ChainKind.ALPHA) {
+      environment.node().keys().ifPresent(keys -> keys.follow(advanced.view().head().committees()));
+    }
     views.update(advanced.kind(), advanced.view(), getContext().getSelf());
     chain(advanced.kind()).advanced(advanced);
     snapshots.tell(new SnapshotWriter.Advanced(advanced.kind(), advanced.view()));
@@ -348,12 +358,12 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       now.deltaEmptyBlockInterval()
           .ifPresent(rest -> chain(kind).mempool().tell(new Mempool.SetEmptyBlockInterval(rest)));
     }
-    now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
+    now.membership(kind).map(Consensus.Membership::new).ifPresent(keys -> chain(kind).consensus().tell(keys));
+ now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
   }
 
   private PairLifecycle lifecycle() {
-    return new PairLifecycle(
-        environment.self(),
+    return new PairLifecycle(environment.node().keys(),
         views.get(ChainKind.ALPHA).map(ChainLedger.View::head),
         views.get(ChainKind.DELTA).map(ChainLedger.View::head),
         departure.isClosed());

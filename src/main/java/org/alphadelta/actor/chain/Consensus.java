@@ -77,11 +77,8 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
    */
   public record OwnSeen(SignedVote vote) implements Command {}
 
-  /**
-   * An upgrade was activated at this height. The validators in {@code departed} voted for it and
-   * have left for the new chains. The rest of the committee continues this chain.
-   */
-  record CommitteeSplit(long height, SortedSet<PublicKey> departed) implements Command {}
+  /** Reports the keys that have left the committee, and those that are about to join it. */
+  record Membership(EngineInput.Membership keys) implements Command {}
 
   record Event(PeerConnection.Event event) implements Command {}
 
@@ -202,8 +199,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
       case Gathered(Mempool.Gathered(long height, int round, var candidates)) ->
           blocks.ledger().tell(new ChainLedger.Build(height, round, candidates, answers));
       case Answered(ChainLedger.Answer answer) -> onAnswer(answer);
-      case CommitteeSplit split ->
-          run(new EngineInput.CommitteeSplit(split.height(), split.departed()));
+      case Membership membership -> run(membership.keys());
       case Event event -> onEvent(event.event());
       case AskProgress ask -> ask.replyTo().tell(progress());
       case SignerDue due -> run(new EngineInput.AskSigner());

@@ -47,7 +47,10 @@ final class EarlyVerification {
    */
   private void verify(ChainHead head, List<CertifiedBlock> blocks) {
     for (CertifiedBlock one : blocks.reversed()) {
-      if (SyncRule.checkCertified(head, one, verifier).isPresent()
+      if (!one.block().header().committee().equals(head.committee().hash())) {
+ continue; // after a validator change, whose committee is not known yet
+ }
+ if (SyncRule.checkCertified(head, one, verifier).isPresent()
           || !ProposedBlock.areSigned(one.block().transactions(), verifier)) {
         return;
       }

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import java.util.function.Supplier;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -185,7 +186,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   private static final int IN_STEP_DIVISOR = 10;
 
   private final ChainEnvironment environment;
-  private final Optional<Signer> self;
+  private final Supplier<Optional<Signer>> currentKey;
   private final MonotonicClock clock;
   private final TimerScheduler<Command> timers;
   private Optional<ActorRef<News>> listener = Optional.empty();
@@ -242,7 +243,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       Duration emptyBlockInterval) {
     super(context);
     this.environment = environment;
-    this.self = environment.node().validator();
+    this.currentKey = environment.node()::validator;
     this.clock = environment.monotonic();
     this.emptyBlockInterval = emptyBlockInterval;
     this.timers = timers;
@@ -347,7 +348,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private void submit(Submit submit) {
-    Optional<Signer> signer = self;
+    Optional<Signer> signer = currentKey.get();
     if (signer.isEmpty() || pool.isEmpty()) {
       String why = "This node cannot sign: it has no validator key, or the chain is not open yet.";
       submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));

@@ -1,5 +1,7 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.consensus.engine.EngineInput;
+import org.alphadelta.crypto.ValidatorKeys;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -256,14 +258,14 @@ record OpenChain(
       return new Consensus.Setup(
           engine(chain.kind(), genesis),
           blocks,
-          new SignatureTally(metrics, chain, environment.self()),
+          new SignatureTally(metrics, chain, environment::holds),
           new RoundTimer(metrics, chain.kind(), environment.monotonic()));
     }
 
     private Engine engine(ChainKind kind, Genesis genesis) {
       ChainId chain = pair.id().chain(kind);
-      Optional<Signer> signer = environment.node().validator();
-      PublicKey key = signer.map(Signer::publicKey).orElse(environment.settings().nodeKey());
+      Optional<ValidatorKeys> keys = environment.node().keys();
+      PublicKey key = keys.map(ValidatorKeys::identity).orElse(environment.settings().nodeKey());
       return new Engine(
           new EngineConfig(
               chain,
@@ -273,8 +275,7 @@ record OpenChain(
               log(kind),
               new FileSignState(environment.node().disk(), environment.node().home(), chain, key)),
           environment.node().verifier(),
-          Block::isNamed,
-          signer);
+          Block::isNamed, keys);
     }
 
     private FileConsensusLog log(ChainKind kind) {
@@ -298,8 +299,7 @@ record OpenChain(
     if (head.height() > 0) {
       consensus.tell(new Consensus.Settled(head.height()));
     }
-    head.split()
-        .ifPresent(split -> consensus.tell(new Consensus.CommitteeSplit(split, head.departed())));
+    
   }
 
   /** Notifies Delta's actors of a new final Alpha block, which Delta blocks may now reference. */

@@ -1,5 +1,14 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.consensus.engine.EngineInput;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.core.Signer;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.List;
+import org.alphadelta.crypto.ValidatorKeys;
 import java.time.Duration;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
@@ -13,6 +22,8 @@ import org.alphadelta.ledger.ChainHead;
  *
  * <pre>
  * Delta: WAITING  -> AGREEING  Alpha has its first blocks (FOLLOWING outside the committee)
+ * both:  FOLLOWING -> AGREEING a validator change puts one of the node's keys in the committee
+ * both:  AGREEING -> FOLLOWING a validator change removes it; on Delta, at the closing block
  * Alpha: AGREEING -> STOPPED   the validator leaves at the activation height of an upgrade
  * Delta: AGREEING -> CLOSING   the validator has left Alpha
  * Delta: CLOSING  -> STOPPED   the last Delta block of the pre-upgrade committee is final
@@ -25,7 +36,7 @@ import org.alphadelta.ledger.ChainHead;
  * @param closed whether the node has been notified that this validator has left both chains
  */
 record PairLifecycle(
-    Optional<PublicKey> self,
+    Optional<ValidatorKeys> keys,
     Optional<ChainHead> alpha,
     Optional<ChainHead> delta,
     boolean closed) {
@@ -35,16 +46,53 @@ record PairLifecycle(
    * committee, or stop signing if it has left the chain.
    */
   Optional<Consensus.Command> next(ChainKind kind) {
-    if (self.isEmpty() || head(kind).isEmpty()) {
+    if (keys.isEmpty() || head(kind).isEmpty()) {
       return Optional.empty();
     }
     ChainHead head = head(kind).get();
-    if (head.departed(self.get())) {
+    if (head.leftInUpgrade(keys.get()::holds)) {
       return Optional.of(new Consensus.StopAfter(head.split().orElseThrow()));
     }
-    return head.committee().contains(self.get()) && gateOpen(kind, head)
+    if (!isMember(head)) {
+      return removedAfter(head, keys.get()).map(Consensus.StopAfter::new);
+    }
+    return gateOpen(kind, head)
         ? Optional.of(new Consensus.Start(head.nextHeight(), head.committee()))
         : Optional.empty();
+  }
+
+  /**
+   * Returns the last height of a validator that a validator change has removed. A terminal mark
+   * binds all keys for ever, so there is none while the validator holds a key that can still join,
+   * or if it has rotated to a key that this node has not been given yet.
+   */
+  private Optional<Long> removedAfter(ChainHead head, ValidatorKeys held) {
+    List<PublicKey> all = held.all().stream().map(Signer::publicKey).toList();
+    if (!all.stream().allMatch(head::departed)) {
+      return Optional.empty();
+    }
+    PublicKey newest = all.getLast();
+    return alpha
+        .flatMap(chain -> chain.state().governance().changes().ended(newest))
+        .filter(end -> !(end.change() instanceof ValidatorChange.Rotate))
+        .map(end -> head.committees().leftAfter(newest).orElseThrow());
+  }
+
+  /**
+   * Returns the keys that have left a chain and those that are about to join it, or empty if its
+   * committee has never changed and no change is scheduled.
+   */
+  Optional<EngineInput.Membership> membership(ChainKind kind) {
+    if (alpha.isEmpty() || head(kind).isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<ChangeProposal> scheduled = alpha.get().state().governance().changes().scheduled();
+    if (scheduled.isEmpty() && alpha.get().committees().lastChange() == 0) {
+      return Optional.empty();
+    }
+    SortedSet<PublicKey> joining = new TreeSet<>(alpha.get().committee().keys());
+    scheduled.flatMap(next -> next.change().incoming()).map(Application::key).ifPresent(joining::add);
+    return Optional.of(new EngineInput.Membership(head(kind).get().committees().departed(), joining));
   }
 
   /**
@@ -72,18 +120,25 @@ record PairLifecycle(
   }
 
   /**
-   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The
-   * wait is zero whenever an upgrade may be waiting for the block. That applies to Delta's first
-   * block. It also applies after validators have left Alpha through an upgrade, until Delta has
-   * produced the last block that they must vote on.
+   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The wait is zero for Delta's first block, which an upgrade may be waiting for. It is also zero while Delta lacks the closing block of a change of Alpha's committee.
    */
   Optional<Duration> deltaEmptyBlockInterval() {
-    boolean split = alpha.filter(a -> a.split().isPresent()).isPresent();
+    
     return delta.map(
         head ->
-            head.height() == 0 || (split && head.split().isEmpty())
+            head.height() == 0 || lacksClosingBlock(head)
                 ? Duration.ZERO
                 : ChainSettings.emptyBlockInterval(ChainKind.DELTA, head.parameters()));
+  }
+
+  private boolean lacksClosingBlock(ChainHead head) {
+    long anchored = head.anchor().orElseThrow().height();
+    return alpha.filter(chain -> chain.committees().lastChange() > anchored).isPresent();
+  }
+
+  /** Returns whether this validator has left Alpha through an upgrade. */
+  boolean leavesInUpgrade() {
+    return departed(alpha);
   }
 
   /** Returns whether this validator has left both Alpha and Delta through an upgrade. */
@@ -105,13 +160,18 @@ record PairLifecycle(
     if (head.filter(open -> !gateOpen(kind, open)).isPresent()) {
       return Activity.WAITING;
     }
-    return self.filter(key -> head.filter(h -> h.committee().contains(key)).isPresent()).isPresent()
+    return head.filter(this::isMember).isPresent()
         ? Activity.AGREEING
         : Activity.FOLLOWING;
   }
 
+  private boolean isMember(ChainHead head) {
+    return keys.flatMap(held -> held.in(head.committee())).isPresent();
+  }
+
+  /** Returns whether this validator has left a chain through an upgrade. */
   private boolean departed(Optional<ChainHead> head) {
-    return self.filter(key -> head.filter(h -> h.departed(key)).isPresent()).isPresent();
+    return keys.flatMap(held -> head.filter(h -> h.leftInUpgrade(held::holds))).isPresent();
   }
 
   private Optional<ChainHead> head(ChainKind kind) {

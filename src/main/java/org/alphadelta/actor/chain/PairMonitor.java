@@ -66,7 +66,7 @@ final class PairMonitor {
     if (head.concluded()) {
       return Freshness.of(Freshness.State.ENDED);
     }
-    if (environment.self().filter(head::departed).isPresent()) {
+    if (head.leftInUpgrade(environment::holds)) {
       return Freshness.of(Freshness.State.LEFT);
     }
     return awaited.isEmpty()
@@ -99,7 +99,7 @@ final class PairMonitor {
     votedHeights.merge(kind, progress.votedHeight(), Math::max);
     check(view).sample(view.height());
     Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
-    environment.self().ifPresent(heard::add);
+    environment.selfIn(awaited).ifPresent(heard::add);
     Liveness now =
         monitor(view)
             .take(

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ final class PendingTransactions implements AutoCloseable {
             environment.clock());
     for (TransactionFate fate : file.read(warning)) {
       switch (fate) {
-        case TransactionFate.Pending pending -> restore(pending, state, environment.self());
+        case TransactionFate.Pending pending -> restore(pending, state, environment::holds);
         case TransactionFate.Dropped dropped -> tracker.restored(dropped, clock.millis());
         case TransactionFate.Included included -> {}
       }
@@ -81,9 +82,9 @@ final class PendingTransactions implements AutoCloseable {
     return check;
   }
 
-  private void restore(TransactionFate.Pending before, ChainState state, Optional<PublicKey> self) {
+  private void restore(TransactionFate.Pending before, ChainState state, Predicate<PublicKey> own) {
     Transaction transaction = before.transaction().transaction();
-    Source source = self.equals(Optional.of(transaction.sender())) ? Mempool.OWN : Mempool.PORT;
+    Source source = own.test(transaction.sender()) ? Mempool.OWN : Mempool.PORT;
     Check check = pool.add(before.transaction(), source, verifier);
     if (check instanceof Check.Applies) {
       tracker.restored(before, source, clock.millis());

@@ -1,5 +1,6 @@
 package org.alphadelta.consensus.engine;
 
+import java.util.SortedMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -21,27 +22,22 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Finds evidence against validators that left this chain in an upgrade but still sign on it. A vote
- * or proposal of such a validator is an offence if it is above the height at which the validator
- * left. Each offence is reported once, up to {@link Evidence#MAX_PER_OFFENDER} per key.
+ * Finds evidence against keys that have left this chain's committee but still sign on it. A vote or proposal of such a key is an offence if it is above the key's last height. Each offence is reported once, up to {@link Evidence#MAX_PER_OFFENDER} per key.
  */
 final class DepartedKeys {
   private final ChainId chain;
   private final SignatureVerifier verifier;
   private final Map<PublicKey, SortedSet<Bytes>> reported = new TreeMap<>();
-  private Optional<EngineInput.CommitteeSplit> split = Optional.empty();
+  private SortedMap<PublicKey, Long> lastHeights = new TreeMap<>();
 
   DepartedKeys(ChainId chain, SignatureVerifier verifier) {
     this.chain = chain;
     this.verifier = verifier;
   }
 
-  /**
-   * Records which validators left the committee in an upgrade, and after which height. From now on,
-   * their signatures above that height are evidence of misbehaviour.
-   */
-  void split(EngineInput.CommitteeSplit now) {
-    split = Optional.of(now);
+  /** Records the last height of each key that has left the committee. */
+  void update(SortedMap<PublicKey, Long> now) {
+    lastHeights = now;
   }
 
   /**
@@ -51,11 +47,11 @@ final class DepartedKeys {
    */
   List<Evidence> in(ConsensusMessage message) {
     List<Evidence> found = new ArrayList<>();
-    if (split.isEmpty()) {
+    if (lastHeights.isEmpty()) {
       return found;
     }
     Iterator<Evidence> accused =
-        signatures(message, split.get().height()).filter(this::isNew).iterator();
+        signatures(message).filter(this::isNew).iterator();
     while (accused.hasNext()) {
       Evidence evidence = accused.next();
       if (!evidence.proves(chain, verifier)) {
@@ -70,29 +66,21 @@ final class DepartedKeys {
   private boolean isNew(Evidence evidence) {
     SortedSet<Bytes> known =
         reported.getOrDefault(evidence.offender(), Collections.emptySortedSet());
-    return split
-            .filter(now -> evidence.height() > now.height())
-            .filter(now -> now.departed().contains(evidence.offender()))
-            .isPresent()
-        && known.size() < Evidence.MAX_PER_OFFENDER
+    return known.size() < Evidence.MAX_PER_OFFENDER
         && !known.contains(evidence.essence());
   }
 
-  /**
-   * Returns a candidate piece of evidence for every signed vote and proposal in a message. Each
-   * candidate claims that its signer left the chain after height {@code last} and still signed. The
-   * caller keeps only the candidates for which that is true.
-   */
-  private Stream<Evidence> signatures(ConsensusMessage message, long last) {
+  /** Returns the unverified evidence in a message: every signature above its key's last height. */
+  private Stream<Evidence> signatures(ConsensusMessage message) {
     return switch (message) {
-      case ConsensusMessage.VoteMessage m -> Stream.of(vote(m.vote(), last));
-      case ConsensusMessage.ProposalMessage m -> proposal(m.proposal(), last);
-      case ConsensusMessage.PolkaMessage m -> polka(m.certificate(), last);
+      case ConsensusMessage.VoteMessage m -> vote(m.vote());
+      case ConsensusMessage.ProposalMessage m -> proposal(m.proposal());
+      case ConsensusMessage.PolkaMessage m -> polka(m.certificate());
       case ConsensusMessage.HeightAnswer m ->
           Stream.of(
-                  m.votes().stream().map(vote -> vote(vote, last)),
-                  m.proposals().stream().flatMap(proposal -> proposal(proposal, last)),
-                  m.polkas().stream().flatMap(polka -> polka(polka, last)))
+                  m.votes().stream().flatMap(this::vote),
+                  m.proposals().stream().flatMap(this::proposal),
+                  m.polkas().stream().flatMap(this::polka))
               .flatMap(signatures -> signatures);
       case ConsensusMessage.ValueRequest m -> Stream.empty();
       case ConsensusMessage.ValueResponse m -> Stream.empty();
@@ -100,26 +88,28 @@ final class DepartedKeys {
     };
   }
 
-  private Evidence vote(SignedVote signed, long last) {
-    return new Evidence.DepartedSignature(chain, signed, last);
+  private Stream<Evidence> vote(SignedVote signed) {
+    return leftBefore(signed.vote().validator(), signed.vote().height())
+        .map(last -> new Evidence.DepartedSignature(chain, signed, last));
   }
 
-  /**
-   * Returns a candidate piece of evidence for a proposal and for each vote in its polka
-   * certificate. Each candidate claims that its signer left the chain after height {@code last} and
-   * still signed. The claims are checked later.
-   */
-  private Stream<Evidence> proposal(SignedProposal signed, long last) {
+  private Stream<Evidence> proposal(SignedProposal signed) {
     SignedProposal alone =
         new SignedProposal(signed.proposal(), signed.signature(), Optional.empty());
     return Stream.concat(
-        Stream.of(new Evidence.DepartedProposal(chain, alone, last)),
-        signed.polka().stream().flatMap(certificate -> polka(certificate, last)));
+        leftBefore(signed.proposal().proposer(), signed.proposal().height())
+            .map(last -> new Evidence.DepartedProposal(chain, alone, last)),
+        signed.polka().stream().flatMap(this::polka));
   }
 
-  private Stream<Evidence> polka(PolkaCertificate certificate, long last) {
+  private Stream<Evidence> polka(PolkaCertificate certificate) {
     return certificate.signatures().stream()
         .map(one -> new SignedVote(certificate.vote(one.validator()), one.signature()))
-        .map(signed -> vote(signed, last));
+        .flatMap(this::vote);
+  }
+
+  /** Returns the last height of a key, if it has one and that is below {@code height}. */
+  private Stream<Long> leftBefore(PublicKey key, long height) {
+    return Stream.ofNullable(lastHeights.get(key)).filter(last -> last < height);
   }
 }

@@ -195,14 +195,14 @@ final class EffectWriter {
     settleBeforeSigning(true); // consensus rule 23
     BlockProposal proposal =
         new BlockProposal(
-            height.number, o.round(), o.value(), o.validRound(), signer.orElseThrow().key());
+            height.number, o.round(), o.value(), o.validRound(), height.self());
     return signer.orElseThrow().sign(proposal);
   }
 
   private MessageSigner.Outcome cast(HeightState height, DriverOutput.Cast o)
       throws IOException, SafetyViolation {
     settleBeforeSigning(locks(o)); // consensus rule 19
-    Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), signer.orElseThrow().key());
+    Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), height.self());
     return signer.orElseThrow().sign(vote);
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.consensus.engine;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -59,16 +60,17 @@ public final class Engine {
   /**
    * Creates an engine.
    *
-   * @param key empty for an observer, which follows consensus without signing
+   * @param keys empty for an observer, which follows consensus without signing. Each height is signed
+   *     with the key that is in its committee, which may have been added after this call.
    */
   public Engine(
       EngineConfig config,
       Storage storage,
       SignatureVerifier verifier,
       ValueIdCheck names,
-      Optional<Signer> key) {
+      Optional<ValidatorKeys> keys) {
     this.config = config;
-    this.signer = key.map(s -> new MessageSigner(config.chain(), s, storage.signState()));
+    this.signer = keys.map(held -> new MessageSigner(config.chain(), held, storage.signState()));
     this.writer = new EffectWriter(config, storage.log(), signer);
     this.replay = new Replay(storage.log(), signer, writer);
     this.validator = new MessageValidator(writer, config, verifier, names, signer);
@@ -150,9 +152,10 @@ public final class Engine {
         }
         writer.emit(new Effect.Marked(in.height()));
       }
-      case EngineInput.CommitteeSplit in -> {
-        departed.split(in);
-        nextHeight.messages().forEach(this::accuseDeparted); // buffered before the split was known
+      case EngineInput.Membership in -> {
+ departed.update(in.departed());
+ nextHeight.expect(in.joining());
+ nextHeight.messages().forEach(this::accuseDeparted); // buffered before the change was known
       }
       case EngineInput.Receive in -> {
         accuseDeparted(in.message());
@@ -178,8 +181,7 @@ public final class Engine {
   }
 
   /**
-   * Reports as evidence any signatures in the message from validators that left the chain in an
-   * upgrade. This also runs while no height is in progress.
+   * Reports as evidence any signatures in the message from keys that have left the committee. This also runs while no height is in progress.
    */
   private void accuseDeparted(ConsensusMessage message) {
     departed.in(message).forEach(evidence -> writer.emit(new Effect.EvidenceFound(evidence)));
@@ -189,16 +191,13 @@ public final class Engine {
     if (current.filter(height -> height.number >= in.height()).isPresent()) {
       return;
     }
-    boolean member =
-        signer.isPresent()
-            && in.committee().contains(signer.get().key())
-            && signer.get().mayEverSign(in.height());
+    Optional<PublicKey> self = signer.isPresent() ? signer.get().keyFor(in.height(), in.committee()) : Optional.empty();
     Driver.Setup setup =
         new Driver.Setup(
             in.height(),
             in.committee(),
             config.proposers(),
-            member ? signer.map(MessageSigner::key) : Optional.empty());
+            self);
     HeightState height = new HeightState(in.height(), in.committee(), Driver.of(setup));
     current = Optional.of(height);
     replay.of(height);
@@ -206,7 +205,7 @@ public final class Engine {
     startPauseTimer(height);
     if (height.decision.isPresent()) {
       writer.announce(height);
-    } else if (member && !signer.get().hasSigned() && !height.exchanged(signer.get().key())) {
+    } else if (self.isPresent() && !signer.get().hasSigned() && !height.exchanged(self.get())) {
       height.exchange();
       writer.append(new LogEntry.Acting(false));
       writer.drive(height, new DriverInput.Act(false));
@@ -292,7 +291,7 @@ public final class Engine {
       nextHeight.keep(in, height.committee);
     } else {
       validator.receive(height, in, nextHeight);
-      if (height.is(HeightState.Phase.EXCHANGING) && height.exchanged(signer.orElseThrow().key())) {
+      if (height.is(HeightState.Phase.EXCHANGING) && height.exchanged(height.self())) {
         height.pause();
       }
       actAfterPause(height);

@@ -1,5 +1,6 @@
 package org.alphadelta.consensus.engine;
 
+import java.util.SortedMap;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -28,21 +29,21 @@ public sealed interface EngineInput {
   }
 
   /**
-   * Permanently forbids this validator's key to sign above {@code height} on this chain. The limit
+   * Permanently forbids all keys of this validator to sign above {@code height} on this chain. The limit
    * is on disk by the time the engine has handled this input.
    */
   record StopAfter(long height) implements EngineInput {}
 
   /**
-   * Reports that the {@code departed} validators left the committee in an upgrade, after block
-   * {@code height}. Their signatures above that height are evidence of misbehaviour. This input
+   * Reports the keys that have left the committee and those that are about to join it. This input
    * replaces any earlier input of its kind.
+   *
+   * @param departed the last height of each key that has left, by a validator change or an upgrade.
+   *     A signature above that height is evidence of misbehaviour.
+   * @param joining keys whose messages for the next height are buffered like those of members
    */
-  record CommitteeSplit(long height, SortedSet<PublicKey> departed) implements EngineInput {
-    public CommitteeSplit {
-      departed = new TreeSet<>(departed);
-    }
-  }
+  record Membership(SortedMap<PublicKey, Long> departed, SortedSet<PublicKey> joining)
+      implements EngineInput {}
 
   /** A peer sent a message. It is decoded but not yet verified. */
   record Receive(PeerIdentity peer, ConsensusMessage message) implements EngineInput {}

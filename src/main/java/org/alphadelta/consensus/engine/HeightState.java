@@ -127,6 +127,11 @@ final class HeightState {
     this.limits = new PeerLimits(committee);
   }
 
+  /** Returns the key with which this validator signs the height. It must be a member. */
+  PublicKey self() {
+    return driver.setup.self().orElseThrow();
+  }
+
   boolean is(Phase candidate) {
     return phase == candidate;
   }

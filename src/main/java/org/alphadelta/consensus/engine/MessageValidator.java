@@ -235,7 +235,7 @@ final class MessageValidator {
         asked == height.number
             ? height.driver.answer(MAX_ANSWER_VOTES)
             : new ConsensusMessage.HeightAnswer(
-                asked, List.of(), waiting(height, peer, next.votes(asked)), List.of());
+                asked, List.of(), waiting(height, peer, next, asked), List.of());
     writer.emit(new Effect.Send(peer, answer));
     if (peer.validator().filter(height::awaitsAnswer).isPresent()) {
       // The peer may not have been connected when this node sent its query.
@@ -247,11 +247,12 @@ final class MessageValidator {
    * Selects the buffered next-height votes to send to a peer that asked for them. Returns those
    * with valid signatures, with the peer's own votes first.
    */
-  private List<SignedVote> waiting(HeightState height, PeerIdentity peer, List<SignedVote> votes) {
+  private List<SignedVote> waiting(HeightState height, PeerIdentity peer, NextHeightBuffer next, long asked) {
+ List<SignedVote> votes = next.votes(asked);
     Predicate<SignedVote> own =
         vote -> peer.validator().filter(vote.vote().validator()::equals).isPresent();
     return Stream.concat(votes.stream().filter(own), votes.stream().filter(own.negate()))
-        .filter(vote -> height.committee.contains(vote.vote().validator()))
+        .filter(vote -> next.maySign(vote.vote().validator(), height.committee))
         .limit(MAX_WAITING_VOTES)
         .filter(proofs::genuine)
         .toList();
@@ -294,7 +295,7 @@ final class MessageValidator {
   }
 
   private boolean mine(PublicKey key) {
-    return signer.filter(signer -> signer.key().equals(key)).isPresent();
+    return signer.filter(signer -> signer.holds(key)).isPresent();
   }
 
   private void refuse(PeerIdentity peer, Rejection reason) {

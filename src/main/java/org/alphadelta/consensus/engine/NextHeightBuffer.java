@@ -1,5 +1,8 @@
 package org.alphadelta.consensus.engine;
 
+import org.alphadelta.core.PublicKey;
+import java.util.TreeSet;
+import java.util.SortedSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -19,9 +22,21 @@ final class NextHeightBuffer {
 
   private final SortedMap<String, List<EngineInput.Receive>> kept = new TreeMap<>();
 
-  /** Buffers a message if its sender is an authenticated member of the current committee. */
+  private SortedSet<PublicKey> joining = new TreeSet<>();
+
+  /** Names the keys outside the current committee that may be members at the next height. */
+  void expect(SortedSet<PublicKey> keys) {
+    joining = keys;
+  }
+
+  /** Returns whether a key may be a member at the height after the one of this committee. */
+  boolean maySign(PublicKey key, Committee committee) {
+    return committee.contains(key) || joining.contains(key);
+  }
+
+  /** Buffers a message if its sender is authenticated, and is a member or about to become one. */
   void keep(EngineInput.Receive in, Committee committee) {
-    if (in.peer().validator().filter(committee::contains).isEmpty()
+    if (in.peer().validator().filter(key -> maySign(key, committee)).isEmpty()
         || !worthKeeping(in.message())) {
       return;
     }

@@ -109,9 +109,9 @@ public final class ConsensusRejections {
             + ".");
   }
 
-  public static Rejection otherIdentity(String what) {
+  public static Rejection secondKey(long height, PublicKey key) {
     return Rejection.of(
-        "sign-other-identity",
-        "Refusing to sign for " + what + ", because the signing state belongs to another key.");
+        "sign-second-key",
+        "Refusing to sign height " + height + " with key " + key.brief() + ", because another key of this validator has signed that height.");
   }
 }

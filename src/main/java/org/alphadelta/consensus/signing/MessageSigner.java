@@ -1,5 +1,7 @@
 package org.alphadelta.consensus.signing;
 
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.crypto.ValidatorKeys;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +22,14 @@ import org.alphadelta.core.chain.ChainId;
 /**
  * Signs this validator's votes and proposals, with protection against double signing. It checks
  * each message against the stored record of the last signature, and durably updates that record
- * before it returns the new signature (consensus rules 20, 21, 24).
+ * before it returns the new signature (consensus rules 20, 21, 24). All keys of the validator
+ * share that record.
  */
 public final class MessageSigner {
   private static final Signature NONE = Signature.of(new byte[Signature.LENGTH]);
 
   private final ChainId chain;
-  private final Signer signer;
+  private final ValidatorKeys keys;
   private final SignState state;
   private Optional<SignRecord> record = Optional.empty();
   private boolean signed;
@@ -48,15 +51,15 @@ public final class MessageSigner {
     record Postponed() implements Outcome {}
   }
 
-  public MessageSigner(ChainId chain, Signer signer, SignState state) {
+  public MessageSigner(ChainId chain, ValidatorKeys keys, SignState state) {
     this.chain = chain;
-    this.signer = signer;
+    this.keys = keys;
     this.state = state;
   }
 
-  public PublicKey key() {
-    return signer.publicKey();
-  }
+  public boolean holds(PublicKey key) {
+ return keys.holds(key);
+ }
 
   /**
    * Returns whether this process has created a new signature since it started (consensus rule 25).
@@ -66,7 +69,7 @@ public final class MessageSigner {
   }
 
   /**
-   * Returns the signing state (the record of this key's last signature), loading it on first use.
+   * Returns the signing state (the record of the last signature), loading it on first use.
    * If it is missing, the disk was lost or restored from a backup, and a {@link SafetyViolation} is
    * thrown (consensus rule 25).
    */
@@ -83,7 +86,7 @@ public final class MessageSigner {
                         + chain
                         + " is missing. Was the disk restored from a backup? Refusing to sign; see "
                         + "docs/damage.md"));
-    if (!found.chain().equals(chain) || !found.key().equals(key())) {
+    if (!found.chain().equals(chain) || !found.key().equals(keys.identity())) {
       throw new SafetyViolation(
           "the signing state belongs to "
               + found.chain()
@@ -92,19 +95,23 @@ public final class MessageSigner {
               + ", expected "
               + chain
               + " and key "
-              + key());
+              + keys.identity());
     }
     return found;
   }
 
   public void stopAfter(long height) throws IOException, SafetyViolation {
     SignRecord stopped = open().stoppedAfter(height);
-    state.store(stopped);
-    record = Optional.of(stopped);
+    if (!stopped.equals(open())) { state.store(stopped); record = Optional.of(stopped); }
   }
 
-  public boolean mayEverSign(long height) throws IOException, SafetyViolation {
-    return !open().isPastMark(height);
+  /**
+   * Returns the key that signs a height. Returns empty if the committee names none of this
+   * validator's keys, or if the height is above the terminal mark.
+   */
+  public Optional<PublicKey> keyFor(long height, Committee committee) throws IOException, SafetyViolation {
+    Optional<PublicKey> named = keys.in(committee).map(Signer::publicKey);
+    return named.isEmpty() || open().isPastMark(height) ? Optional.empty() : named;
   }
 
   /**
@@ -133,6 +140,7 @@ public final class MessageSigner {
   private Outcome sign(OwnMessage unsigned, Function<Signature, OwnMessage> with)
       throws IOException, SafetyViolation {
     SignRecord before = open();
+    Signer signer = keys.get(unsigned.author()).orElseThrow();
     if (signer instanceof RemoteSigner elsewhere) {
       return ask(elsewhere, unsigned, with);
     }
@@ -195,17 +203,15 @@ public final class MessageSigner {
 
   /** Returns whether the key is at a remote signer. */
   public boolean isRemote() {
-    return signer instanceof RemoteSigner;
-  }
+    return keys.current() instanceof RemoteSigner; }
 
   /** Returns whether the key is at a remote signer that is not connected. */
   public boolean isAway() {
-    return signer instanceof RemoteSigner elsewhere && !elsewhere.isConnected();
+    return keys.current() instanceof RemoteSigner elsewhere && !elsewhere.isConnected();
   }
 
   /**
-   * Checks that a message received from the network with a valid signature of this validator's key
-   * could have been signed by this node. If not, another process uses the key or the disk has lost
+   * Checks that a message received from the network with a valid signature of this validator's key could have been signed by this node. The key must be a member at the message's height. If not, another process uses the key or the disk has lost
    * data (consensus rule 25). If the operator has declared that loss by putting the watermark at
    * the start of the message's height, the message raises the watermark instead, until this node
    * first signs.

@@ -14,9 +14,9 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The signing state of one key on one chain, which prevents double signing (consensus rules 21,
- * 24). The watermark is the position (height, round, step) of the last signature. The terminal mark
- * is the last height at which the key may ever sign on this chain.
+ * The signing state of one validator on one chain, which prevents double signing (consensus rules 21,
+ * 24). All keys of the validator share it. The watermark is the position (height, round, step) of the last signature. The terminal mark
+ * is the last height at which the validator may ever sign on this chain.
  *
  * <p>These are the legal transitions. The watermark never falls.
  *
@@ -24,15 +24,17 @@ import org.alphadelta.core.codec.FieldType;
  *   <li>Signing above the watermark moves the watermark to that position.
  *   <li>Signing the same content at the watermark returns the stored signature and changes nothing.
  *   <li>Signing other content at the watermark, below it, or above the terminal mark is refused.
+ *   <li>Signing at the watermark's height with another key than the last one is refused.
  *   <li>{@link #raisedTo} raises the watermark without a signature.
  *   <li>{@link #stoppedAfter} sets or lowers the terminal mark.
  * </ul>
  *
+ * @param key the validator's identity, which is its oldest key
  * @param last the last signed message; absent before the first signature and after the operator
  *     raised the watermark. Its signature is all zeros if the key is at a remote signer.
  * @param ordinal the number of messages signed at the watermark's height, used to detect that the
  *     write-ahead log lacks exactly the last message
- * @param lastHeight the terminal mark, if the key has left the chain
+ * @param lastHeight the terminal mark, if the validator has left the chain
  */
 public record SignRecord(
     ChainId chain,
@@ -94,12 +96,13 @@ public record SignRecord(
     return isRaised() && watermark.step() == SigningStep.NONE;
   }
 
-  /** Decides whether a message may be signed. The signature inside {@code wanted} is ignored. */
+  /** Decides whether a message may be signed. The caller must check that its author is one of the validator's keys. The signature inside {@code wanted} is ignored. */
   public SigningVerdict judge(OwnMessage wanted) {
     Position position = wanted.position();
-    if (!wanted.author().equals(key)) {
+    if (position.height() == watermark.height()
+        && last.filter(signed -> !signed.author().equals(wanted.author())).isPresent()) {
       return new SigningVerdict.Refused(
-          ConsensusRejections.otherIdentity("key " + wanted.author()));
+          ConsensusRejections.secondKey(position.height(), wanted.author()));
     }
     if (isPastMark(position.height())) {
       return new SigningVerdict.Refused(

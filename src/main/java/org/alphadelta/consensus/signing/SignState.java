@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Durable storage for the signing state of one key on one chain: the record of its last signature,
+ * Durable storage for the signing state of one validator on one chain: the record of its last signature,
  * which prevents double signing. The record is stored outside the chain directories and is never
  * deleted.
  *
@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public interface SignState {
   /**
-   * Returns the stored record of this key's last signature, or empty if there is none. If the node
+   * Returns the stored record of the last signature, or empty if there is none. If the node
    * has already run this chain, empty means that the disk was lost or restored from a backup.
    */
   Optional<SignRecord> load() throws IOException;

@@ -99,7 +99,7 @@ public final class BlockSync<P> {
 
   private record Asked<P>(P peer, long untilMillis) {}
 
-  private final Optional<PublicKey> self;
+  private final Predicate<PublicKey> own;
   private final Predicate<P> untrusted;
   private final Map<P, PeerState> states = new LinkedHashMap<>();
   private final Deque<Offer<P>> offers = new ArrayDeque<>();
@@ -111,11 +111,11 @@ public final class BlockSync<P> {
   /**
    * Creates the sync state of one chain.
    *
-   * @param self this node's validator key, used to stop syncing if the validator leaves the chain
+   * @param own accepts this node's validator keys; syncing stops if one leaves in an upgrade
    * @param untrusted tests whether a peer is neither a committee member nor a configured peer
    */
-  public BlockSync(Optional<PublicKey> self, Predicate<P> untrusted, long nowMillis) {
-    this.self = self;
+  public BlockSync(Predicate<PublicKey> own, Predicate<P> untrusted, long nowMillis) {
+    this.own = own;
     this.untrusted = untrusted;
     this.advancedAtMillis = nowMillis;
     this.silentUntilMillis = nowMillis;
@@ -160,7 +160,7 @@ public final class BlockSync<P> {
    * whole committee, has left the chain in an upgrade.
    */
   public boolean finished(ChainHead head) {
-    return head.concluded() || self.filter(head::departed).isPresent();
+    return head.concluded() || head.leftInUpgrade(own);
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -88,8 +89,7 @@ class ConsensusTest extends ActorSystemTest {
                 FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA)),
                 signState),
             TestChains.VERIFIER,
-            Block::isNamed,
-            Optional.of(self));
+            Block::isNamed, Optional.of(ValidatorKeys.of(self)));
     consensus =
         life.kit.spawn(
             Consensus.create(
@@ -97,7 +97,7 @@ class ConsensusTest extends ActorSystemTest {
                     engine,
                     new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
                     new SignatureTally(
-                        metrics.chains(), engine.chain(), Optional.of(self.publicKey())),
+                        metrics.chains(), engine.chain(), self.publicKey()::equals),
                     new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system())),
                 pair.getRef()));
   }

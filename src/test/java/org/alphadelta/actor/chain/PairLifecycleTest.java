@@ -1,5 +1,8 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.consensus.engine.EngineStage;
+import java.util.stream.Stream;
+import org.alphadelta.crypto.ValidatorKeys;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,12 +25,16 @@ class PairLifecycleTest {
 
   private PairLifecycle of(PublicKey key) {
     return new PairLifecycle(
-        Optional.of(key), Optional.of(chains.alpha), Optional.of(chains.delta), false);
+        holding(key), Optional.of(chains.alpha), Optional.of(chains.delta), false);
+  }
+
+  private static Optional<ValidatorKeys> holding(PublicKey... keys) {
+    return Optional.of(new ValidatorKeys(Stream.of(keys).map(EngineStage::signer).toList()));
   }
 
   private PairLifecycle archived(PublicKey key) {
     return new PairLifecycle(
-        Optional.of(key), Optional.of(chains.alpha), Optional.of(chains.delta), true);
+        holding(key), Optional.of(chains.alpha), Optional.of(chains.delta), true);
   }
 
   private void split() {
@@ -78,7 +85,7 @@ class PairLifecycleTest {
     assertThat(of(v(1)).next(ChainKind.DELTA)).isEmpty();
     assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.WAITING);
     assertThat(
-            new PairLifecycle(Optional.of(v(1)), Optional.empty(), Optional.of(chains.delta), false)
+            new PairLifecycle(holding(v(1)), Optional.empty(), Optional.of(chains.delta), false)
                 .next(ChainKind.DELTA))
         .isEmpty();
     chains.alphaTo(2);

@@ -34,7 +34,7 @@ public final class SampleMetrics {
     new SignatureTally(
             metrics.chains(),
             status(node).pair().orElseThrow().chain(ChainKind.ALPHA),
-            Optional.empty())
+            key -> false)
         .started(1, Actors.committee(1, 0));
     return node;
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.consensus.engine;
 
+import java.util.TreeMap;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ class DepartedKeysTest {
 
   private EngineStage split() {
     return stage.on(
-        new EngineInput.CommitteeSplit(5, new TreeSet<>(List.of(stage.keys.get(DEPARTED)))));
+        new EngineInput.Membership(new TreeMap<>(Map.of(stage.keys.get(DEPARTED), 5L)), new TreeSet<>()));
   }
 
   private List<Evidence> found(ConsensusMessage message) {

@@ -1,5 +1,6 @@
 package org.alphadelta.consensus.engine;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -53,7 +54,7 @@ public final class EngineStage {
   public final List<LogEntry> durable = new ArrayList<>();
   public final List<LogEntry> buffered = new ArrayList<>();
   final List<PublicKey> verified = new ArrayList<>();
-  private final int self;
+  final ValidatorKeys held;
   private final Timeouts timeouts;
   private long logHeight;
   private long height = 1;
@@ -83,10 +84,10 @@ public final class EngineStage {
     this.committee = Committee.of(members);
     this.keys = new ArrayList<>(committee.keys());
     keys.add(KeeperTraces.key("stranger"));
-    this.self = self;
+    
     this.record = Optional.of(SignRecord.fresh(CHAIN, keys.get(self)));
-    this.engine = engine();
-  }
+    this.held = ValidatorKeys.of(signer(keys.get(self)));
+ this.engine = engine(); }
 
   private Engine engine() {
     EngineConfig config =
@@ -96,7 +97,7 @@ public final class EngineStage {
         new Engine.Storage(new Log(), new State()),
         (key, message, signature) -> verified.add(key) && VERIFIER.verify(key, message, signature),
         (value, body) -> Sha256.plain(body).equals(value),
-        Optional.of(remote.orElseGet(() -> signer(keys.get(self)))));
+        Optional.of(remote.map(ValidatorKeys::of).orElse(held)));
   }
 
   /** Restarts the validator with its key at this signer. */
@@ -113,7 +114,7 @@ public final class EngineStage {
     return Signature.of(both);
   }
 
-  static Signer signer(PublicKey key) {
+  public static Signer signer(PublicKey key) {
     return new Signer() {
       @Override
       public PublicKey publicKey() {
@@ -133,9 +134,9 @@ public final class EngineStage {
   }
 
   /** Makes all later messages refer to this height. */
-  public EngineStage start(long next) {
-    height = next;
-    return on(new EngineInput.StartHeight(next, committee));
+  public EngineStage start(long next) { return start(next, committee); }
+
+ EngineStage start(long next, Committee members) { height = next; return on(new EngineInput.StartHeight(next, members));
   }
 
   /** Starts height 1 and lets enough members respond to the height query that signing can start. */

@@ -53,7 +53,7 @@ class SignRecordTest {
     String below = "sign-below-watermark";
     String differs = "sign-other-content";
     String past = "sign-past-mark";
-    String foreign = "sign-other-identity";
+    String foreign = "sign-second-key";
     return Stream.of(
         row("a first proposal", FRESH, proposal(1, 0, A), "fresh"),
         row("a first precommit anywhere", FRESH, vote(PRECOMMIT, 9, 4, NIL), "fresh"),
@@ -97,9 +97,12 @@ class SignRecordTest {
             proposal(7, 0, A),
             past),
 
-        // A message from another key is refused.
-        row("another key", FRESH, vote(PREVOTE, 5, 2, VALUE_A, OTHER), foreign),
-        row("another key above the mark", markedAt5, vote(PREVOTE, 9, 2, NIL, OTHER), foreign));
+        // All keys of a validator share the watermark, and no height is signed with two of them.
+        row("a later key at the next height", PREVOTED, vote(PREVOTE, 6, 0, NIL, OTHER), "fresh"),
+        row("a later key in a later round", PREVOTED, vote(PREVOTE, 5, 3, NIL, OTHER), foreign),
+        row("a later key at the same step", PREVOTED, vote(PREVOTE, 5, 2, VALUE_A, OTHER), foreign),
+        row("a later key at a lower height", PREVOTED, vote(PREVOTE, 4, 0, NIL, OTHER), below),
+        row("a later key above the mark", markedAt5, vote(PREVOTE, 9, 2, NIL, OTHER), past));
   }
 
   @ParameterizedTest(name = "{0}: {3}")

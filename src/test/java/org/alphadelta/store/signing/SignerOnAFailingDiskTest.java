@@ -1,5 +1,6 @@
 package org.alphadelta.store.signing;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -102,7 +103,7 @@ class SignerOnAFailingDiskTest {
               new Engine.Storage(log, new FileSignState(disk, HOME, CHAIN, KEY.publicKey())),
               Ed25519.verifier(),
               (value, body) -> Sha256.plain(body).equals(value),
-              Optional.of(signer));
+              Optional.of(ValidatorKeys.of(signer)));
     }
 
     Life run() {

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
@@ -20,5 +21,5 @@ public interface Engines {
       Engine.Storage storage,
       SignatureVerifier verifier,
       ValueIdCheck names,
-      Optional<Signer> signer);
+      Optional<ValidatorKeys> signer);
 }

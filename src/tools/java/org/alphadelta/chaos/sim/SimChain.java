@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import java.util.TreeSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -256,8 +257,7 @@ final class SimChain {
       return;
     }
     ChainHead head = head();
-    head.split()
-        .ifPresent(at -> voter.get().handle(new EngineInput.CommitteeSplit(at, head.departed())));
+    if (!head.committees().departed().isEmpty()) { voter.get().handle(new EngineInput.Membership(head.committees().departed(), new TreeSet<>())); }
     if (head.departed(node.key())) {
       voter.get().handle(new EngineInput.StopAfter(head.split().orElseThrow()));
     } else if (isGateOpen()) {

@@ -33,7 +33,7 @@ final class SimSync {
     this.announcedMillis = world.time.now();
     this.sync =
         new BlockSync<>(
-            Optional.of(node.key()), end -> !end.peer.isMember(end.pair), world.time.now());
+            node.key()::equals, end -> !end.peer.isMember(end.pair), world.time.now());
   }
 
   void connected(Links.End end) {

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ final class SimVoter {
             storage,
             world.cache,
             world.cache::names,
-            Optional.of(node.signer()));
+            Optional.of(ValidatorKeys.of(node.signer())));
   }
 
   static PeerIdentity identity(Links.End end) {

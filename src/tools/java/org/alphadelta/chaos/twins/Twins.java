@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.twins;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -117,7 +118,7 @@ final class Twins {
               new Engine.Storage(ports, ports),
               world.cache,
               SimValue::names,
-              Optional.of(signer));
+              Optional.of(ValidatorKeys.of(signer)));
       timers.add(new EnumMap<>(TimeoutKind.class));
       blocks.add(Optional.empty());
     }
