@@ -1,6 +1,5 @@
 package org.alphadelta.crypto;
 
-import org.alphadelta.core.chain.CommitteeHistory;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.List;
@@ -12,6 +11,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 
 /**
  * The keys that one validator holds, oldest first. It has several after a rotation, and signs each

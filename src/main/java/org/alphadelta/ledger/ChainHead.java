@@ -1,6 +1,5 @@
 package org.alphadelta.ledger;
 
-import java.util.function.Predicate;
 import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Strings.lenientFormat;
 
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
@@ -163,7 +163,8 @@ public record ChainHead(
 
   /** Returns whether a key that {@code own} accepts has left the chain in its upgrade. */
   public boolean leftInUpgrade(Predicate<PublicKey> own) {
-    return split.isPresent() && lastBeforeSplit().keys().stream().filter(own).anyMatch(this::departed);
+    return split.isPresent()
+        && lastBeforeSplit().keys().stream().filter(own).anyMatch(this::departed);
   }
 
   /**

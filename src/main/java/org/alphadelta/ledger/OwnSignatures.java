@@ -1,8 +1,8 @@
 package org.alphadelta.ledger;
 
-import java.util.function.Predicate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.core.PublicKey;

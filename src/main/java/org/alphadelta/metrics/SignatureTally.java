@@ -1,6 +1,5 @@
 package org.alphadelta.metrics;
 
-import java.util.function.Predicate;
 import com.google.common.collect.Sets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
@@ -52,8 +52,9 @@ public final class SignatureTally {
   private final ChainId chain;
   private final Predicate<PublicKey> own;
 
-/** This validator's key at the newest height. */
-private Optional<PublicKey> self = Optional.empty();
+  /** This validator's key at the newest height. */
+  private Optional<PublicKey> self = Optional.empty();
+
   private final Map<PublicKey, ChainMetrics.Signatures> counters = new HashMap<>();
 
   /** The members that have voted, for each height that is not finished. */

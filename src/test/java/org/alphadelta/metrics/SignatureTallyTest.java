@@ -32,8 +32,7 @@ class SignatureTallyTest {
   private static final Signature ANY = Actors.pair(1).sign(Bytes.EMPTY);
 
   private final NodeMetrics metrics = new NodeMetrics();
-  private final SignatureTally tally =
-      new SignatureTally(metrics.chains(), CHAIN, v(1)::equals);
+  private final SignatureTally tally = new SignatureTally(metrics.chains(), CHAIN, v(1)::equals);
 
   @Test
   void aLateVoteIsNotMissed() {

@@ -1,6 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import java.util.function.Predicate;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -14,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Predicate;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.MonotonicClock;
@@ -124,8 +124,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.evidence = evidence;
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
     this.sync =
-        new BlockSync<>(
-            own, peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
+        new BlockSync<>(own, peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
     this.early = new EarlyVerification(verifier, ForkJoinPool.commonPool());
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
@@ -222,9 +221,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
-    if (head.kind() == ChainKind.ALPHA
-        && status.clockMillis() > 0
-        && !own.test(validator)) {
+    if (head.kind() == ChainKind.ALPHA && status.clockMillis() > 0 && !own.test(validator)) {
       memberClocks.announced(validator, status.clockMillis(), wallClock.millis(), clock.millis());
     }
   }

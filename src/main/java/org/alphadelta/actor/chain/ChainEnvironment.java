@@ -1,12 +1,12 @@
 package org.alphadelta.actor.chain;
 
-import org.alphadelta.core.chain.Committee;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Committee;
 
 /** The node's shared resources together with the operator's chain settings. */
 public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {

@@ -1,7 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import org.alphadelta.core.chain.Committee;
-import java.util.function.Function;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -12,6 +10,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
@@ -22,6 +21,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.AlphaBlock;
@@ -248,7 +248,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   private void build(Build build) {
     Optional<PublicKey> self = selfIn.apply(head.committee());
- if (build.height() != head.nextHeight() || self.isEmpty()) {
+    if (build.height() != head.nextHeight() || self.isEmpty()) {
       return;
     }
     switch (executor.build(head, self.get(), build.candidates(), clock.millis())) {

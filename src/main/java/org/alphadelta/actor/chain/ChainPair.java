@@ -1,6 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -20,6 +19,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
@@ -31,7 +31,8 @@ import org.alphadelta.ledger.SignedTransaction;
 
 /**
  * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors.
- * After each block it starts consensus on the next height, if one of this validator's keys is in the committee. A node that the committee does not name, or no longer names, follows the chains.
+ * After each block it starts consensus on the next height, if one of this validator's keys is in
+ * the committee. A node that the committee does not name, or no longer names, follows the chains.
  *
  * <p>A validator that voted for an approved upgrade leaves these chains. It stops signing on Alpha
  * at the upgrade's activation height, and on Delta after the Delta block that refers to that Alpha
@@ -171,7 +172,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.pair = pair;
     this.environment = environment;
     this.links = links;
-    this.watermarks = RaisedWatermarks.read(environment.node().home(), environment.node().keys().map(ValidatorKeys::identity));
+    this.watermarks =
+        RaisedWatermarks.read(
+            environment.node().home(), environment.node().keys().map(ValidatorKeys::identity));
     this.monitor = new PairMonitor(environment);
     this.reports =
         new PairReports(
@@ -358,12 +361,15 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       now.deltaEmptyBlockInterval()
           .ifPresent(rest -> chain(kind).mempool().tell(new Mempool.SetEmptyBlockInterval(rest)));
     }
-    now.membership(kind).map(Consensus.Membership::new).ifPresent(keys -> chain(kind).consensus().tell(keys));
- now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
+    now.membership(kind)
+        .map(Consensus.Membership::new)
+        .ifPresent(keys -> chain(kind).consensus().tell(keys));
+    now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
   }
 
   private PairLifecycle lifecycle() {
-    return new PairLifecycle(environment.node().keys(),
+    return new PairLifecycle(
+        environment.node().keys(),
         views.get(ChainKind.ALPHA).map(ChainLedger.View::head),
         views.get(ChainKind.DELTA).map(ChainLedger.View::head),
         departure.isClosed());

@@ -48,9 +48,9 @@ final class EarlyVerification {
   private void verify(ChainHead head, List<CertifiedBlock> blocks) {
     for (CertifiedBlock one : blocks.reversed()) {
       if (!one.block().header().committee().equals(head.committee().hash())) {
- continue; // after a validator change, whose committee is not known yet
- }
- if (SyncRule.checkCertified(head, one, verifier).isPresent()
+        continue; // after a validator change, whose committee is not known yet
+      }
+      if (SyncRule.checkCertified(head, one, verifier).isPresent()
           || !ProposedBlock.areSigned(one.block().transactions(), verifier)) {
         return;
       }

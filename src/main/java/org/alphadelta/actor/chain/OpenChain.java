@@ -1,7 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import org.alphadelta.consensus.engine.EngineInput;
-import org.alphadelta.crypto.ValidatorKeys;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -21,9 +19,9 @@ import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.AlphaView;
@@ -275,7 +273,8 @@ record OpenChain(
               log(kind),
               new FileSignState(environment.node().disk(), environment.node().home(), chain, key)),
           environment.node().verifier(),
-          Block::isNamed, keys);
+          Block::isNamed,
+          keys);
     }
 
     private FileConsensusLog log(ChainKind kind) {
@@ -299,7 +298,6 @@ record OpenChain(
     if (head.height() > 0) {
       consensus.tell(new Consensus.Settled(head.height()));
     }
-    
   }
 
   /** Notifies Delta's actors of a new final Alpha block, which Delta blocks may now reference. */

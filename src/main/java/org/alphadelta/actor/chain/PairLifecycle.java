@@ -1,19 +1,19 @@
 package org.alphadelta.actor.chain;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.alphadelta.consensus.engine.EngineInput;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Application;
 import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.core.Signer;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.List;
-import org.alphadelta.crypto.ValidatorKeys;
-import java.time.Duration;
-import java.util.Optional;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.ledger.ChainHead;
 
 /**
@@ -91,8 +91,12 @@ record PairLifecycle(
       return Optional.empty();
     }
     SortedSet<PublicKey> joining = new TreeSet<>(alpha.get().committee().keys());
-    scheduled.flatMap(next -> next.change().incoming()).map(Application::key).ifPresent(joining::add);
-    return Optional.of(new EngineInput.Membership(head(kind).get().committees().departed(), joining));
+    scheduled
+        .flatMap(next -> next.change().incoming())
+        .map(Application::key)
+        .ifPresent(joining::add);
+    return Optional.of(
+        new EngineInput.Membership(head(kind).get().committees().departed(), joining));
   }
 
   /**
@@ -120,10 +124,12 @@ record PairLifecycle(
   }
 
   /**
-   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The wait is zero for Delta's first block, which an upgrade may be waiting for. It is also zero while Delta lacks the closing block of a change of Alpha's committee.
+   * Returns how long Delta's proposer waits for a transaction before it builds an empty block. The
+   * wait is zero for Delta's first block, which an upgrade may be waiting for. It is also zero
+   * while Delta lacks the closing block of a change of Alpha's committee.
    */
   Optional<Duration> deltaEmptyBlockInterval() {
-    
+
     return delta.map(
         head ->
             head.height() == 0 || lacksClosingBlock(head)
@@ -160,9 +166,7 @@ record PairLifecycle(
     if (head.filter(open -> !gateOpen(kind, open)).isPresent()) {
       return Activity.WAITING;
     }
-    return head.filter(this::isMember).isPresent()
-        ? Activity.AGREEING
-        : Activity.FOLLOWING;
+    return head.filter(this::isMember).isPresent() ? Activity.AGREEING : Activity.FOLLOWING;
   }
 
   private boolean isMember(ChainHead head) {

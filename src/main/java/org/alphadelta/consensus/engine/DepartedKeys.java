@@ -1,12 +1,12 @@
 package org.alphadelta.consensus.engine;
 
-import java.util.SortedMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,7 +22,9 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 
 /**
- * Finds evidence against keys that have left this chain's committee but still sign on it. A vote or proposal of such a key is an offence if it is above the key's last height. Each offence is reported once, up to {@link Evidence#MAX_PER_OFFENDER} per key.
+ * Finds evidence against keys that have left this chain's committee but still sign on it. A vote or
+ * proposal of such a key is an offence if it is above the key's last height. Each offence is
+ * reported once, up to {@link Evidence#MAX_PER_OFFENDER} per key.
  */
 final class DepartedKeys {
   private final ChainId chain;
@@ -50,8 +52,7 @@ final class DepartedKeys {
     if (lastHeights.isEmpty()) {
       return found;
     }
-    Iterator<Evidence> accused =
-        signatures(message).filter(this::isNew).iterator();
+    Iterator<Evidence> accused = signatures(message).filter(this::isNew).iterator();
     while (accused.hasNext()) {
       Evidence evidence = accused.next();
       if (!evidence.proves(chain, verifier)) {
@@ -66,8 +67,7 @@ final class DepartedKeys {
   private boolean isNew(Evidence evidence) {
     SortedSet<Bytes> known =
         reported.getOrDefault(evidence.offender(), Collections.emptySortedSet());
-    return known.size() < Evidence.MAX_PER_OFFENDER
-        && !known.contains(evidence.essence());
+    return known.size() < Evidence.MAX_PER_OFFENDER && !known.contains(evidence.essence());
   }
 
   /** Returns the unverified evidence in a message: every signature above its key's last height. */

@@ -194,8 +194,7 @@ final class EffectWriter {
       throws IOException, SafetyViolation {
     settleBeforeSigning(true); // consensus rule 23
     BlockProposal proposal =
-        new BlockProposal(
-            height.number, o.round(), o.value(), o.validRound(), height.self());
+        new BlockProposal(height.number, o.round(), o.value(), o.validRound(), height.self());
     return signer.orElseThrow().sign(proposal);
   }
 

@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.engine;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +18,8 @@ import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.crypto.ValidatorKeys;
 
 /**
  * Runs consensus for one chain, height after height. It adds the write-ahead log, signing and
@@ -60,8 +59,8 @@ public final class Engine {
   /**
    * Creates an engine.
    *
-   * @param keys empty for an observer, which follows consensus without signing. Each height is signed
-   *     with the key that is in its committee, which may have been added after this call.
+   * @param keys empty for an observer, which follows consensus without signing. Each height is
+   *     signed with the key that is in its committee, which may have been added after this call.
    */
   public Engine(
       EngineConfig config,
@@ -153,9 +152,9 @@ public final class Engine {
         writer.emit(new Effect.Marked(in.height()));
       }
       case EngineInput.Membership in -> {
- departed.update(in.departed());
- nextHeight.expect(in.joining());
- nextHeight.messages().forEach(this::accuseDeparted); // buffered before the change was known
+        departed.update(in.departed());
+        nextHeight.expect(in.joining());
+        nextHeight.messages().forEach(this::accuseDeparted); // buffered before the change was known
       }
       case EngineInput.Receive in -> {
         accuseDeparted(in.message());
@@ -181,7 +180,8 @@ public final class Engine {
   }
 
   /**
-   * Reports as evidence any signatures in the message from keys that have left the committee. This also runs while no height is in progress.
+   * Reports as evidence any signatures in the message from keys that have left the committee. This
+   * also runs while no height is in progress.
    */
   private void accuseDeparted(ConsensusMessage message) {
     departed.in(message).forEach(evidence -> writer.emit(new Effect.EvidenceFound(evidence)));
@@ -191,13 +191,9 @@ public final class Engine {
     if (current.filter(height -> height.number >= in.height()).isPresent()) {
       return;
     }
-    Optional<PublicKey> self = signer.isPresent() ? signer.get().keyFor(in.height(), in.committee()) : Optional.empty();
-    Driver.Setup setup =
-        new Driver.Setup(
-            in.height(),
-            in.committee(),
-            config.proposers(),
-            self);
+    Optional<PublicKey> self =
+        signer.isPresent() ? signer.get().keyFor(in.height(), in.committee()) : Optional.empty();
+    Driver.Setup setup = new Driver.Setup(in.height(), in.committee(), config.proposers(), self);
     HeightState height = new HeightState(in.height(), in.committee(), Driver.of(setup));
     current = Optional.of(height);
     replay.of(height);

@@ -1,9 +1,8 @@
 package org.alphadelta.consensus.engine;
 
-import java.util.SortedMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.Timeout;
@@ -29,8 +28,8 @@ public sealed interface EngineInput {
   }
 
   /**
-   * Permanently forbids all keys of this validator to sign above {@code height} on this chain. The limit
-   * is on disk by the time the engine has handled this input.
+   * Permanently forbids all keys of this validator to sign above {@code height} on this chain. The
+   * limit is on disk by the time the engine has handled this input.
    */
   record StopAfter(long height) implements EngineInput {}
 

@@ -247,8 +247,9 @@ final class MessageValidator {
    * Selects the buffered next-height votes to send to a peer that asked for them. Returns those
    * with valid signatures, with the peer's own votes first.
    */
-  private List<SignedVote> waiting(HeightState height, PeerIdentity peer, NextHeightBuffer next, long asked) {
- List<SignedVote> votes = next.votes(asked);
+  private List<SignedVote> waiting(
+      HeightState height, PeerIdentity peer, NextHeightBuffer next, long asked) {
+    List<SignedVote> votes = next.votes(asked);
     Predicate<SignedVote> own =
         vote -> peer.validator().filter(vote.vote().validator()::equals).isPresent();
     return Stream.concat(votes.stream().filter(own), votes.stream().filter(own.negate()))

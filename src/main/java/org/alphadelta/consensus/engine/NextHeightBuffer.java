@@ -1,15 +1,15 @@
 package org.alphadelta.consensus.engine;
 
-import org.alphadelta.core.PublicKey;
-import java.util.TreeSet;
-import java.util.SortedSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 
 /**

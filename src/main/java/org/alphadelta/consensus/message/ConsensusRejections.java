@@ -112,6 +112,10 @@ public final class ConsensusRejections {
   public static Rejection secondKey(long height, PublicKey key) {
     return Rejection.of(
         "sign-second-key",
-        "Refusing to sign height " + height + " with key " + key.brief() + ", because another key of this validator has signed that height.");
+        "Refusing to sign height "
+            + height
+            + " with key "
+            + key.brief()
+            + ", because another key of this validator has signed that height.");
   }
 }

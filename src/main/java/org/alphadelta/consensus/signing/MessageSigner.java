@@ -1,7 +1,5 @@
 package org.alphadelta.consensus.signing;
 
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.crypto.ValidatorKeys;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +16,14 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.crypto.ValidatorKeys;
 
 /**
  * Signs this validator's votes and proposals, with protection against double signing. It checks
  * each message against the stored record of the last signature, and durably updates that record
- * before it returns the new signature (consensus rules 20, 21, 24). All keys of the validator
- * share that record.
+ * before it returns the new signature (consensus rules 20, 21, 24). All keys of the validator share
+ * that record.
  */
 public final class MessageSigner {
   private static final Signature NONE = Signature.of(new byte[Signature.LENGTH]);
@@ -58,8 +58,8 @@ public final class MessageSigner {
   }
 
   public boolean holds(PublicKey key) {
- return keys.holds(key);
- }
+    return keys.holds(key);
+  }
 
   /**
    * Returns whether this process has created a new signature since it started (consensus rule 25).
@@ -69,9 +69,9 @@ public final class MessageSigner {
   }
 
   /**
-   * Returns the signing state (the record of the last signature), loading it on first use.
-   * If it is missing, the disk was lost or restored from a backup, and a {@link SafetyViolation} is
-   * thrown (consensus rule 25).
+   * Returns the signing state (the record of the last signature), loading it on first use. If it is
+   * missing, the disk was lost or restored from a backup, and a {@link SafetyViolation} is thrown
+   * (consensus rule 25).
    */
   SignRecord open() throws IOException, SafetyViolation {
     if (record.isEmpty()) {
@@ -102,14 +102,18 @@ public final class MessageSigner {
 
   public void stopAfter(long height) throws IOException, SafetyViolation {
     SignRecord stopped = open().stoppedAfter(height);
-    if (!stopped.equals(open())) { state.store(stopped); record = Optional.of(stopped); }
+    if (!stopped.equals(open())) {
+      state.store(stopped);
+      record = Optional.of(stopped);
+    }
   }
 
   /**
    * Returns the key that signs a height. Returns empty if the committee names none of this
    * validator's keys, or if the height is above the terminal mark.
    */
-  public Optional<PublicKey> keyFor(long height, Committee committee) throws IOException, SafetyViolation {
+  public Optional<PublicKey> keyFor(long height, Committee committee)
+      throws IOException, SafetyViolation {
     Optional<PublicKey> named = keys.in(committee).map(Signer::publicKey);
     return named.isEmpty() || open().isPastMark(height) ? Optional.empty() : named;
   }
@@ -203,7 +207,8 @@ public final class MessageSigner {
 
   /** Returns whether the key is at a remote signer. */
   public boolean isRemote() {
-    return keys.current() instanceof RemoteSigner; }
+    return keys.current() instanceof RemoteSigner;
+  }
 
   /** Returns whether the key is at a remote signer that is not connected. */
   public boolean isAway() {
@@ -211,10 +216,11 @@ public final class MessageSigner {
   }
 
   /**
-   * Checks that a message received from the network with a valid signature of this validator's key could have been signed by this node. The key must be a member at the message's height. If not, another process uses the key or the disk has lost
-   * data (consensus rule 25). If the operator has declared that loss by putting the watermark at
-   * the start of the message's height, the message raises the watermark instead, until this node
-   * first signs.
+   * Checks that a message received from the network with a valid signature of this validator's key
+   * could have been signed by this node. The key must be a member at the message's height. If not,
+   * another process uses the key or the disk has lost data (consensus rule 25). If the operator has
+   * declared that loss by putting the watermark at the start of the message's height, the message
+   * raises the watermark instead, until this node first signs.
    *
    * @throws SafetyViolation if the message contradicts the stored record of the last signature
    */

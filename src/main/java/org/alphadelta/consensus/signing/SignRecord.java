@@ -14,9 +14,10 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * The signing state of one validator on one chain, which prevents double signing (consensus rules 21,
- * 24). All keys of the validator share it. The watermark is the position (height, round, step) of the last signature. The terminal mark
- * is the last height at which the validator may ever sign on this chain.
+ * The signing state of one validator on one chain, which prevents double signing (consensus rules
+ * 21, 24). All keys of the validator share it. The watermark is the position (height, round, step)
+ * of the last signature. The terminal mark is the last height at which the validator may ever sign
+ * on this chain.
  *
  * <p>These are the legal transitions. The watermark never falls.
  *
@@ -96,7 +97,10 @@ public record SignRecord(
     return isRaised() && watermark.step() == SigningStep.NONE;
   }
 
-  /** Decides whether a message may be signed. The caller must check that its author is one of the validator's keys. The signature inside {@code wanted} is ignored. */
+  /**
+   * Decides whether a message may be signed. The caller must check that its author is one of the
+   * validator's keys. The signature inside {@code wanted} is ignored.
+   */
   public SigningVerdict judge(OwnMessage wanted) {
     Position position = wanted.position();
     if (position.height() == watermark.height()

@@ -19,10 +19,11 @@ import org.alphadelta.store.disk.SlotFile;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
- * Stores the last consensus message that a validator signed on one chain, to prevent double signing. All its keys share one file, which is named after the oldest key.
- * The {@link SlotFile} {@code signing/<genesis>-<key>.state} is created once and never deleted. A
- * record is durable before {@link #store} returns, and is never replaced by one for an earlier
- * height, round or step. {@link SignRecord#judge} decides what may be signed.
+ * Stores the last consensus message that a validator signed on one chain, to prevent double
+ * signing. All its keys share one file, which is named after the oldest key. The {@link SlotFile}
+ * {@code signing/<genesis>-<key>.state} is created once and never deleted. A record is durable
+ * before {@link #store} returns, and is never replaced by one for an earlier height, round or step.
+ * {@link SignRecord#judge} decides what may be signed.
  */
 public final class FileSignState implements SignState {
   static final int SLOT_BYTES = 4096;

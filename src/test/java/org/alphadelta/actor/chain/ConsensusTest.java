@@ -1,6 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
@@ -37,6 +36,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
@@ -89,15 +89,15 @@ class ConsensusTest extends ActorSystemTest {
                 FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA)),
                 signState),
             TestChains.VERIFIER,
-            Block::isNamed, Optional.of(ValidatorKeys.of(self)));
+            Block::isNamed,
+            Optional.of(ValidatorKeys.of(self)));
     consensus =
         life.kit.spawn(
             Consensus.create(
                 new Consensus.Setup(
                     engine,
                     new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
-                    new SignatureTally(
-                        metrics.chains(), engine.chain(), self.publicKey()::equals),
+                    new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
                     new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system())),
                 pair.getRef()));
   }

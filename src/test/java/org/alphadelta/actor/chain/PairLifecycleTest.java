@@ -1,8 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import org.alphadelta.consensus.engine.EngineStage;
-import java.util.stream.Stream;
-import org.alphadelta.crypto.ValidatorKeys;
 import static org.alphadelta.governance.Actors.committee;
 import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.engine.EngineStage;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.TermsBuilder;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;

@@ -30,7 +30,9 @@ class ChangeStories {
   private static EngineStage startChanged(EngineStage stage) {
     Committee changed =
         Committee.of(
-            Stream.of(0, 1, 2, NEW).map(i -> new Member(stage.keys.get(i), Role.GOVERNOR)).toList());
+            Stream.of(0, 1, 2, NEW)
+                .map(i -> new Member(stage.keys.get(i), Role.GOVERNOR))
+                .toList());
     stage.on(membership(Map.of(stage.keys.get(OLD), 1L), Set.of()));
     return stage.start(2, changed);
   }
@@ -69,7 +71,8 @@ class ChangeStories {
     EngineStage stage = startChanged(rotating());
     List<Vote> before = votes(stage);
     startChanged(stage.powerLossAfterSignature()).doesNotStop();
-    assertThat(stage.answers(2, 0, List.of()).answers(2, 1, List.of()).votesSaid()).containsAll(before);
+    assertThat(stage.answers(2, 0, List.of()).answers(2, 1, List.of()).votesSaid())
+        .containsAll(before);
   }
 
   @Test
@@ -78,13 +81,16 @@ class ChangeStories {
     SignedVote stolen = stage.vote(PRECOMMIT, 2, 7, Optional.empty(), OLD);
     stage.hears(0, new ConsensusMessage.VoteMessage(stolen)).doesNotStop();
     assertThat(stage.effects())
-        .contains(new Effect.EvidenceFound(new Evidence.DepartedSignature(EngineStage.CHAIN, stolen, 1)));
+        .contains(
+            new Effect.EvidenceFound(new Evidence.DepartedSignature(EngineStage.CHAIN, stolen, 1)));
     assertThat(votes(stage)).hasSize(1);
   }
 
   @Test
   void aSignatureOfTheNewKeyFromElsewhereStopsTheValidator() {
-    startChanged(rotating()).hearsVotes(PRECOMMIT, 7, Optional.empty(), NEW).stops("did not create");
+    startChanged(rotating())
+        .hearsVotes(PRECOMMIT, 7, Optional.empty(), NEW)
+        .stops("did not create");
   }
 
   @Test

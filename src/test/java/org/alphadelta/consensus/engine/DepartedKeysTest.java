@@ -1,13 +1,13 @@
 package org.alphadelta.consensus.engine;
 
-import java.util.TreeMap;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.consensus.message.BlockProposal;
 import org.alphadelta.consensus.message.ConsensusMessage;
@@ -34,7 +34,8 @@ class DepartedKeysTest {
 
   private EngineStage split() {
     return stage.on(
-        new EngineInput.Membership(new TreeMap<>(Map.of(stage.keys.get(DEPARTED), 5L)), new TreeSet<>()));
+        new EngineInput.Membership(
+            new TreeMap<>(Map.of(stage.keys.get(DEPARTED), 5L)), new TreeSet<>()));
   }
 
   private List<Evidence> found(ConsensusMessage message) {

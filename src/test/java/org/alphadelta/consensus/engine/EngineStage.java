@@ -1,6 +1,5 @@
 package org.alphadelta.consensus.engine;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -33,6 +32,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.ValidatorKeys;
 
 /**
  * The fixture for engine stories. It runs one engine on a fake log and signing state, which record
@@ -84,10 +84,11 @@ public final class EngineStage {
     this.committee = Committee.of(members);
     this.keys = new ArrayList<>(committee.keys());
     keys.add(KeeperTraces.key("stranger"));
-    
+
     this.record = Optional.of(SignRecord.fresh(CHAIN, keys.get(self)));
     this.held = ValidatorKeys.of(signer(keys.get(self)));
- this.engine = engine(); }
+    this.engine = engine();
+  }
 
   private Engine engine() {
     EngineConfig config =
@@ -134,9 +135,13 @@ public final class EngineStage {
   }
 
   /** Makes all later messages refer to this height. */
-  public EngineStage start(long next) { return start(next, committee); }
+  public EngineStage start(long next) {
+    return start(next, committee);
+  }
 
- EngineStage start(long next, Committee members) { height = next; return on(new EngineInput.StartHeight(next, members));
+  EngineStage start(long next, Committee members) {
+    height = next;
+    return on(new EngineInput.StartHeight(next, members));
   }
 
   /** Starts height 1 and lets enough members respond to the height query that signing can start. */

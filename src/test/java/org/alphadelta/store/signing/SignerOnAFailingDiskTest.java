@@ -1,6 +1,5 @@
 package org.alphadelta.store.signing;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -38,6 +37,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;

@@ -1,12 +1,11 @@
 package org.alphadelta.chaos.sim;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import java.util.Optional;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.engine.ValueIdCheck;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.Signer;
+import org.alphadelta.crypto.ValidatorKeys;
 
 /**
  * Creates the consensus engines of honest nodes. Tests can substitute a faulty engine to prove that

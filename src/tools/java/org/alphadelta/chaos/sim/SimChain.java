@@ -1,9 +1,9 @@
 package org.alphadelta.chaos.sim;
 
-import java.util.TreeSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
@@ -257,7 +257,9 @@ final class SimChain {
       return;
     }
     ChainHead head = head();
-    if (!head.committees().departed().isEmpty()) { voter.get().handle(new EngineInput.Membership(head.committees().departed(), new TreeSet<>())); }
+    if (!head.committees().departed().isEmpty()) {
+      voter.get().handle(new EngineInput.Membership(head.committees().departed(), new TreeSet<>()));
+    }
     if (head.departed(node.key())) {
       voter.get().handle(new EngineInput.StopAfter(head.split().orElseThrow()));
     } else if (isGateOpen()) {

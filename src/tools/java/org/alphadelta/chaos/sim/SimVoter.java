@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.sim;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.wire.PeerMessage;

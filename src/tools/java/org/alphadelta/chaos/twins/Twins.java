@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.twins;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -35,6 +34,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.ValidatorKeys;
 
 /**
  * Runs one scenario of the Twins test with real consensus engines. There are four validators. One
