@@ -47,7 +47,7 @@ final class InheritanceRuleDefences {
           row(
               "HEIR_ACTIVATION",
               TEST,
-              edit(PROOF, ".or(() -> checkSplit(source.chain(), activation, verifier))", "")),
+              edit(PROOF, "alpha.checkSplit(activation)", "Optional.empty()")),
           row(
               "HEIR_ANCHOR",
               TEST,
@@ -59,7 +59,10 @@ final class InheritanceRuleDefences {
           row(
               "HEIR_CLOSING",
               TEST,
-              edit(PROOF, ".or(() -> checkSplit(delta, block, verifier))", "")),
+              edit(
+                  PROOF,
+                  ".or(() -> new ChainTrust(delta, committee(), verifier).checkSplit(block))",
+                  "")),
           row(
               "HEIR_FIRST_BLOCK",
               TEST,

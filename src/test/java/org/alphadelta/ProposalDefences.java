@@ -70,7 +70,7 @@ final class ProposalDefences {
           row(
               "PROPOSAL_TARGET_TABLE",
               "governance.ProgressionTest",
-              edit("governance.Progression", "&& source != NetworkId.MAINNET", "")),
+              edit("governance.Progression", "&& !isFinal(source)", "")),
           row(
               "PROPOSER_IS_A_MEMBER",
               "governance.ProposalRulesTest",

@@ -26,12 +26,10 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.NodeConfig.NodeRole;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.home.Takeover;
@@ -150,7 +148,7 @@ final class StartCommand extends AdnCommand {
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.nodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey)) {
-        Optional<Signer> validator = source.keys().map(ValidatorKeys::current);
+
         Retention retention =
             Retention.of(config.keptStates(), config.keptBlocks(), config.snapshotHeights());
         long now = wiring.clock().millis();
@@ -159,7 +157,8 @@ final class StartCommand extends AdnCommand {
                 .map(
                     pair ->
                         KeySource.whenSigned(
-                            () -> takeover(layout).run(pinned, pair, validator, retention, now)))
+                            () ->
+                                takeover(layout).run(pinned, pair, source.keys(), retention, now)))
                 .orElse(pinned);
         return new NodeProcess(
                 new NodeProcess.Definition(context, config, pins),

@@ -20,6 +20,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
@@ -90,7 +91,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   public Pins run(
       Pins pinned,
       GenesisPairId pair,
-      Optional<? extends Signer> validator,
+      Optional<ValidatorKeys> keys,
       Retention retention,
       long nowMillis) {
     GenesisPair genesis = genesis(pair);
@@ -102,7 +103,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     List<GenesisPair> earlier = earlier(genesis);
     if (!earlier.isEmpty()) {
       requireRoom(earlier);
-      validator.ifPresent(key -> attest(genesis, key));
+      keys.flatMap(held -> held.in(genesis.committee())).ifPresent(key -> attest(genesis, key));
       // The cache gets the mainnet genesis after this step, and before any source chain is moved.
       if (genesis.alpha().header().inherits() && cached().filter(pair::equals).isEmpty()) {
         new HandoverAccounts(disk, home, verifier)

@@ -36,6 +36,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
@@ -404,7 +405,7 @@ class HandoverIT {
                 takeover.run(
                     new Pins(pins.network(), pins.generation(), others),
                     pair,
-                    validator,
+                    validator.map(ValidatorKeys::of),
                     Retention.STANDARD,
                     0))
         .isInstanceOf(StoreDamage.class)
@@ -433,7 +434,7 @@ class HandoverIT {
     GenesisPairId pair = Takeover.handedOver(disk, layout).orElseThrow();
     StartCheck.run(new FileDisk(), layout);
     new Takeover(disk, layout, Ed25519.verifier())
-        .run(pins(home), pair, key, Retention.STANDARD, 0);
+        .run(pins(home), pair, key.map(ValidatorKeys::of), Retention.STANDARD, 0);
   }
 
   private static JournalAnchor anchor(Path home) {

@@ -29,8 +29,10 @@ import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.governance.ProposalTerms;
@@ -83,6 +85,24 @@ class SwapFilesTest {
     assertThat(obstacle.subject()).isEqualTo("alpha parameters");
     assertThat(obstacle.found()).isEqualTo(other.alpha().parameters().cid().digest().toString());
     assertThat(obstacle.expected()).isEqualTo(right.alphaParams().digest().toString());
+  }
+
+  @Test
+  void aValidatorThatHasRotatedUpgradesWithItsNewKeyAndKeepsItsIdentity() {
+    KeyPair first = KeyPair.ofSeed(SwapWorld.hash("a key that has left").bytes());
+    NodeEnvironment environment = WORLD.machine(disk, HOME, Optional.of(first));
+    WORLD.settle(environment);
+    environment.keys().orElseThrow().add(WORLD.key(1));
+
+    Saga saga = new Saga(WORLD, environment, journal).run();
+
+    ChainId alpha = WORLD.targetId().chain(ChainKind.ALPHA);
+    assertThat(saga.upgrade().step()).isEqualTo(UpgradeStep.COMPLETED);
+    assertThat(disk.exists(LAYOUT.signState(alpha, first.publicKey()))).isTrue();
+    assertThat(disk.exists(LAYOUT.signState(alpha, WORLD.key(1).publicKey()))).isFalse();
+    assertThat(new SwapFiles(environment).attestation(saga.upgrade()))
+        .map(signed -> signed.attestation().governor())
+        .contains(WORLD.key(1).publicKey());
   }
 
   @Test

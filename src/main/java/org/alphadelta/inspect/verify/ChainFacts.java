@@ -2,18 +2,23 @@ package org.alphadelta.inspect.verify;
 
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.governance.Application;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.BallotCount;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.governance.VoteKey;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
@@ -118,12 +123,13 @@ final class ChainFacts {
    * @param raised the height of a raised watermark; a restored journal may lack votes up to there
    */
   void compareOwn(
-      GovernanceState state, PublicKey own, long raised, SemanticCheck.Objections objections) {
+      GovernanceState state, PublicKey first, long raised, SemanticCheck.Objections objections) {
+    Set<PublicKey> own = rotations(state.changes(), first);
     state
         .votes()
         .forEach(
             (key, counted) -> {
-              if (key.voter().equals(own)
+              if (own.contains(key.voter())
                   && counted.height() > raised
                   && counted.height() <= observed
                   && !cast.getOrDefault(key.proposal(), Set.of()).contains(counted.ballot())) {
@@ -149,6 +155,22 @@ final class ChainFacts {
     } else if (recorded && !entry.fact().equals(fact)) {
       objections.wrong(entry.at(), "the " + name + " differs between the journal and the chain");
     }
+  }
+
+  /** Returns a key and those that it has rotated to. A key that replaced it is in another home. */
+  private static Set<PublicKey> rotations(ValidatorChanges changes, PublicKey first) {
+    Set<PublicKey> keys = new TreeSet<>();
+    Optional<PublicKey> key = Optional.of(first);
+    while (key.isPresent() && keys.add(key.get())) {
+      key =
+          changes
+              .ended(key.get())
+              .map(ChangeProposal::change)
+              .filter(ValidatorChange::isRequest)
+              .flatMap(ValidatorChange::incoming)
+              .map(Application::key);
+    }
+    return keys;
   }
 
   private Map<String, Fact> facts(GovernanceState state) {

@@ -32,10 +32,13 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.LastChange;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernanceRejections;
+import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
@@ -109,6 +112,32 @@ class GovernorTest extends RestartedActorTest {
         return message;
       }
     }
+  }
+
+  @Test
+  void votesWithTheKeyThatTheCommitteeNames() {
+    environment = Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(9)));
+    restart();
+    environment.keys().orElseThrow().add(Actors.pair(SELF));
+    observe();
+
+    cast(proposal, Ballot.NO);
+
+    assertThat(order())
+        .isEqualTo(
+            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+  }
+
+  @Test
+  void reportsTheLastValidatorChangeToTheGenesisStore() {
+    GovernanceSnapshot changed = Pairs.snapshot(ChangedUpgrade.SOURCE, ChangedUpgrade.CHAINS);
+
+    governor.tell(new Governor.Observe(changed, told.getRef().narrow()));
+
+    long height = LastChange.of(ChangedUpgrade.CERTIFICATE).orElseThrow().height();
+    assertThat(ActorSystemRun.awaitMessage(told, GenesisStore.CommitteeChanged.class::isInstance))
+        .isEqualTo(
+            new GenesisStore.CommitteeChanged(changed.pair(), height, ChangedUpgrade.VOTERS));
   }
 
   private void cast(Hash of, Ballot ballot) {
