@@ -4,15 +4,19 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.ChangeRules;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +59,7 @@ class ConsoleIT {
       scene.upgrade();
       browser.forgiveUnavailable();
       check(browser, page -> page.afterUpgrade(scene));
+      changeAValidator(scene, browser);
       restartTheNode(scene, browser);
     } catch (Exception | AssertionError failure) {
       failures.add(failure);
@@ -66,6 +71,40 @@ class ConsoleIT {
                     () -> {
                       throw failure;
                     }));
+  }
+
+  /** The page of the validators follows a change from its proposal to the new committee. */
+  private void changeAValidator(Scene scene, Chromium browser) throws Exception {
+    Tab tab = scene.open(scene.node(), "#/validators");
+    assertThat(tab.main()).containsText("The validators have not changed.");
+    JsonNode proposed =
+        validator(scene.node(), "propose", "role", scene.movers().getLast().address(), "public");
+    String id = proposed.at("/change/change_id").asText();
+    validator(scene.node(), "vote", id, "yes", "--yes");
+    assertThat(tab.main()).containsText("has 1 of the 3 Yes votes");
+    tab.inspect("validator-change");
+
+    for (LiveMember voter : scene.movers().subList(1, 3)) {
+      await(
+          "the change at " + voter.name(),
+          () -> voter.ask("/v1/validators/changes/" + id).isPresent());
+      validator(voter, "vote", id, "yes", "--yes");
+    }
+    scene
+        .network()
+        .pacemaker(scene.proposal().target().chain(ChainKind.ALPHA))
+        .advanceTo(scene.node().newestHeight() + ChangeRules.DELAY_BLOCKS + 3);
+    assertThat(tab.main().locator("tbody tr:has(.badge.good):has-text('Make')"))
+        .containsText("Effective");
+    assertThat(tab.main().locator("td:text-is('Public')")).hasCount(1);
+    browser.assertNoProblems();
+  }
+
+  private static JsonNode validator(LiveMember node, String... words) {
+    return OperatorCommands.json(
+        Stream.of(List.of("validator"), List.of(words), List.of("--home", node.home().toString()))
+            .flatMap(List::stream)
+            .toList());
   }
 
   /** An open tab says that its node is down, and follows the chain again once the node is back. */

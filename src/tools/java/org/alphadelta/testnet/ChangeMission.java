@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -41,12 +43,12 @@ import org.alphadelta.harness.Ports;
  * run all the time, and the blocks are audited from outside.
  */
 final class ChangeMission {
-  private static final List<String> NAMES =
-      List.of("founder", "second", "third", "fourth", "joiner");
+  private static final List<String> NAMES = List.of("v1", "v2", "v3", "v4", "j5");
 
   private final RunContext run;
   private final Generation source;
   private final List<Participant> nodes = new ArrayList<>();
+  private final Set<Participant> started = new LinkedHashSet<>();
   private final List<Participant> running = new ArrayList<>();
 
   /** The current validators, with the key that each must be signing with. */
@@ -59,9 +61,9 @@ final class ChangeMission {
     this.source = run.plan().scenario().source();
   }
 
-  /** Returns the nodes that have a home so far. */
-  List<Participant> nodes() {
-    return List.copyOf(nodes);
+  /** Returns the nodes that have been started, whether or not they still run. */
+  List<Participant> started() {
+    return List.copyOf(started);
   }
 
   void run() throws IOException {
@@ -414,6 +416,7 @@ final class ChangeMission {
 
   private void start(Participant node) {
     run.start(node, false);
+    started.add(node);
     running.add(node);
   }
 

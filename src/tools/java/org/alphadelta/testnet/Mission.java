@@ -94,7 +94,7 @@ final class Mission {
     try {
       changes.run();
     } finally {
-      started = changes.nodes();
+      started = changes.started();
     }
   }
 

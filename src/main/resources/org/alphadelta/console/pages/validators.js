@@ -1,4 +1,5 @@
-// #/validators?chain=CHAIN shows who signs, the cluster, the evidence and this node's peers.
+// #/validators?chain=CHAIN shows who signs, the committee and its changes, the cluster,
+// the evidence and this node's peers.
 import { html, nothing } from '../lit.js';
 import { get, node, on } from '../api.js';
 import * as format from '../format.js';
@@ -6,8 +7,9 @@ import {
   account, badge, card, empty, facts, foreign, heading, href, id, notice, table,
 } from '../ui.js';
 import {
-  KINDS, ask, choices, generations, ifOpen, rememberLast, selectPair,
+  KINDS, ask, choices, generations, ifOpen, isCurrent, rememberLast, selectPair,
 } from './chain/chains.js';
+import { committeeCards } from './chain/committee.js';
 import { COLUMNS, signingGrid, tally } from './chain/signing-grid.js';
 
 const MAX_OFFENCES = 50;
@@ -22,14 +24,16 @@ export default function open(view) {
   view.live(['status'], async () => {
     const pair = selectPair(view.query);
     const peersKey = `${peerEvents} ${Math.floor(Date.now() / PEERS_REFRESH_MILLIS)}`;
-    const [signing, { evidence }, { peers }] = await Promise.all([
+    const [signing, members, { evidence }, { peers }] = await Promise.all([
       ifOpen(pair, KINDS.includes(kind) ? kind : 'alpha', signatures),
+      isCurrent(pair) ? committeeCards() : nothing,
       lastEvidence(node.status.evidence, () => get('/v1/evidence')),
       lastPeers(peersKey, () => get('/v1/node/peers')),
     ]);
     return html`${heading('Validators', 'Who signs the blocks, as this node sees it.')}
       ${generations(pair, ['validators'], { chain: view.query.chain })}
       ${card('Signatures', signing, chainChoices(view.query, kind))}
+      ${members}
       ${node.status.seat ? cluster(node.status.seat) : nothing}
       ${card('Evidence', offences(evidence))}
       ${card(`Peers (${peers.length})`, peerTable(peers))}`;

@@ -1,0 +1,106 @@
+// The members of Alpha's committee and its changes, for the page of the validators.
+import { html, nothing } from '../../lit.js';
+import { get, route } from '../../api.js';
+import * as format from '../../format.js';
+import { account, badge, bar, card, empty, id, notice, table } from '../../ui.js';
+
+const TONES = { open: 'info', scheduled: 'warning', effective: 'good', rejected: 'bad' };
+
+/** Returns the cards for the chains that the node runs, or nothing before they have started. */
+export async function committeeCards() {
+  const { alpha, delta, scheduled, open } = await get('/v1/validators');
+  if (!alpha) return nothing;
+  const pending = [scheduled, ...open].filter(Boolean);
+  const [history, ...details] = await Promise.all([
+    get('/v1/validators/changes'),
+    ...pending.map((change) => get(route`/v1/validators/changes/${change.change_id}`)),
+  ]);
+  const past = history.changes.filter(({ status }) => !['open', 'scheduled'].includes(status));
+  return html`${card('Committee', html`${lag(alpha, delta)} ${members(alpha)}`)}
+    ${card('Validator changes', html`${details.map(pendingChange)}
+      ${past.length ? pastChanges(past, history.next_skip) : nothing}
+      ${past.length || details.length ? nothing : empty('The validators have not changed.')}`)}`;
+}
+
+function lag(alpha, delta) {
+  const roles = (chain) => chain.validators.map(({ key, role }) => key + role).join();
+  return delta && roles(delta) !== roles(alpha)
+    ? notice('warning', 'Delta still has an earlier committee. Its validators must keep running.')
+    : nothing;
+}
+
+function members({ validators }) {
+  const first = ({ address, identity }) => (identity === address ? 'This key' : account(identity));
+  return table('Committee', [
+    { title: 'Validator', cell: ({ address }) => account(address) },
+    { title: 'Role', cell: ({ role }) => format.label(role) },
+    { title: 'First key', cell: first, class: 'wide-only' },
+    { title: 'Since height', cell: ({ since }) => format.number(since), class: 'numeric' },
+  ], validators, ({ key }) => key);
+}
+
+function what({ kind, validator, new_key: newKey, role }) {
+  switch (kind) {
+    case 'add': return html`Add ${account(newKey)} as a ${roleName(role)}`;
+    case 'remove': return html`Remove ${account(validator)}`;
+    case 'replace': return html`Replace the key ${account(validator)} by ${account(newKey)}`;
+    case 'role': return html`Make ${account(validator)} a ${roleName(role)}`;
+    case 'rotate': return html`${account(validator)} rotates to ${account(newKey)}`;
+    default: return html`${account(validator)} leaves`;
+  }
+}
+
+function roleName(role) {
+  return role === 'governor' ? 'governor' : 'public validator';
+}
+
+function status(change) {
+  return badge(format.label(change.status), TONES[change.status]);
+}
+
+function pendingChange({ change, tally, outlook }) {
+  return html`<h3>${status(change)} ${what(change)}</h3>
+    ${tally ? votes(tally) : nothing}
+    <p>Change ${id(change.change_id)} ${progress(change, tally)}
+      ${change.awaits_confirmation ? 'The new key has yet to confirm that it is in sync.' : nothing}
+      ${outlook ? afterwards(outlook) : nothing}</p>
+    ${outlook && !outlook.quorum ? noQuorum(outlook) : nothing}`;
+}
+
+function votes({ governors, needed, yes, no }) {
+  const parts = [{ value: yes, tone: 'good' }, { value: no, tone: 'bad' }];
+  return bar(`${yes} Yes and ${no} No of ${governors}; ${needed} needed`, parts, governors, needed);
+}
+
+function progress(change, tally) {
+  if (change.effective_height) {
+    return `takes effect at Alpha height ${format.number(change.effective_height)}.`;
+  }
+  if (!tally) return 'needs no votes, and waits only for other changes and proposals.';
+  const silent = tally.silent.map((one, index) => html`${index ? ', ' : ''}${account(one)}`);
+  return html`has ${tally.yes} of the ${tally.needed} Yes votes that it needs. Voting ends at Alpha
+    height ${format.number(change.voting_ends_height)}.
+    ${silent.length ? html`Not voted: ${silent}.` : nothing}`;
+}
+
+function afterwards({ members: size, tolerates }) {
+  const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
+  return `The new committee has ${format.count(size, 'validator')} and tolerates ${faults}.`;
+}
+
+function noQuorum({ needed, seen }) {
+  return notice('bad', `The new committee needs ${format.count(needed, 'signature')} for a block,
+    but this node has seen only ${seen} of its members lately. The chains would stall.`);
+}
+
+function pastChanges(changes, hasOlder) {
+  const height = (change) => format.number(change.effective_height ?? change.closed_at_height);
+  return html`${table('Validator changes', [
+      { title: 'Id', cell: (change) => id(change.change_id), class: 'wide-only' },
+      { title: 'Change', cell: what },
+      { title: 'Status', cell: status },
+      { title: 'Alpha height', cell: height, class: 'numeric' },
+    ], changes, (change) => change.change_id)}
+    ${hasOlder ? html`<p class="muted small"><code>adn validator history</code> lists the older
+      changes.</p>` : nothing}`;
+}
