@@ -8,6 +8,8 @@ tests:
     input_series:
       - {series: 'up{job="adn", instance="a"}', values: 1x30}
       - {series: 'adn_condition{code="database-trouble", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="key-stolen", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="new-quorum-missing", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="signer-away", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-network", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-governors", severity="critical"}', values: 0x11 1x5 0x5}
@@ -27,8 +29,12 @@ tests:
       - {series: 'adn_condition{code="node-behind", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="preflight-failed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="genesis-differs", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="validator-removed", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="change-concerns-validator", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="change-vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="vote-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="upgrade-scheduled", severity="info"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="change-pending", severity="info"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="proposal-open", severity="info"}', values: 0x11 1x5 0x5}
     promql_expr_test:
       - {expr: ALERTS, eval_time: 55s, exp_samples: []}
@@ -36,6 +42,8 @@ tests:
         eval_time: 75s
         exp_samples:
           - {labels: '{alertname="AdnDatabaseTrouble", code="database-trouble"}', value: 1}
+          - {labels: '{alertname="AdnKeyStolen", code="key-stolen"}', value: 1}
+          - {labels: '{alertname="AdnNewQuorumMissing", code="new-quorum-missing"}', value: 1}
           - {labels: '{alertname="AdnSignerAway", code="signer-away"}', value: 1}
           - {labels: '{alertname="AdnOtherNetwork", code="other-network"}', value: 1}
           - {labels: '{alertname="AdnOtherGovernors", code="other-governors"}', value: 1}
@@ -55,8 +63,12 @@ tests:
           - {labels: '{alertname="AdnNodeBehind", code="node-behind"}', value: 1}
           - {labels: '{alertname="AdnPreflightFailed", code="preflight-failed"}', value: 1}
           - {labels: '{alertname="AdnGenesisDiffers", code="genesis-differs"}', value: 1}
+          - {labels: '{alertname="AdnValidatorRemoved", code="validator-removed"}', value: 1}
+          - {labels: '{alertname="AdnChangeConcernsValidator", code="change-concerns-validator"}', value: 1}
+          - {labels: '{alertname="AdnChangeVoteNeeded", code="change-vote-needed"}', value: 1}
           - {labels: '{alertname="AdnVoteNeeded", code="vote-needed"}', value: 1}
           - {labels: '{alertname="AdnUpgradeScheduled", code="upgrade-scheduled"}', value: 1}
+          - {labels: '{alertname="AdnChangePending", code="change-pending"}', value: 1}
           - {labels: '{alertname="AdnProposalOpen", code="proposal-open"}', value: 1}
       - {expr: ALERTS, eval_time: 90s, exp_samples: []}
 

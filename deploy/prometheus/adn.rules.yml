@@ -84,6 +84,22 @@ groups:
           next_step: "Run 'adn cluster status', and check the database server."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/database.md"
 
+      - alert: AdnKeyStolen
+        expr: adn_condition{code="key-stolen"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }}'s validator is rotating, or has rotated, to a key that the node does not hold."
+          next_step: "If you did not rotate, the key is stolen: ask the governors to replace it now. If you did, restore the new key."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stolen-key.md"
+
+      - alert: AdnNewQuorumMissing
+        expr: adn_condition{code="new-quorum-missing"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} sees no quorum of the scheduled committee."
+          next_step: "Start or connect the validators that are not seen. The chains stall until enough of them run."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/add-a-validator.md"
+
       - alert: AdnSignerAway
         expr: adn_condition{code="signer-away"} == 1
         for: 15s
@@ -238,6 +254,30 @@ groups:
           next_step: "If you made the request, approve it on the signer's host. If not, the node may be in other hands."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/signer.md"
 
+      - alert: AdnValidatorRemoved
+        expr: adn_condition{code="validator-removed"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} holds a key that has left the committee."
+          next_step: "Keep the node running until Delta has followed in 'adn validator list'. Then stop it, or run it without the key."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/lost-key.md"
+
+      - alert: AdnChangeConcernsValidator
+        expr: adn_condition{code="change-concerns-validator"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }}'s validator is the subject of a validator change."
+          next_step: "Read it with 'adn validator show ID'. If it is a request to leave that you did not send, the key is stolen. 'adn status' shows the ID."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/stolen-key.md"
+
+      - alert: AdnChangeVoteNeeded
+        expr: adn_condition{code="change-vote-needed"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has not voted on an open validator change."
+          next_step: "Read it with 'adn validator show ID', then vote with 'adn validator vote'. 'adn status' shows the ID."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/add-a-validator.md"
+
       - alert: AdnVoteNeeded
         expr: adn_condition{code="vote-needed"} == 1
         for: 15s
@@ -253,6 +293,14 @@ groups:
           summary: "{{ $labels.instance }} expects an upgrade."
           next_step: "Keep this node running until the upgrade is complete."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/open-proposal.md"
+
+      - alert: AdnChangePending
+        expr: adn_condition{code="change-pending"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} sees an open or scheduled validator change."
+          next_step: "Follow it with 'adn validator show ID'. 'adn status' shows the ID."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/add-a-validator.md"
 
       - alert: AdnProposalOpen
         expr: adn_condition{code="proposal-open"} == 1

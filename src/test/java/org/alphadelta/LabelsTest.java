@@ -54,11 +54,13 @@ class LabelsTest {
     assertThat(labels(ConditionCode.values()))
         .containsExactly(
             "database-trouble",
+            "key-stolen",
             "signer-away",
             "other-network",
             "other-governors",
             "swap-blocked",
             "not-signing",
+            "new-quorum-missing",
             "chain-stalled",
             "evidence-found",
             "disk-low",
@@ -73,7 +75,11 @@ class LabelsTest {
             "preflight-failed",
             "genesis-differs",
             "approval-needed",
+            "validator-removed",
+            "change-concerns-validator",
+            "change-vote-needed",
             "vote-needed",
+            "change-pending",
             "upgrade-scheduled",
             "proposal-open");
     assertThat(labels(NodePhase.values()))
@@ -121,7 +127,8 @@ class LabelsTest {
 
   @Test
   void theNumbersInBytesStay() {
-    assertThat(numbers(Correlation.Subject.values())).isEqualTo("PROPOSAL=1 UPGRADE=2 JOIN=3");
+    assertThat(numbers(Correlation.Subject.values()))
+        .isEqualTo("PROPOSAL=1 UPGRADE=2 JOIN=3 CHANGE=4");
     assertThat(numbers(TimeoutKind.values()))
         .isEqualTo("PROPOSE=1 PREVOTE=2 PRECOMMIT=3 REPAIR=4 PAUSE=5");
     assertThat(numbers(ProposalStatus.values()))

@@ -69,11 +69,14 @@ final class ChangeCodecs {
           "This validator stopped asking the chain to "
               + e.change().summary(names::of)
               + ": "
-              + e.reason();
+              + withFullStop(e.reason());
       case BallotCast e ->
           "This validator decided to vote " + e.ballot() + " on change " + e.id().brief() + ".";
       case BallotAbandoned e ->
-          "This validator stopped sending its vote on change " + e.id().brief() + ": " + e.reason();
+          "This validator stopped sending its vote on change "
+              + e.id().brief()
+              + ": "
+              + withFullStop(e.reason());
       case ChangeProposed e ->
           lenientFormat(
               "%s %s change %s at height %s: %s.",
@@ -117,5 +120,9 @@ final class ChangeCodecs {
       case LAPSED -> "another change or an upgrade was approved first";
       case OPEN, SCHEDULED, EFFECTIVE -> "this status is not valid here";
     };
+  }
+
+  private static String withFullStop(String text) {
+    return text.endsWith(".") ? text : text + ".";
   }
 }

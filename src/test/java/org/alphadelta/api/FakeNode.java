@@ -65,6 +65,9 @@ import org.alphadelta.metrics.NodeMetrics;
  * receives.
  */
 public final class FakeNode implements NodePort {
+  /** The sequence number of the next own transaction, which is ahead of the state. */
+  static final long POOLED_SEQUENCE = 3;
+
   final SmallWorld world = new SmallWorld();
   private final NodeMetrics metrics = new NodeMetrics();
   final List<String> commands = new ArrayList<>();
@@ -121,12 +124,16 @@ public final class FakeNode implements NodePort {
 
   @Override
   public Optional<ValidatorKeys> keys() {
-    return Optional.of(ValidatorKeys.of(world.key(1)));
+    // The key v6 is no member, so it can apply.
+    ValidatorKeys keys = new ValidatorKeys(List.of(world.key(6), world.key(1)));
+    keys.rotateWith(() -> world.key(7));
+    return Optional.of(keys);
   }
 
   @Override
   public ValidatorNames names() {
-    return ValidatorNames.NONE;
+    return new ValidatorNames(
+        new TreeMap<>(Map.of(world.key(4).publicKey(), "dave")), Optional.empty());
   }
 
   @Override
@@ -229,8 +236,10 @@ public final class FakeNode implements NodePort {
               world.transfer.id());
       case Payload.CastVote p -> throw new AssertionError(p);
       case Payload.AttestReadiness p -> throw new AssertionError(p);
-      case Payload.ProposeChange p -> throw new AssertionError(p);
-      case Payload.VoteOnChange p -> throw new AssertionError(p);
+      case Payload.ProposeChange p ->
+          verdict(p.change().kind(), world.signed(kind, 1, POOLED_SEQUENCE, p).id());
+      case Payload.VoteOnChange p ->
+          verdict("vote " + p.ballot() + " on a change", world.vote.id());
       case Payload.ConfirmSync p -> throw new AssertionError(p);
     };
   }

@@ -32,11 +32,15 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.BallotCount;
 import org.alphadelta.governance.CastBallot;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ChangeVote;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.Readiness;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.VoteKey;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
@@ -52,7 +56,7 @@ import org.alphadelta.ledger.Transaction;
  * to v4 are governors, and v5 is public.
  *
  * <p>There is one proposal. v1 and v2 voted Yes, and v4 voted No. v1 is ready, but v2 computed
- * other genesis hashes.
+ * other genesis hashes. v2 has also proposed to remove v5.
  */
 final class SmallWorld {
   static final NetworkId NETWORK = NetworkId.TESTNET;
@@ -63,6 +67,7 @@ final class SmallWorld {
   final GenesisPair pair;
   final GenesisPair successor;
   final Proposal proposal;
+  final ChangeProposal change;
   final GovernanceState governance;
   final SortedMap<PublicKey, Account> accounts = new TreeMap<>();
   final SignedTransaction transfer;
@@ -91,7 +96,20 @@ final class SmallWorld {
             ProposalStatus.OPEN);
     transfer = signed(ChainKind.ALPHA, 2, 0, new Payload.TransferPublic(Actors.v(6), 250));
     vote = signed(ChainKind.ALPHA, 4, 0, new Payload.CastVote(id, Ballot.NO));
-    governance = governance(id);
+    ValidatorChange remove = new ValidatorChange.Remove(Actors.v(5));
+    change =
+        new ChangeProposal(
+            remove.id(chain(ChainKind.ALPHA), Actors.v(2), 1),
+            remove,
+            Actors.v(2),
+            2,
+            27,
+            List.of(new ChangeVote(Actors.v(2), Ballot.YES, 3)),
+            List.of(),
+            0,
+            ChangeStatus.OPEN,
+            0);
+    governance = governance(id).with(change);
     accounts.put(Actors.v(1), new Account(1_000_000, 1));
     accounts.put(Actors.v(2), new Account(999_740, 2));
     accounts.put(Actors.v(6), new Account(250, 0));
@@ -215,6 +233,7 @@ final class SmallWorld {
   Map<String, String> places() {
     return Map.of(
         "proposal", proposal.id().hex(),
+        "change", change.id().hex(),
         "transaction", transfer.id().hex(),
         "address", new Address(NETWORK, Actors.v(2)).toString(),
         "voter", new Address(NETWORK, Actors.v(1)).toString(),

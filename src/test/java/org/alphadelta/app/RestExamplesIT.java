@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,12 @@ import java.util.Optional;
 import org.alphadelta.NodeJs;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.RestDocExamples;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
+import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
 import org.alphadelta.ledger.SignedTransaction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,11 +72,41 @@ class RestExamplesIT {
     postAdmin("/v1/admin/upgrades/retry", Map.of());
     places =
         Map.of(
-            "proposal", proposal,
-            "upgrade", proposal,
-            "transaction", transaction,
-            "address", validator.address(),
-            "voter", validator.address());
+            "proposal",
+            proposal,
+            "upgrade",
+            proposal,
+            "change",
+            proposeNewcomer(),
+            "transaction",
+            transaction,
+            "address",
+            validator.address(),
+            "voter",
+            validator.address());
+  }
+
+  /** Proposes a validator that never confirms, and returns the id once a block has the change. */
+  private static String proposeNewcomer() {
+    SoleValidator validator = started.orElseThrow();
+    Application application = Application.sign(validator.alpha(), Actors.pair(9), Optional.empty());
+    ChangeRequestJson request =
+        new ChangeRequestJson(
+            "add",
+            Optional.empty(),
+            Optional.of(ApplicationJson.of(validator.alpha(), application)),
+            Optional.of(Role.PUBLIC));
+    String id =
+        validator
+            .postAsAdmin(
+                "/v1/admin/validators/changes",
+                "application/json",
+                BodyPublishers.ofString(Json.write(request).utf8()))
+            .body()
+            .path("change_id")
+            .asText();
+    validator.until("/v1/validators/changes/" + id, change -> change.status() == 200);
+    return id;
   }
 
   private static void postAdmin(String target, Map<String, String> filled) {

@@ -13,6 +13,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.governance.ChangeEvent;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.inspect.Histories;
@@ -28,6 +29,7 @@ class NodeEventsTest {
     return Stream.of(
             GovernorEvent.class,
             RatifierEvent.class,
+            ChangeEvent.class,
             GenesisEvent.class,
             Offence.class,
             NodeEvent.class,

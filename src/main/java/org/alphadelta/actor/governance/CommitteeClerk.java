@@ -59,9 +59,11 @@ public final class CommitteeClerk
   /**
    * Reports the head of a chain, after each block and once a second.
    *
+   * @param behind whether this node lacks newer blocks of the chain
    * @param pair the actor that runs the chain, if it belongs to the node's current pair
    */
-  public record Observe(ChainPair.Advanced chain, Optional<ActorRef<ChainPair.Command>> pair)
+  public record Observe(
+      Hash alphaGenesis, ChainHead head, boolean behind, Optional<ActorRef<ChainPair.Command>> pair)
       implements Command {}
 
   /** Asks to propose a change, or to request this validator's own. */
@@ -140,8 +142,8 @@ public final class CommitteeClerk
   protected Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> onCommand(
       Journaled<ChangeEvent, ClerkState> journal, Command command) {
     return switch (command) {
-      case Observe observe when observe.chain().kind() == ChainKind.DELTA ->
-          observeDelta(journal, observe.chain());
+      case Observe observe when observe.head().kind() == ChainKind.DELTA ->
+          observeDelta(journal, observe);
       case Observe observe -> observeAlpha(journal, observe);
       case Propose propose -> propose(journal, propose);
       case Vote vote -> vote(journal, vote);
@@ -161,7 +163,7 @@ public final class CommitteeClerk
 
   private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> observeAlpha(
       Journaled<ChangeEvent, ClerkState> journal, Observe observed) {
-    ChainHead head = observed.chain().view().head();
+    ChainHead head = observed.head();
     Hash chain = head.chain().genesis();
     GovernanceState state = head.state().governance();
     Optional<Running> current = observed.pair().map(pair -> new Running(head, pair));
@@ -177,22 +179,21 @@ public final class CommitteeClerk
       informed = informed.after(step);
     }
     events.addAll(informed.abandoned(nextBlock(head), state));
-    boolean behind = observed.chain().freshness().isBehind(observed.chain().clockAheadMillis());
     return persist(
         journal,
         events,
         after -> {
           handled.put(chain, state.changes());
-          current.filter(alpha -> !behind).ifPresent(alpha -> resend(after, alpha));
+          current.filter(alpha -> !observed.behind()).ifPresent(alpha -> resend(after, alpha));
         });
   }
 
   private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ClerkState>> observeDelta(
-      Journaled<ChangeEvent, ClerkState> journal, ChainPair.Advanced delta) {
-    Hash chain = delta.pair().alpha();
+      Journaled<ChangeEvent, ClerkState> journal, Observe delta) {
+    Hash chain = delta.alphaGenesis();
     return persist(
         journal,
-        journal.state().newClosings(chain, handled(chain), delta.view().head().committees()),
+        journal.state().newClosings(chain, handled(chain), delta.head().committees()),
         after -> {});
   }
 

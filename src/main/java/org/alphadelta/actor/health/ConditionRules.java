@@ -36,6 +36,7 @@ public final class ConditionRules {
             ChainRules.evaluate(facts),
             PeerRules.evaluate(facts),
             UpgradeRules.evaluate(facts),
+            CommitteeRules.evaluate(facts),
             MachineRules.evaluate(facts, active))
         .flatMap(Function.identity())
         .sorted(ORDER)

@@ -10,6 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.GovernanceState;
 
 /**
  * Everything that the conditions depend on, at one moment.
@@ -17,6 +18,7 @@ import org.alphadelta.genesis.Pins;
  * @param nowMillis this machine's clock, in milliseconds since 1970
  * @param self this node's validator, also on a standby machine; empty on an observer
  * @param search present while the node runs no chain and needs its peers for a genesis
+ * @param changes present once the current Alpha is open
  * @param awaited the current chain that lacks its inherited accounts
  * @param offenders the validators against which evidence was found recently
  * @param seat present on a machine of a clustered validator
@@ -29,6 +31,7 @@ public record Facts(
     List<Chain> chains,
     Peers peers,
     Upgrades upgrades,
+    Optional<Changes> changes,
     Optional<AwaitedAccounts> awaited,
     List<PublicKey> offenders,
     Machine machine,
@@ -110,6 +113,20 @@ public record Facts(
       boolean stale,
       List<String> obstacles,
       Optional<String> blocked) {}
+
+  /**
+   * The validator changes of the current Alpha at {@code height}.
+   *
+   * @param committee the committee of the next height
+   * @param held the keys that this process can sign with
+   * @param missing the members from which this node receives no messages
+   */
+  public record Changes(
+      long height,
+      GovernanceState state,
+      Committee committee,
+      List<PublicKey> held,
+      List<PublicKey> missing) {}
 
   /**
    * An open proposal.

@@ -362,7 +362,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
             .clerk()
             .tell(
                 new CommitteeClerk.Observe(
-                    advanced, isCurrent ? pairs.of(advanced.pair()) : Optional.empty()));
+                    advanced.pair().alpha(),
+                    advanced.view().head(),
+                    advanced.freshness().isBehind(advanced.clockAheadMillis()),
+                    pairs.of(advanced.pair()).filter(pair -> isCurrent)));
         feed.advanced(advanced.pair(), advanced.view(), isCurrent);
       }
       case ChainPair.AlphaMarked marked -> {

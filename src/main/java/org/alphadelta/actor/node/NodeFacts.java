@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.Freshness;
+import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.CatchUpMeter;
 import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.health.MachineGauges;
@@ -128,6 +129,19 @@ final class NodeFacts {
     return setup.environment().validator().isEmpty() && !setup.follow().follows()
         ? chain.freshness().inArchive()
         : chain.freshness();
+  }
+
+  Facts.Changes changes(ChainPair.Advanced alpha) {
+    ChainHead head = alpha.view().head();
+    return new Facts.Changes(
+        head.height(),
+        head.state().governance(),
+        head.committee(),
+        setup.environment().keys().stream()
+            .flatMap(keys -> keys.all().stream())
+            .map(Signer::publicKey)
+            .toList(),
+        alpha.liveness().missing().stream().map(Liveness.Missing::validator).toList());
   }
 
   List<Facts.Proposal> open(ChainHead alpha) {

@@ -18,6 +18,9 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.wire.Scope;
 
 /**
@@ -44,6 +47,7 @@ public record NodeStatus(
     List<ConnectedPeer> peers,
     Optional<ScheduledUpgrade> scheduled,
     List<UpgradeProgress> upgrades,
+    ChangeCounts changes,
     int evidence,
     List<PublicKey> offenders,
     List<PublicKey> divergent,
@@ -169,4 +173,22 @@ public record NodeStatus(
       Optional<GenesisPairId> target,
       Optional<String> blocked,
       String sentence) {}
+
+  /**
+   * Counts the governors and validator changes of the current Alpha.
+   *
+   * @param scheduledHeight the effective height of the scheduled change, or 0
+   */
+  public record ChangeCounts(int governors, int open, long scheduledHeight, int effective) {
+    public static final ChangeCounts NONE = new ChangeCounts(0, 0, 0, 0);
+
+    static ChangeCounts of(ChainHead alpha) {
+      ValidatorChanges changes = alpha.state().governance().changes();
+      return new ChangeCounts(
+          alpha.committee().keys(Role.GOVERNOR).size(),
+          changes.open().size(),
+          changes.scheduled().flatMap(ChangeProposal::effectiveHeight).orElse(0L),
+          changes.effective().size());
+    }
+  }
 }

@@ -195,6 +195,7 @@ final class StatusBoard {
         chains.values().stream().map(chain -> facts.chain(chain, current)).toList(),
         facts.peers(connections, current),
         upgrades(connections.upgrade(), current),
+        current.map(pair -> chains.get(pair + " " + ChainKind.ALPHA)).map(facts::changes),
         current.map(awaited::get),
         offenders.now(),
         facts.machine(),
@@ -238,6 +239,7 @@ final class StatusBoard {
             .upgrade()
             .flatMap(u -> u.activation().map(height -> new ScheduledUpgrade(height, u.isStale()))),
         upgrades,
+        alpha(current).map(NodeStatus.ChangeCounts::of).orElse(NodeStatus.ChangeCounts.NONE),
         offences().size(),
         offences().stream().map(Offence::offender).distinct().sorted().toList(),
         divergent(current),

@@ -68,6 +68,22 @@ final class Metrics {
               NodeStatus::evidence),
           DISK_FREE,
           new PerNode(
+              "adn_governors",
+              "Number of governors in the committee of the next Alpha block",
+              s -> s.changes().governors()),
+          new PerNode(
+              "adn_validator_changes_open",
+              "Number of open validator changes",
+              s -> s.changes().open()),
+          new PerNode(
+              "adn_validator_changes_effective",
+              "Number of validator changes that have taken effect on the current chains",
+              s -> s.changes().effective()),
+          new PerNode(
+              "adn_validator_change_height",
+              "Alpha height at which a scheduled validator change takes effect, or 0",
+              s -> s.changes().scheduledHeight()),
+          new PerNode(
               "adn_upgrade_activation_height",
               "Alpha height at which a scheduled upgrade takes effect, or 0",
               s -> s.scheduled().map(NodeStatus.ScheduledUpgrade::activation).orElse(0L)),

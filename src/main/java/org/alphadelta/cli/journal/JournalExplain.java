@@ -14,8 +14,11 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.inspect.explain.BlockTimes;
+import org.alphadelta.inspect.explain.ChangeStory;
 import org.alphadelta.inspect.explain.ConditionStory;
 import org.alphadelta.inspect.explain.NodeStories;
 import org.alphadelta.inspect.explain.ProposalStory;
@@ -33,11 +36,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description =
-        "Explain from the journal what happened in an upgrade, to an upgrade proposal, at "
+        "Explain from the journal what happened in an upgrade, to an upgrade proposal, in a validator change, to a validator, at "
             + "a block height, when the node joined the network, or when it stopped. 'stall' explains when and why chains stalled. 'conditions' explains every condition. Each "
             + "sentence of the output cites the events that it is based on.",
     footer = {
       "  adn journal explain upgrade --home node1",
+      "  adn journal explain change --home node1",
+      "  adn journal explain validator alice --home node1",
       "  adn journal explain join --home node1",
       "  adn journal explain height 1200 --home node1",
       "  adn journal explain stop --home node1",
@@ -50,6 +55,10 @@ final class JournalExplain extends JournalVerb {
     /** Explains an upgrade, selected by its proposal id. The default is the newest upgrade. */
     UPGRADE,
     PROPOSAL,
+    /** Explains a validator change, selected by its id. The default is the newest change. */
+    CHANGE,
+    /** Explains the changes that concern one validator, under all its keys. */
+    VALIDATOR,
     /** Explains how the node joined a network, optionally selected by Alpha's genesis hash. */
     JOIN,
     HEIGHT,
@@ -66,7 +75,7 @@ final class JournalExplain extends JournalVerb {
 
   @Parameters(
       index = "0",
-      paramLabel = "upgrade|proposal|join|height|stop|stall|conditions",
+      paramLabel = "upgrade|proposal|change|validator|join|height|stop|stall|conditions",
       description = "Topic to explain.")
   private Subject subject = Subject.UPGRADE;
 
@@ -76,7 +85,7 @@ final class JournalExplain extends JournalVerb {
       paramLabel = "ID",
       description =
           "The item to explain (default: the newest). For 'upgrade' and 'proposal', give "
-              + "a proposal id or its prefix. For 'join', give Alpha's genesis hash or its "
+              + "a proposal id or its prefix. For 'change', give a change id or its prefix. For 'validator', an address, a key or a configured name is required. For 'join', give Alpha's genesis hash or its "
               + "prefix. For 'stop', give an event id such as 'node 7'. For 'height', a block "
               + "height is required. For 'conditions', give a code (default: all).")
   private List<String> words = new ArrayList<>();
@@ -109,6 +118,8 @@ final class JournalExplain extends JournalVerb {
       case UPGRADE ->
           proposal(hash(source).or(() -> ProposalStory.newestUpgrade(source, codecs())), source);
       case PROPOSAL -> proposal(hash(source), source);
+      case CHANGE -> ChangeStory.ofChange(hash(source), source, codecs());
+      case VALIDATOR -> ChangeStory.ofValidator(validator(), source, codecs());
       case JOIN -> NodeStories.join(hash(source), source, codecs());
       case HEIGHT -> NodeStories.height(height(), source, codecs());
       case STALL ->
@@ -139,6 +150,20 @@ final class JournalExplain extends JournalVerb {
 
   private Optional<Hash> hash(RecordSource source) {
     return id().map(text -> TypedIds.subject("ID", text, source, codecs()));
+  }
+
+  private PublicKey validator() {
+    String text = id().orElse("");
+    return Address.ofAnyNetwork(text)
+        .map(Address::key)
+        .or(
+            () ->
+                Optional.of(text).filter(hex -> hex.matches("[0-9a-f]{64}")).map(PublicKey::ofHex))
+        .or(() -> names().key(text))
+        .orElseThrow(
+            () ->
+                OperatorError.usage(
+                    "Give the validator to explain: its address, its key, or its name in the home's configuration."));
   }
 
   private Predicate<String> code() {

@@ -20,6 +20,13 @@ public enum ConditionCode implements Labeled {
       "database",
       "The database of a clustered validator does not respond, or does not allow signing.",
       "Run 'adn cluster status', and check the database server."),
+  KEY_STOLEN(
+      CRITICAL,
+      3,
+      0,
+      "stolen-key",
+      "The chain has a rotation of this validator to a key that this node does not hold.",
+      "If you did not rotate, the key is stolen: ask the governors to replace it now. If you did, restore the new key."),
   SIGNER_AWAY(
       CRITICAL,
       3,
@@ -58,6 +65,13 @@ public enum ConditionCode implements Labeled {
       "This validator is in the committee but does not sign: it has voted on none of the last"
           + " 20 blocks, its watermark was raised, or none of its machines holds the seat.",
       "Run 'adn signer status', and check this machine's load, clock and peers."),
+  NEW_QUORUM_MISSING(
+      CRITICAL,
+      0,
+      0,
+      "add-a-validator",
+      "A validator change is scheduled, and the validators that this node sees would be no quorum of the new committee.",
+      "Start or connect the validators that are not seen. The chains stall until enough of them run."),
   CHAIN_STALLED(
       CRITICAL,
       0,
@@ -163,6 +177,27 @@ public enum ConditionCode implements Labeled {
       "The remote signer has refused a recent request, because its operator has not approved it.",
       "If you made the request, approve it on the signer's host. If not, the node may be in other"
           + " hands."),
+  VALIDATOR_REMOVED(
+      WARNING,
+      0,
+      0,
+      "lost-key",
+      "This node's key has left the committee, by the governors' vote or at its own request.",
+      "Keep the node running until Delta has followed in 'adn validator list'. Then stop it, or run it without the key."),
+  CHANGE_CONCERNS_VALIDATOR(
+      WARNING,
+      0,
+      0,
+      "stolen-key",
+      "An open or scheduled change would remove this validator, replace its key or change its role.",
+      "Read it with 'adn validator show ID'. If it is a request to leave that you did not send, the key is stolen."),
+  CHANGE_VOTE_NEEDED(
+      WARNING,
+      0,
+      0,
+      "add-a-validator",
+      "A validator change is open, and this governor has not voted on it.",
+      "Read it with 'adn validator show ID', then vote with 'adn validator vote'."),
   VOTE_NEEDED(
       WARNING,
       0,
@@ -170,6 +205,13 @@ public enum ConditionCode implements Labeled {
       "open-proposal",
       "A proposal is open and can still pass, and this validator has not voted on it.",
       "Read it with 'adn proposal show ID', then vote with 'adn proposal vote'."),
+  CHANGE_PENDING(
+      INFO,
+      0,
+      0,
+      "add-a-validator",
+      "A validator change is open or scheduled, and needs nothing from this node.",
+      "Follow it with 'adn validator show ID'."),
   UPGRADE_SCHEDULED(
       INFO,
       0,

@@ -64,6 +64,7 @@ final class HomeComparison implements SemanticCheck {
   private final SignatureVerifier verifier;
   private final SigningEvents signing;
   private final GenesisEvents genesis = new GenesisEvents();
+  private final ChangeCheck changes = new ChangeCheck();
   private final RecordedGovernance governance = new RecordedGovernance();
 
   private final SortedSet<Cid> parameters = new TreeSet<>();
@@ -89,6 +90,7 @@ final class HomeComparison implements SemanticCheck {
     governance.see(record, event);
     signing.see(record, event);
     genesis.see(record, event);
+    changes.see(record, event, reportedByTheVerifier -> {});
     pairs.values().forEach(facts -> facts.see(record, event));
     if (event instanceof ParametersPinned pinned) {
       parameters.add(pinned.cid());
@@ -230,6 +232,12 @@ final class HomeComparison implements SemanticCheck {
       }
       vote(vote, alphaBlocks, objections);
     }
+    changes.compare(chain, state.changes(), committees, height, objections);
+    changes.compareDelta(
+        chain,
+        state.changes(),
+        StoredBlocks.committees(home.blocks(pair.pair(), ChainKind.DELTA), pair.committee()),
+        objections);
     approvals.forEach(approval -> approval(approval, alphaBlocks, objections));
     for (ChainKind kind : ChainKind.values()) {
       List<BlockClaim> own =

@@ -53,6 +53,7 @@ public final class JournalVerifier {
     all.add(GovernorCheck::new);
     all.add(RatifierCheck::new);
     all.add(ApprovalCheck::new);
+    all.add(ChangeCheck::new);
     all.add(NodeCheck::new);
     all.add(() -> new GenesisCheck(verifier));
     all.add(() -> new EvidenceCheck(verifier));

@@ -9,14 +9,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.StoreDamage;
@@ -65,6 +69,24 @@ public record StoredBlocks(SortedMap<Long, CertifiedBlock> blocks) {
                     .toOptional()
                     .ifPresent(header -> hashes.put(header.height(), header.hash())));
     return hashes;
+  }
+
+  /** Returns the committees that the stored validator changes prove, without an upgrade's split. */
+  public static CommitteeHistory committees(Path directory, Committee founders) {
+    long count = newest(directory, BlockKeys.CHANGES).map(BlockKeys::number).orElse(0L);
+    List<byte[]> keys = LongStream.range(0, count).mapToObj(BlockKeys::change).toList();
+    Map<Bytes, byte[]> values = values(directory, keys);
+    CommitteeHistory history = CommitteeHistory.of(founders);
+    for (byte[] key : keys) {
+      CommitteeChange change =
+          Optional.ofNullable(values.get(Bytes.of(key)))
+              .flatMap(value -> CommitteeChange.CODEC.decode(Bytes.of(value)).toOptional())
+              .orElseThrow(
+                  () ->
+                      new StoreDamage(directory, 0, "the proof of a validator change is missing"));
+      history = history.after(change.header().height(), change.next());
+    }
+    return history;
   }
 
   /** Returns the governance state after the newest block of an Alpha chain. */

@@ -14,10 +14,16 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.ValidatorChange;
 
 /** The facts of validator 1 of four: healthy, or with the cause of one condition. */
 public final class SampleFacts {
@@ -46,6 +52,7 @@ public final class SampleFacts {
           new Facts.Peers(3, Set.of(v(2), v(3), v(4)), 3, List.of()),
           new Facts.Upgrades(100, List.of(), Optional.empty(), false, List.of(), Optional.empty()),
           Optional.empty(),
+          Optional.empty(),
           List.of(),
           new Facts.Machine(
               List.of(new Facts.Volume("/data", 1_050, 1_000)),
@@ -68,6 +75,27 @@ public final class SampleFacts {
 
   private SampleFacts() {}
 
+  static ValidatorChange rotation(int from, int to) {
+    return new ValidatorChange.Rotate(
+        v(from), Application.sign(AWAITED.chain(), Actors.pair(to), Optional.of(v(from))));
+  }
+
+  /** Returns the facts of validator 1 on a chain of four governors that has one change. */
+  static Facts changing(ValidatorChange change, ChangeStatus status, List<PublicKey> missing) {
+    long closed = status == ChangeStatus.OPEN ? 0 : 90;
+    ChangeProposal proposal =
+        new ChangeProposal(
+            UNVOTED.id(), change, v(2), 80, 150, List.of(), List.of(), 0, status, closed);
+    Committee four = Actors.committee(4, 0);
+    Committee committee = status == ChangeStatus.EFFECTIVE ? change.applyTo(four) : four;
+    return with(
+        HEALTHY,
+        "changes",
+        Optional.of(
+            new Facts.Changes(
+                99, GovernanceState.EMPTY.with(proposal), committee, List.of(v(1)), missing)));
+  }
+
   private static Facts signer(Facts.Signer signer) {
     return with(HEALTHY, "machine", with(HEALTHY.machine(), "signer", Optional.of(signer)));
   }
@@ -76,6 +104,16 @@ public final class SampleFacts {
   public static Facts causing(ConditionCode code) {
     return switch (code) {
       case DATABASE_TROUBLE -> seat(false, Optional.of("no answer"));
+      case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
+      case NEW_QUORUM_MISSING ->
+          changing(new ValidatorChange.Remove(v(4)), ChangeStatus.SCHEDULED, List.of(v(3)));
+      case VALIDATOR_REMOVED ->
+          changing(new ValidatorChange.Remove(v(1)), ChangeStatus.EFFECTIVE, List.of());
+      case CHANGE_CONCERNS_VALIDATOR ->
+          changing(new ValidatorChange.Remove(v(1)), ChangeStatus.OPEN, List.of());
+      case CHANGE_VOTE_NEEDED ->
+          changing(new ValidatorChange.Remove(v(4)), ChangeStatus.OPEN, List.of());
+      case CHANGE_PENDING -> changing(rotation(2, 6), ChangeStatus.OPEN, List.of());
       case SIGNER_AWAY -> signer(new Facts.Signer(false, List.of()));
       case APPROVAL_NEEDED -> signer(new Facts.Signer(true, List.of("a transfer needs approval")));
       case OTHER_NETWORK ->

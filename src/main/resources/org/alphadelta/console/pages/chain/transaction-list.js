@@ -23,6 +23,12 @@ export function action({ chain, payload }) {
       return html`Votes ${format.label(payload.ballot)} on proposal ${proposal()}`;
     case 'attest_readiness':
       return html`Reports readiness for proposal ${proposal()}`;
+    case 'propose_change':
+      return html`Asks to ${foreign(payload.summary)}`;
+    case 'vote_on_change':
+      return html`Votes ${format.label(payload.ballot)} on validator change ${foreign(payload.change.slice(0, 8))}`;
+    case 'confirm_sync':
+      return html`Confirms block ${format.number(payload.height)} for validator change ${foreign(payload.change.slice(0, 8))}`;
     default:
       return foreign(payload.type);
   }

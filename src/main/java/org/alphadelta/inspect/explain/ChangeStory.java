@@ -1,0 +1,123 @@
+package org.alphadelta.inspect.explain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ChangeEvent;
+import org.alphadelta.governance.ChangeEvent.BallotCounted;
+import org.alphadelta.governance.ChangeEvent.ChangeEffective;
+import org.alphadelta.governance.ChangeEvent.ChangeProposed;
+import org.alphadelta.governance.ChangeEvent.ChangeRequested;
+import org.alphadelta.governance.ChangeEvent.RequestAbandoned;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.journal.Correlation;
+import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
+
+/** Explains a validator change, or all changes that concern one validator. */
+public final class ChangeStory {
+  private record Told(JournalRecord record, ChangeEvent event, Optional<Hash> change) {}
+
+  private final List<Told> told = new ArrayList<>();
+  private final EventCodecs codecs;
+
+  private ChangeStory(RecordSource source, EventCodecs codecs) {
+    this.codecs = codecs;
+    NodeStories.read(
+        source,
+        List.of(Streams.VALIDATORS),
+        codecs,
+        (record, event) -> {
+          if (event instanceof ChangeEvent known) {
+            told.add(new Told(record, known, codecs.subject(record).map(Correlation::id)));
+          }
+        });
+  }
+
+  /** Explains the change with this id, or the newest change. */
+  public static Story ofChange(Optional<Hash> id, RecordSource source, EventCodecs codecs) {
+    ChangeStory all = new ChangeStory(source, codecs);
+    List<ChangeProposed> proposed = all.events(ChangeProposed.class);
+    return proposed.reversed().stream()
+        .filter(one -> id.isEmpty() || id.get().equals(one.id()))
+        .findFirst()
+        .map(all::ofChange)
+        .orElse(new Story(List.of()));
+  }
+
+  private Story ofChange(ChangeProposed proposed) {
+    // This validator's request has no id. It is the last one before the proposal that matches.
+    Optional<Told> request =
+        told.stream()
+            .takeWhile(one -> !one.event().equals(proposed))
+            .filter(
+                one ->
+                    one.event() instanceof ChangeRequested own
+                        && own.sender().equals(proposed.proposer())
+                        && own.change().kind().equals(proposed.change().kind()))
+            .reduce((earlier, later) -> later);
+    return story(
+        one -> one.change().equals(Optional.of(proposed.id())) || request.equals(Optional.of(one)));
+  }
+
+  /**
+   * Explains the changes that concern a validator, and its own proposals and votes. {@code key} is
+   * any key that the validator has had.
+   */
+  public static Story ofValidator(PublicKey key, RecordSource source, EventCodecs codecs) {
+    ChangeStory all = new ChangeStory(source, codecs);
+    Set<PublicKey> keys = new TreeSet<>(Set.of(key));
+    List<ChangeEffective> effective = all.events(ChangeEffective.class);
+    Stream.concat(
+            effective.reversed().stream(), effective.stream()) // earlier keys, then later ones
+        .map(ChangeEffective::change)
+        .forEachOrdered(
+            change -> {
+              if (concerns(change, keys)) {
+                keys(change).forEach(keys::add);
+              }
+            });
+    Set<Hash> changes = new TreeSet<>();
+    all.events(ChangeProposed.class).stream()
+        .filter(one -> concerns(one.change(), keys))
+        .forEach(one -> changes.add(one.id()));
+    return all.story(
+        one ->
+            one.change().filter(changes::contains).isPresent()
+                || switch (one.event()) {
+                  case ChangeRequested e -> concerns(e.change(), keys);
+                  case RequestAbandoned e -> concerns(e.change(), keys);
+                  case ChangeProposed e -> keys.contains(e.proposer());
+                  case BallotCounted e -> keys.contains(e.voter());
+                  case ChangeEvent other -> false;
+                });
+  }
+
+  private static boolean concerns(ValidatorChange change, Set<PublicKey> keys) {
+    return keys(change).anyMatch(keys::contains);
+  }
+
+  private static Stream<PublicKey> keys(ValidatorChange change) {
+    return Stream.concat(
+        change.member().stream(), change.incoming().map(Application::key).stream());
+  }
+
+  private <E> List<E> events(Class<E> type) {
+    return told.stream().map(Told::event).filter(type::isInstance).map(type::cast).toList();
+  }
+
+  private Story story(Predicate<Told> belongs) {
+    Story.Draft draft = new Story.Draft(codecs);
+    told.stream().filter(belongs).forEach(one -> draft.say(one.record()));
+    return draft.story();
+  }
+}

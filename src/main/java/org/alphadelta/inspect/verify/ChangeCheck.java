@@ -1,0 +1,141 @@
+package org.alphadelta.inspect.verify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.governance.ChangeEvent;
+import org.alphadelta.governance.ChangeEvent.ChangeClosed;
+import org.alphadelta.governance.ChangeEvent.ChangeEffective;
+import org.alphadelta.governance.ChangeEvent.ChangeProposed;
+import org.alphadelta.governance.ChangeEvent.ChangeScheduled;
+import org.alphadelta.governance.ChangeEvent.DeltaFollowed;
+import org.alphadelta.governance.ChangeEvent.Own;
+import org.alphadelta.governance.ChangeEvent.Step;
+import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+
+/**
+ * Checks the journal stream {@code validators}. The steps of each change must be in a possible
+ * order, and {@link #compare} holds them against the chain.
+ */
+final class ChangeCheck implements SemanticCheck {
+  private record Told(EventId at, Step step) {}
+
+  private record Closing(EventId at, DeltaFollowed event) {}
+
+  private final Map<Hash, List<Told>> steps = new TreeMap<>();
+  private final Map<Hash, Closing> closings = new TreeMap<>();
+
+  @Override
+  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+    if (event instanceof ChangeEvent change) {
+      switch (change) {
+        case Own decision -> {}
+        case Step step -> {
+          if (!mayFollow(last(step.id()), step)) {
+            wrong.accept("this step of change " + step.id() + " cannot follow the steps before it");
+          }
+          steps
+              .computeIfAbsent(step.id(), first -> new ArrayList<>())
+              .add(new Told(record.id(), step));
+        }
+        case DeltaFollowed delta -> {
+          if (closings.put(delta.id(), new Closing(record.id(), delta)) != null
+              || last(delta.id()).filter(ChangeEffective.class::isInstance).isEmpty()) {
+            wrong.accept(
+                "Delta follows change " + delta.id() + " twice, or before it is effective");
+          }
+        }
+      }
+    }
+  }
+
+  private Optional<Step> last(Hash change) {
+    return Optional.ofNullable(steps.get(change)).map(told -> told.getLast().step());
+  }
+
+  private static boolean mayFollow(Optional<Step> last, Step next) {
+    if (last.isEmpty() || next instanceof ChangeProposed) {
+      return last.isEmpty() && next instanceof ChangeProposed;
+    }
+    Step before = last.get();
+    return before.height() <= next.height()
+        && !(before instanceof ChangeClosed || before instanceof ChangeEffective)
+        && (before instanceof ChangeScheduled) == (next instanceof ChangeEffective);
+  }
+
+  /**
+   * Compares the events of one chain with its stored state. The journal may be behind that state,
+   * and it may be ahead if blocks were lost.
+   *
+   * @param height the height of Alpha's stored state
+   */
+  void compare(
+      Hash chain,
+      ValidatorChanges changes,
+      CommitteeHistory committees,
+      long height,
+      Objections objections) {
+    for (List<Told> told : steps.values()) {
+      Step first = told.getFirst().step();
+      if (!first.chain().equals(chain)) {
+        continue;
+      }
+      List<Step> real =
+          changes
+              .get(first.id())
+              .map(one -> ChangeEvent.steps(chain, one, committees))
+              .orElse(List.of());
+      for (int i = 0; i < told.size(); i++) {
+        Step step = told.get(i).step();
+        long block = step instanceof ChangeEffective ? step.height() - 1 : step.height();
+        if (i >= real.size() && block > height) {
+          objections.unknown(
+              told.get(i).at(),
+              "the event cannot be checked, because this home has no alpha block " + block);
+        } else if (i >= real.size() || !real.get(i).equals(step)) {
+          objections.wrong(
+              told.get(i).at(), "the chain's state does not have this step of change " + step.id());
+        }
+      }
+    }
+  }
+
+  /**
+   * Compares the closing blocks of one chain with {@code delta}, the committees that Delta stores.
+   */
+  void compareDelta(
+      Hash chain, ValidatorChanges changes, CommitteeHistory delta, Objections objections) {
+    for (Closing closing : closings.values()) {
+      DeltaFollowed event = closing.event();
+      if (event.chain().equals(chain)) {
+        changes
+            .get(event.id())
+            .flatMap(change -> changes.deltaClosingHeight(change, delta))
+            .ifPresentOrElse(
+                height -> {
+                  if (height != event.closingHeight()) {
+                    objections.wrong(
+                        closing.at(),
+                        "Delta followed this change with block "
+                            + height
+                            + ", not "
+                            + event.closingHeight());
+                  }
+                },
+                () ->
+                    objections.unknown(
+                        closing.at(),
+                        "the event cannot be checked, because this home has no delta block "
+                            + event.closingHeight()));
+      }
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package org.alphadelta.api;
+
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.ChangeOutlook;
+import org.alphadelta.governance.ValidatorChange;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The node is v1. It sees v1 to v5 in certificates, and a change to remove v5 is open. */
+class ValidatorRoutesTest {
+  @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
+  private static final SmallWorld world = servers.node.world;
+  private static final String CHANGES = "/v1/admin/validators/changes";
+  private static final String VOTE = CHANGES + "/" + world.change.id() + "/vote";
+
+  @Test
+  void reportsTheNewCommitteeAndWhatWouldLapse() {
+    JsonNode outlook =
+        servers.getJson("/v1/validators/changes/" + world.change.id()).path("outlook");
+
+    assertThat(outlook.path("members").asInt()).isEqualTo(4);
+    assertThat(outlook.path("tolerates").asText()).isEqualTo("1");
+    assertThat(outlook.path("lapsing_changes")).isEmpty();
+    assertThat(outlook.path("lapsing_upgrades").path(0).asText())
+        .isEqualTo(world.proposal.id().hex());
+  }
+
+  @Test
+  void refusesAYesAndADepartureWithoutAQuorumInSightUnlessForced() {
+    servers.node.pruned = true; // without certificates, a node sees itself and its peer v2
+    AdminServer fresh = new AdminServer(servers.node, servers.node, LoopbackServers.TOKEN);
+    try (HttpServer admin = fresh.bind(0)) {
+      String base = "http://" + admin;
+      LoopbackServers.problem(
+          servers.postAdmin(base + VOTE, "{\"ballot\":\"yes\"}"), 409, ChangeOutlook.NO_QUORUM);
+      LoopbackServers.problem(
+          servers.postAdmin(base + "/v1/admin/validators/departure", "{}"),
+          409,
+          ChangeOutlook.NO_QUORUM);
+      assertThat(servers.node.commands).isEmpty();
+
+      servers.postAdmin(base + VOTE, "{\"ballot\":\"no\"}");
+      servers.postAdmin(base + VOTE, "{\"ballot\":\"yes\",\"force\":true}");
+      servers.postAdmin(base + "/v1/admin/validators/departure", "{\"force\":true}");
+      assertThat(servers.node.commands)
+          .containsExactly("vote no on a change", "vote yes on a change", "leave");
+    }
+  }
+
+  @Test
+  void answersAProposalWithTheIdOfItsChange() {
+    JsonNode answer =
+        LoopbackServers.json(
+            servers.postAdmin(CHANGES, "{\"kind\":\"remove\",\"validator\":\"dave\"}"));
+
+    assertThat(answer.path("change_id").asText())
+        .isEqualTo(
+            new ValidatorChange.Remove(v(4))
+                .id(world.chain(ChainKind.ALPHA), v(1), FakeNode.POOLED_SEQUENCE)
+                .hex());
+    LoopbackServers.problem(
+        servers.postAdmin(CHANGES, "{\"kind\":\"remove\",\"validator\":\"eve\"}"),
+        400,
+        "malformed-validator");
+  }
+
+  @Test
+  void acceptsOnlyAnUneditedApplicationForThisChain() {
+    String application = servers.postAdmin("/v1/admin/validators/application", "").body();
+    String request = "{\"kind\":\"add\",\"role\":\"public\",\"application\":" + application + "}";
+    String otherKey =
+        request.replace(
+            new Address(SmallWorld.NETWORK, v(6)).toString(),
+            new Address(SmallWorld.NETWORK, v(7)).toString());
+
+    LoopbackServers.problem(servers.postAdmin(CHANGES, otherKey), 422, "bad-application");
+    LoopbackServers.problem(
+        servers.postAdmin(CHANGES, request.replace("\"generation\":0", "\"generation\":1")),
+        422,
+        "other-chain");
+    assertThat(servers.postAdmin(CHANGES, request).statusCode()).isEqualTo(202);
+    assertThat(servers.node.commands).containsExactly("add");
+  }
+
+  @Test
+  void filtersTheChangesByStatus() {
+    assertThat(servers.getJson("/v1/validators/changes?status=open").path("changes")).hasSize(1);
+    assertThat(servers.getJson("/v1/validators/changes?status=effective").path("changes"))
+        .isEmpty();
+    LoopbackServers.problem(
+        servers.get("/v1/validators/changes?status=done"), 400, "malformed-status");
+  }
+}

@@ -1,0 +1,118 @@
+package org.alphadelta.inspect.verify;
+
+import static org.alphadelta.governance.Actors.v;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Hash;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ChangeEvent;
+import org.alphadelta.governance.ChangeRules;
+import org.alphadelta.governance.ClerkState;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.explain.ChangeStory;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.disk.StoreDamage;
+import org.junit.jupiter.api.Test;
+
+/** Verifies and explains the journal of a chain on which v4 rotates to v7, and then leaves. */
+class ChangeCheckTest {
+  private final TestChains chains = Pairs.chains(Pairs.testnet(4));
+  private final Hash chain = chains.alpha.chain().genesis();
+  private final List<ChangeEvent> events = new ArrayList<>();
+
+  ChangeCheckTest() {
+    settle(
+        4,
+        new ValidatorChange.Rotate(
+            v(4), Application.sign(chains.alpha.chain(), Actors.pair(7), Optional.of(v(4)))));
+    settle(7, new ValidatorChange.Leave(v(7)));
+    events.addAll(
+        ClerkState.EMPTY.newSteps(
+            chain, changes(), ValidatorChanges.EMPTY, chains.alpha.committees()));
+    events.addAll(ClerkState.EMPTY.newClosings(chain, changes(), chains.delta.committees()));
+  }
+
+  private void settle(int sender, ValidatorChange request) {
+    Pairs.include(chains, sender, new Payload.ProposeChange(request));
+    chains.alphaTo(chains.alpha.height() + 2 * ChangeRules.DELAY_BLOCKS);
+    chains.deltaBlock();
+  }
+
+  private ValidatorChanges changes() {
+    return chains.alpha.state().governance().changes();
+  }
+
+  @Test
+  void acceptsTheTrueStepsAndAJournalThatIsBehind() {
+    assertThat(events).hasSize(8);
+    assertThat(findings(events)).isEmpty();
+    assertThat(findings(events.subList(0, 2))).isEmpty();
+  }
+
+  @Test
+  void findsAStepThatIsRepeatedOrThatTheChainDoesNotHave() {
+    List<ChangeEvent> forged = new ArrayList<>(events);
+    forged.set(0, Records.with((ChangeEvent.ChangeProposed) events.getFirst(), "proposer", v(1)));
+    forged.set(7, Records.with((ChangeEvent.DeltaFollowed) events.getLast(), "closingHeight", 9L));
+
+    assertThat(findings(forged)).containsExactly("wrong 1", "wrong 8");
+    assertThat(findings(List.of(events.getFirst(), events.getFirst()))).contains("order 2");
+  }
+
+  @Test
+  void explainsAValidatorUnderAllItsKeys() {
+    RecordSource journal = RecordSource.of(Histories.stream(Streams.VALIDATORS, events));
+
+    for (int key : List.of(4, 7)) {
+      assertThat(ChangeStory.ofValidator(v(key), journal, Histories.CODECS).sentences()).hasSize(8);
+    }
+    assertThat(ChangeStory.ofValidator(v(1), journal, Histories.CODECS).sentences()).isEmpty();
+    assertThat(ChangeStory.ofChange(Optional.empty(), journal, Histories.CODECS).sentences())
+        .extracting(sentence -> sentence.events().getFirst().sequence())
+        .containsExactly(4L, 5L, 6L, 8L);
+  }
+
+  private List<String> findings(List<ChangeEvent> journal) {
+    List<String> found = new ArrayList<>();
+    ChangeCheck check = new ChangeCheck();
+    for (JournalRecord record : Histories.stream(Streams.VALIDATORS, journal)) {
+      check.see(
+          record,
+          journal.get((int) record.sequence() - 1),
+          what -> found.add("order " + record.sequence()));
+    }
+    SemanticCheck.Objections objections =
+        new SemanticCheck.Objections() {
+          @Override
+          public void wrong(EventId event, String what) {
+            found.add("wrong " + event.sequence());
+          }
+
+          @Override
+          public void unknown(EventId event, String what) {
+            found.add("unknown " + event.sequence());
+          }
+
+          @Override
+          public void damaged(StoreDamage damage) {
+            throw damage;
+          }
+        };
+    check.compare(chain, changes(), chains.alpha.committees(), chains.alpha.height(), objections);
+    check.compareDelta(chain, changes(), chains.delta.committees(), objections);
+    return found;
+  }
+}
