@@ -130,7 +130,7 @@ class FrameReaderTest {
     "0000000508, frame-kind-unknown",
     "0000000570, frame-kind-unknown",
     "00000005f200, frame-kind-unknown",
-    "00000005aa02, frame-kind-unknown",
+    "00000005f207, frame-kind-unknown",
     "00000005fa7f, frame-kind-unknown",
     "00000005fa80, frame-kind-unknown",
     "00000005ffff, frame-kind-unknown"
