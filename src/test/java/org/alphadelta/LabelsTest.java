@@ -22,6 +22,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 import org.alphadelta.wire.RefusalCode;
 import org.alphadelta.wire.Scope;
 import org.junit.jupiter.api.Test;
@@ -144,6 +145,7 @@ class LabelsTest {
         .isEqualTo(
             "WRONG_NETWORK=1 WRONG_PROTOCOL=2 WRONG_GENESIS=3 WRONG_NODE_KEY=4 "
                 + "SELF_CONNECTION=5 BAD_PROOF=6 UNEXPECTED_MESSAGE=7 BUSY=8 BANNED=9");
+    assertThat(numbers(Verdict.values())).isEqualTo("MEMBER=1 NO_MEMBER=2");
     assertThat(numbers(ChainKind.values())).isEqualTo("ALPHA=1 DELTA=2");
     assertThat(numbers(Role.values())).isEqualTo("GOVERNOR=1 PUBLIC=2");
   }

@@ -18,6 +18,7 @@ import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.actor.peer.NoPeers;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
@@ -51,6 +52,7 @@ import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.PeerMessage.Recognition.Verdict;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,6 +197,34 @@ class ConsensusTest extends ActorSystemTest {
                     new FakePeer(life, "s" + i, e -> consensus.tell(new Consensus.Event(e)))
                         .connects())
             .toList();
+    propose();
+    assertThat(strangers.getFirst().hears(PeerMessage.ConsensusFrame.class).message())
+        .isInstanceOfSatisfying(
+            ConsensusMessage.ProposalMessage.class, seen -> assertThat(seen.body()).isEmpty());
+    strangers.getLast().hearsNothing();
+  }
+
+  /** A member that is behind would disconnect this validator for a large block. */
+  @Test
+  void onlyAMemberThatKnowsThisValidatorGetsItsBlock() {
+    FakePeer knowing = member(2).connects();
+    FakePeer undecided = member(3).connects();
+    FakePeer behind = member(4).connects();
+    NoPeers.recognize(knowing.connection, Verdict.MEMBER);
+    NoPeers.recognize(behind.connection, Verdict.NO_MEMBER);
+    propose();
+    assertThat(proposedBlock(knowing)).isPresent();
+    assertThat(proposedBlock(undecided)).isEmpty();
+    behind.hearsNothing();
+  }
+
+  private static Optional<Bytes> proposedBlock(FakePeer peer) {
+    ConsensusMessage message = peer.hears(PeerMessage.ConsensusFrame.class).message();
+    return ((ConsensusMessage.ProposalMessage) message).body();
+  }
+
+  /** Lets this validator propose as the only member of its committee. */
+  private void propose() {
     Block block = Pairs.chains(PAIR).alphaBlocks.getFirst().block();
 
     consensus.tell(new Consensus.Start(1, Actors.committee(1, 0)));
@@ -206,11 +236,6 @@ class ConsensusTest extends ActorSystemTest {
         .expectMessageClass(ChainLedger.Build.class)
         .replyTo()
         .tell(new ChainLedger.Built(1, 0, block.hash(), block.canonical()));
-
-    assertThat(strangers.getFirst().hears(PeerMessage.ConsensusFrame.class).message())
-        .isInstanceOfSatisfying(
-            ConsensusMessage.ProposalMessage.class, seen -> assertThat(seen.body()).isEmpty());
-    strangers.getLast().hearsNothing();
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.PeerMessage;
 
 /** A node that dials nobody. */
 public final class NoPeers {
@@ -28,5 +29,10 @@ public final class NoPeers {
         InstantSource.system(),
         MonotonicClock.system(),
         PeerInterceptor.NONE);
+  }
+
+  /** Acts as if the peer had said whether it counts this node as a member. */
+  public static void recognize(PeerConnection by, PeerMessage.Recognition.Verdict verdict) {
+    by.standing().recognizes(verdict);
   }
 }
