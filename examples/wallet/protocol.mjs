@@ -7,7 +7,7 @@ const ROLES = { governor: 1, public: 2 };
 const PRECOMMIT = 2;
 const MAX_MEMO_BYTES = 896;
 const MAPPINGS = {
-  alpha: ["account", "network_upgrade_proposals", "upgrade_votes", "readiness_attestations", "upgrade_closures"],
+  alpha: ["account", "network_upgrade_proposals", "upgrade_votes", "readiness_attestations", "upgrade_closures", "validator_changes"],
   delta: ["account"],
 };
 
@@ -49,7 +49,7 @@ export function verifyGenesis(trusted, kind, { header, committee }) {
     "wrong-genesis",
     "The node's genesis does not match the trusted hashes.",
   );
-  return { network: trusted.network, kind, id: chainId(trusted, kind), founders };
+  return { network: trusted.network, kind, id: chainId(trusted, kind), founders, changes: [] };
 }
 
 /** Signs a transfer. `sequence` and `amount` are BigInts. Returns the transaction's id and the bytes to broadcast. */
@@ -71,8 +71,9 @@ function verifyCommit(chain, committee, encodedHeader, encodedCertificate) {
     transactionRoot: fields.bytes(5),
     stateRoot: fields.bytes(6),
     nextCommittee: fields.bytes(8),
-    isSplit: !fields.bytes(8).equals(fields.bytes(7)),
-    afterSplit: committee !== chain.founders,
+    isSplit: fields.has(10),
+    isChange: !fields.has(10) && !fields.bytes(8).equals(fields.bytes(7)),
+    afterSplit: committee.stayed === true,
   };
   check(fields.bytes(1).equals(chain.id), "other-chain", `Block ${header.height} belongs to another chain.`);
   check(fields.bytes(7).equals(committee.hash), "other-committee", `Block ${header.height} names an unknown committee.`);
@@ -86,14 +87,25 @@ function verifyCommit(chain, committee, encodedHeader, encodedCertificate) {
   return header;
 }
 
+/** Verifies the next encoded `CommitteeChange` of a chain, and returns the chain that knows it. */
+export function followChange(chain, encoded) {
+  const [change, previous] = [decode(encoded), chain.changes.at(-1)];
+  const last = verifyCommit(chain, previous?.next ?? chain.founders, change.bytes(1), change.bytes(2));
+  const next = committeeOf(change.bytes(3));
+  const follows = last.isChange && last.height > (previous?.height ?? 0n) && last.nextCommittee.equals(next.hash);
+  check(follows, "bad-change", `The validator change in block ${last.height} is not proven.`);
+  return { ...chain, changes: [...chain.changes, { height: last.height, next }] };
+}
+
 /** Returns the committee that certifies a height. `split` is the encoded `SplitProof`, if the node sent one. */
 function committeeAt(chain, height, split) {
-  if (!split) return chain.founders;
+  const before = (at) => chain.changes.findLast((change) => change.height < at)?.next ?? chain.founders;
+  if (!split) return before(height);
   const proof = decode(split);
-  const last = verifyCommit(chain, chain.founders, proof.bytes(1), proof.bytes(2));
+  const last = verifyCommit(chain, before(Infinity), proof.bytes(1), proof.bytes(2));
   const stayers = committeeOf(proof.bytes(3));
   check(last.isSplit && last.nextCommittee.equals(stayers.hash), "bad-split", "The committee's change is not proven.");
-  return height > last.height ? stayers : chain.founders;
+  return height > last.height ? { ...stayers, stayed: true } : before(height);
 }
 
 /** Verifies an encoded `CertifiedBlock` at the wanted height (a BigInt). Returns its header and its transfers. */

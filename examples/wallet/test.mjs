@@ -4,7 +4,7 @@ import { createPrivateKey } from "node:crypto";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 import { address, decode, encode, hex, parseAddress, sha256 } from "./encoding.mjs";
-import { chainId, publicKey, signTransfer, verifyAccount, verifyBlock, verifyGenesis } from "./protocol.mjs";
+import { chainId, followChange, publicKey, signTransfer, verifyAccount, verifyBlock, verifyGenesis } from "./protocol.mjs";
 
 const PKCS8_PREFIX = "302e020100300506032b657004220420";
 const vectors = JSON.parse(readFileSync(new URL("vectors.json", import.meta.url)));
@@ -97,6 +97,16 @@ test("a smaller committee must be proven", () => {
   refuses("other-committee", () => block({ ...late, split: undefined }));
   refuses("bad-split", () => block(late, undefined, encode({ ...fields, 3: own })));
   refuses("not-certified", () => block(late, undefined, encode({ ...fields, 2: unsigned })));
+});
+
+test("validator changes must be proven in order", () => {
+  const { changes, height, certified } = vectors.changed;
+  const after = (shown) => shown.map(hex).reduce(followChange, chain("alpha"));
+  assert.equal(verifyBlock(after(changes), BigInt(height), hex(certified)).header.afterSplit, false);
+  refuses("other-committee", () => verifyBlock(after(changes.slice(0, 1)), BigInt(height), hex(certified)));
+  refuses("other-committee", () => after(changes.slice(1)));
+  const [one, two] = changes.map((change) => decode(hex(change)));
+  refuses("bad-change", () => followChange(chain("alpha"), encode({ 1: one.bytes(1), 2: one.bytes(2), 3: two.bytes(3) })));
 });
 
 test("a node cannot change or hide a balance", () => {

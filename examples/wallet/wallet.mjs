@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { NETWORKS, address, check, hex, parseAddress } from "./encoding.mjs";
-import { publicKey, signTransfer, verifyAccount, verifyBlock, verifyGenesis } from "./protocol.mjs";
+import { followChange, publicKey, signTransfer, verifyAccount, verifyBlock, verifyGenesis } from "./protocol.mjs";
 
 const USAGE = `Usage: node wallet.mjs COMMAND --chains FILE [--node URL] [--chain alpha|delta]
   new-key KEY_FILE
@@ -64,7 +64,17 @@ class Client {
     const route = `program/credits.${this.kind}/mapping/account/${address(this.trusted.network, owner)}`;
     const { proof } = await this.json(this.path(route, "&proof=true"));
     this.split ??= proof.split && hex(proof.split);
+    await this.followChanges(proof.changes ?? 0);
     return proof;
+  }
+
+  /** Verifies the node's validator changes until `count` of them are known. */
+  async followChanges(count) {
+    while (this.chain.changes.length < count) {
+      const { changes } = await this.json(this.path(`${this.kind}/committee-changes`, `&from=${this.chain.changes.length}`));
+      check(changes.length > 0, "bad-change", "The node withholds validator changes. Try another node.");
+      this.chain = changes.map(hex).reduce(followChange, this.chain);
+    }
   }
 
   async block(height) {
@@ -144,11 +154,12 @@ async function transfer(options, file, to, credits) {
 async function follow(options, first, last) {
   const client = await Client.open(options);
   const end = last === undefined ? Infinity : whole("LAST_HEIGHT", last);
-  await client.proof(Buffer.alloc(32)); // Every state proof brings the split, if there has been one.
+  await client.proof(Buffer.alloc(32)); // Every state proof brings the validator changes and the split.
   for (let height = whole("FIRST_HEIGHT", first), known = 0n; height <= end; height++) {
     while (known < height && (known = await client.height()) < height) await sleep(POLL_MILLIS);
     const { header, transfers } = await client.block(height);
     for (const { sender, recipient, amount } of transfers) console.log(`${height} ${sender} -> ${recipient} ${amount}`);
+    if (header.isChange) await client.proof(Buffer.alloc(32));
     if (header.isSplit) return console.log(`${height} is the last block before an upgrade. Get the new genesis hashes.`);
   }
 }

@@ -141,10 +141,7 @@ final class StateDefences {
           row(
               "SNAPSHOT_OF_DELTA",
               "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
-              edit(
-                  "ledger.sync.PairSnapshot",
-                  ".or(() -> delta.check(pair.chain(ChainKind.DELTA), founders, verifier))",
-                  "")),
+              edit("ledger.sync.PairSnapshot", ".or(() -> delta.check(ofDelta))", "")),
           row(
               "SNAPSHOT_SPLIT_CONCEALED",
               "chaos.SnapshotJoinIT#whoStaysCanNeitherMakeUpASplitNorChangeItsVotes",
@@ -169,8 +166,8 @@ final class StateDefences {
               "actor.genesis.DishonestStatePeerTest#onlyOneOfferIsReadPerRequest",
               edit(
                   "actor.genesis.SnapshotSearch",
-                  "!unanswered.remove(from) ||",
-                  "(unanswered.remove(from) && false) ||")),
+                  "if (!unanswered.remove(from))",
+                  "if (unanswered.remove(from) && false)")),
           row(
               "INHERITED_STATES_PINNED",
               "store.chain.InheritedStoresTest#pruningKeepsTheStateAfterTheSplit",

@@ -11,25 +11,32 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.ledger.BlockPin;
 
 /**
  * Reads and writes the pin file. It lists the governors, which are the validators that a joining
  * node trusts to vouch for a genesis: {@code {"network": "testnet", "generation": 0, "governors":
  * ["axtest1..."]}}. The generation counts how many times the network's genesis has been replaced.
- * The file is the node's root of trust, so it is parsed strictly.
+ * The optional field {@code blocks} holds a {@link BlockPin} for each chain. The file is the node's
+ * root of trust, so it is parsed strictly.
  */
 public final class PinFile {
-  private static final Set<String> FIELDS = Set.of("network", "generation", "governors");
+  private static final Set<String> FIELDS = Set.of("network", "generation", "governors", "blocks");
+  private static final Set<String> BLOCK_FIELDS = Set.of("height", "hash", "history", "split");
   private static final long MAX_BYTES = 1 << 20;
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -58,6 +65,11 @@ public final class PinFile {
     return pins.get();
   }
 
+  /** Reads a pin file like {@link #read(Path)}, if one is named. */
+  public static Optional<Pins> read(Optional<Path> file) throws ConfigException {
+    return file.isPresent() ? Optional.of(read(file.get())) : Optional.empty();
+  }
+
   /**
    * Returns the JSON text of a pin file. The file names a network, a generation (how many times
    * that network's genesis has been replaced) and the governors (the validators that the operator
@@ -69,6 +81,16 @@ public final class PinFile {
     root.put("generation", pins.generation());
     ArrayNode governors = root.putArray("governors");
     pins.governors().forEach(g -> governors.add(new Address(pins.network(), g).toString()));
+    for (ChainKind kind : ChainKind.values()) {
+      BlockPin pin = pins.blocks().get(kind);
+      if (pin != null) {
+        ObjectNode block = root.withObjectProperty("blocks").putObject(kind.label());
+        block.put("height", pin.height());
+        block.put("hash", pin.hash().hex());
+        block.put("history", pin.history().hex());
+        pin.split().ifPresent(split -> block.put("split", split.hex()));
+      }
+    }
     return root.toPrettyString() + "\n";
   }
 
@@ -95,17 +117,7 @@ public final class PinFile {
   }
 
   private Optional<Pins> pins(JsonNode root) {
-    root.fieldNames()
-        .forEachRemaining(
-            name -> {
-              if (!FIELDS.contains(name)) {
-                problem(
-                    name,
-                    "an unknown field",
-                    "a known field such as "
-                        + NearestKey.of(name, new TreeSet<>(FIELDS)).orElseThrow());
-              }
-            });
+    requireKnown("", root, FIELDS);
     Optional<NetworkId> network = NetworkId.ofLabel(root.path("network").asText(""));
     if (network.isEmpty()) {
       problem("network", shown(root, "network"), NetworkId.labels());
@@ -117,10 +129,65 @@ public final class PinFile {
       problem("generation", shown(root, "generation"), "a whole number of 0 or more");
     }
     SortedSet<PublicKey> governors = governors(root, network);
+    Map<ChainKind, BlockPin> blocks = root.has("blocks") ? blocks(root.path("blocks")) : Map.of();
     if (!problems.isEmpty() || network.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(new Pins(network.get(), generation.intValue(), governors));
+    return Optional.of(new Pins(network.get(), generation.intValue(), governors, blocks));
+  }
+
+  private void requireKnown(String prefix, JsonNode object, Set<String> known) {
+    object
+        .fieldNames()
+        .forEachRemaining(
+            name -> {
+              if (!known.contains(name)) {
+                problem(
+                    prefix + name,
+                    "an unknown field",
+                    "a known field such as "
+                        + NearestKey.of(name, new TreeSet<>(known)).orElseThrow());
+              }
+            });
+  }
+
+  /** Reads a block for both chains. Without its own pin, old keys could still forge Delta. */
+  private Map<ChainKind, BlockPin> blocks(JsonNode json) {
+    requireKnown("blocks.", json, Set.of(ChainKind.ALPHA.label(), ChainKind.DELTA.label()));
+    Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
+    for (ChainKind kind : ChainKind.values()) {
+      String name = "blocks." + kind.label();
+      if (json.path(kind.label()).isObject()) {
+        block(name + ".", json.path(kind.label())).ifPresent(pin -> blocks.put(kind, pin));
+      } else {
+        problem(name, shown(json, kind.label()), "a block as 'adn genesis pin' writes it");
+      }
+    }
+    return blocks;
+  }
+
+  private Optional<BlockPin> block(String prefix, JsonNode json) {
+    requireKnown(prefix, json, BLOCK_FIELDS);
+    JsonNode height = json.path("height");
+    if (!height.isIntegralNumber() || !height.canConvertToLong() || height.longValue() < 0) {
+      problem(prefix + "height", shown(json, "height"), "a whole number of 0 or more");
+    }
+    Optional<Hash> hash = hash(prefix, json, "hash");
+    Optional<Hash> history = hash(prefix, json, "history");
+    Optional<Hash> split = json.has("split") ? hash(prefix, json, "split") : Optional.empty();
+    return problems.isEmpty()
+        ? Optional.of(
+            new BlockPin(height.longValue(), hash.orElseThrow(), history.orElseThrow(), split))
+        : Optional.empty();
+  }
+
+  private Optional<Hash> hash(String prefix, JsonNode json, String field) {
+    try {
+      return Optional.of(Hash.ofHex(json.path(field).asText("")));
+    } catch (IllegalArgumentException e) {
+      problem(prefix + field, shown(json, field), "a hash of 64 hexadecimal digits");
+      return Optional.empty();
+    }
   }
 
   private SortedSet<PublicKey> governors(JsonNode root, Optional<NetworkId> network) {

@@ -2,6 +2,8 @@ package org.alphadelta.genesis;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.PublicKey;
@@ -10,15 +12,34 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.ledger.BlockPin;
 
 /**
  * The content of a pin file: the governors that the operator trusts for one network and generation.
  * A joining node accepts a genesis only if 67 % of them attest it.
+ *
+ * @param blocks a trusted block for each chain of that generation; empty if none is pinned
  */
-public record Pins(NetworkId network, int generation, SortedSet<PublicKey> governors) {
+public record Pins(
+    NetworkId network,
+    int generation,
+    SortedSet<PublicKey> governors,
+    Map<ChainKind, BlockPin> blocks) {
+  /** Pins governors, and no blocks. */
+  public Pins(NetworkId network, int generation, SortedSet<PublicKey> governors) {
+    this(network, generation, governors, Map.of());
+  }
+
   public Pins {
     checkArgument(!governors.isEmpty(), "a pin file must name at least one governor");
     governors = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(governors));
+    blocks = Map.copyOf(blocks);
+  }
+
+  /** Returns the block that a chain must contain. Chains of other generations have none. */
+  public Optional<BlockPin> block(ChainId chain) {
+    return Optional.ofNullable(blocks.get(chain.kind()))
+        .filter(pin -> chain.network() == network && chain.generation() == generation);
   }
 
   /**

@@ -108,6 +108,11 @@ public interface BlockStore {
    */
   List<CommitteeChange> changes();
 
+  /** Returns at most {@code most} of the {@link #changes()}, after skipping {@code from}. */
+  default List<CommitteeChange> changes(long from, int most) {
+    return changes().stream().skip(from).limit(most).toList();
+  }
+
   /**
    * Returns the height of the first block above {@code height} that changes the committee, by a
    * validator change or an upgrade. This is cheap enough to call for every block.

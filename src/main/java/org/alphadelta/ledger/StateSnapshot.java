@@ -5,8 +5,6 @@ import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Canonical;
@@ -17,7 +15,8 @@ import org.alphadelta.core.codec.FieldType;
 /**
  * A certified block and the state tree roots after it, from which a node can start without the
  * earlier blocks. The roots are in the order of {@link Mappings#of}. If an upgrade has changed the
- * chain's committee, {@code split} proves that change.
+ * chain's committee, {@code split} proves that change. Validator changes travel separately, because
+ * their number has no limit.
  */
 public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<SplitProof> split)
     implements Canonical {
@@ -49,19 +48,20 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
   }
 
   /**
-   * Verifies the snapshot with {@link ChainTrust}, and returns empty if a node may start from it.
-   * {@code founders} is the genesis committee. The snapshot must also name the committee of the
-   * next block, and hold the transactions of its own block.
+   * Verifies the snapshot, and returns empty if a node may start from it. {@code trust} must have
+   * followed the chain's validator changes at least up to the snapshot. The snapshot must also name
+   * the committee of the next block, and hold the transactions of its own block.
    */
-  public Optional<Rejection> check(ChainId chain, Committee founders, SignatureVerifier verifier) {
+  public Optional<Rejection> check(ChainTrust trust) {
     Header header = header();
-    Committee next = split.map(SplitProof::stayers).orElse(founders);
+    Committee next =
+        split.map(SplitProof::stayers).orElseGet(() -> trust.committees().at(header.height() + 1));
     if (!header.nextCommittee().equals(next.hash())
         || !block.block().transactionRoot().equals(header.transactionRoot())) {
       return Optional.of(
           wrong("Block " + header.height() + " has the wrong next committee or transactions."));
     }
-    return new ChainTrust(chain, founders, verifier)
+    return trust
         .checkState(header, block.certificate(), trees, split)
         .map(why -> wrong(why.sentence()));
   }

@@ -97,6 +97,9 @@ public enum LogCode {
   GENESIS_CACHE_QUARANTINED(INFO, ALL, "A cached genesis was moved to quarantine."),
   GENESIS_CERTIFICATE_OUTDATED(
       WARN, ONCE, "An upgrade certificate omits a known validator change."),
+  GENESIS_PIN_MISSING(WARN, FEW, "Peers show no history with the block in the pin file."),
+  GENESIS_HISTORIES_DIFFER(
+      ERROR, ONCE, "Peers prove contradicting validator changes. Pin a recent block."),
   GENESIS_OLD_CONTRADICTION(WARN, ONCE, "Retired keys have signed contradicting certificates."),
 
   // Governance

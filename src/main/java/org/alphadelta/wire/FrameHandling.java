@@ -28,6 +28,7 @@ import static org.alphadelta.wire.Lane.URGENT;
 import static org.alphadelta.wire.Limits.ATTESTATIONS_BYTES;
 import static org.alphadelta.wire.Limits.BLOCKS_RESPONSE_BYTES;
 import static org.alphadelta.wire.Limits.CERTIFICATE_BYTES;
+import static org.alphadelta.wire.Limits.CHANGES_BYTES;
 import static org.alphadelta.wire.Limits.ENDPOINTS_BYTES;
 import static org.alphadelta.wire.Limits.GENESIS_CHUNK_BYTES;
 import static org.alphadelta.wire.Limits.GOSSIP_BYTES;
@@ -112,6 +113,9 @@ enum FrameHandling {
   SNAPSHOT_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(16), GENESIS_STORE),
   SNAPSHOT_RESPONSE(
       GENESIS, REST, answers(SNAPSHOT_REQUEST, SNAPSHOT_BYTES), checks(1), GENESIS_STORE),
+  CHANGES_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
+  CHANGES_RESPONSE(
+      GENESIS, REST, answers(CHANGES_REQUEST, CHANGES_BYTES), checks(1), GENESIS_STORE),
   INHERITANCE_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
   INHERITANCE_RESPONSE(
       GENESIS, REST, answers(INHERITANCE_REQUEST, INHERITANCE_BYTES), checks(1), GENESIS_STORE),

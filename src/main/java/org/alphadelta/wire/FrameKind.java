@@ -22,6 +22,8 @@ import org.alphadelta.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.wire.PeerMessage.BlocksResponse;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 import org.alphadelta.wire.PeerMessage.UpgradeScheduled;
+import org.alphadelta.wire.StateMessage.ChangesRequest;
+import org.alphadelta.wire.StateMessage.ChangesResponse;
 import org.alphadelta.wire.StateMessage.ChunkRequest;
 import org.alphadelta.wire.StateMessage.ChunkResponse;
 import org.alphadelta.wire.StateMessage.InheritanceRequest;
@@ -128,7 +130,10 @@ public enum FrameKind {
       36, FrameHandling.INHERITANCE_RESPONSE, InheritanceResponse.CODEC, InheritanceResponse.class),
   KEY_PROOF(37, FrameHandling.KEY_PROOF, PeerMessage.KeyProof.CODEC, PeerMessage.KeyProof.class),
   RECOGNITION(
-      38, FrameHandling.RECOGNITION, PeerMessage.Recognition.CODEC, PeerMessage.Recognition.class);
+      38, FrameHandling.RECOGNITION, PeerMessage.Recognition.CODEC, PeerMessage.Recognition.class),
+  CHANGES_REQUEST(39, FrameHandling.CHANGES_REQUEST, ChangesRequest.CODEC, ChangesRequest.class),
+  CHANGES_RESPONSE(
+      40, FrameHandling.CHANGES_RESPONSE, ChangesResponse.CODEC, ChangesResponse.class);
 
   /**
    * The frame kinds by their protobuf field number. The map avoids a linear search for every

@@ -36,6 +36,7 @@ public sealed interface GenesisMessage extends PeerMessage
           StateMessage.OutlineRequest,
           StateMessage.ChunkRequest,
           StateMessage.SnapshotRequest,
+          StateMessage.ChangesRequest,
           StateMessage.InheritanceRequest {}
 
   record AttestationsRequest(NetworkId network, int generation) implements Request {

@@ -15,6 +15,7 @@ import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.sync.BlockSync;
+import org.alphadelta.ledger.sync.ChangePage;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
@@ -88,6 +89,9 @@ public final class Limits {
 
   /** The maximum size of a response that describes a snapshot of both Alpha and Delta. */
   public static final int SNAPSHOT_BYTES = PairSnapshot.MAX_BYTES + KIB;
+
+  /** The maximum size of a response with one page of validator changes. */
+  public static final int CHANGES_BYTES = ChangePage.MAX_BYTES + KIB;
 
   /** The maximum size of a response that proves which accounts a chain inherits. */
   public static final int INHERITANCE_BYTES = Inheritance.MAX_BYTES + KIB;

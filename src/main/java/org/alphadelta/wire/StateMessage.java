@@ -8,6 +8,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.ledger.sync.ChangePage;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
@@ -85,18 +86,61 @@ public sealed interface StateMessage extends GenesisMessage {
             SnapshotRequest::new);
   }
 
-  /** Carries an encoded {@link PairSnapshot}. */
-  record SnapshotResponse(Bytes content) implements StateMessage {
+  /**
+   * Carries an encoded {@link PairSnapshot}, and the number of validator changes that the sender
+   * can prove for each chain. Those may be newer than the snapshot, and are stated without one too.
+   */
+  record SnapshotResponse(Bytes content, int alphaChanges, int deltaChanges)
+      implements StateMessage {
     public static final Codec<SnapshotResponse> CODEC =
         Codec.of(
             "snapshot response",
             Limits.SNAPSHOT_BYTES,
             Field.of(1, "content", FieldType.BYTES, SnapshotResponse::content),
+            Field.of(2, "alpha_changes", FieldType.UINT32, SnapshotResponse::alphaChanges),
+            Field.of(3, "delta_changes", FieldType.UINT32, SnapshotResponse::deltaChanges),
             SnapshotResponse::new);
+
+    /** Creates the response for chains whose validators have never changed. */
+    public SnapshotResponse(Bytes content) {
+      this(content, 0, 0);
+    }
 
     public SnapshotResponse {
       Bounds.require(
           content.length() <= PairSnapshot.MAX_BYTES, "a snapshot's size", content.length());
+      int fewest = Math.min(alphaChanges, deltaChanges);
+      Bounds.require(fewest >= 0, "a number of changes", fewest);
+    }
+  }
+
+  /** Requests a {@link ChangePage} of a chain's validator changes. The first page is 0. */
+  record ChangesRequest(ChainId chain, int page) implements StateMessage, Request {
+    public static final Codec<ChangesRequest> CODEC =
+        Codec.of(
+            "changes request",
+            Codec.SMALL_BYTES,
+            Field.of(1, "chain", ChainId.CODEC, ChangesRequest::chain),
+            Field.of(2, "page", FieldType.UINT32, ChangesRequest::page),
+            ChangesRequest::new);
+
+    public ChangesRequest {
+      Bounds.require(page >= 0, "a page number", page);
+    }
+  }
+
+  /** Carries an encoded {@link ChangePage}. */
+  record ChangesResponse(ChainId chain, Bytes content) implements StateMessage {
+    public static final Codec<ChangesResponse> CODEC =
+        Codec.of(
+            "changes response",
+            Limits.CHANGES_BYTES,
+            Field.of(1, "chain", ChainId.CODEC, ChangesResponse::chain),
+            Field.of(2, "content", FieldType.BYTES, ChangesResponse::content),
+            ChangesResponse::new);
+
+    public ChangesResponse {
+      Bounds.require(content.length() <= ChangePage.MAX_BYTES, "a page's size", content.length());
     }
   }
 

@@ -37,6 +37,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
@@ -114,7 +115,19 @@ class WalletVectorsTest {
       genesis.set(kind.toString(), json.retain("header", "committee"));
     }
     addBlocks(all.putArray("blocks"));
+    addChanged(all.putObject("changed"));
     return all;
+  }
+
+  /** Adds two validator changes of Alpha, and a block that the last committee has certified. */
+  private static void addChanged(ObjectNode json) {
+    SignedHistory history =
+        new SignedHistory(Pairs.chains(PAIR).alphaBlock().block(), PAIR.committee())
+            .to(1, 2, 3, 5)
+            .to(2, 3, 5);
+    ArrayNode changes = json.putArray("changes");
+    history.changes().forEach(change -> changes.add(change.canonical().hex()));
+    json.put("height", "21").put("certified", history.block(21).canonical().hex());
   }
 
   private static ObjectNode transfer(ChainId chain, long sequence, long amount, String memo) {

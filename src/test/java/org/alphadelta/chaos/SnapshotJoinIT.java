@@ -29,6 +29,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.Mappings;
@@ -259,8 +260,7 @@ class SnapshotJoinIT {
                 new StateSnapshot(
                     certified(early, PAIR.committee().keys()), right.trees(), alphaSplit),
                 new StateSnapshot(certified(right.header(), stayer), right.trees(), alphaSplit)))
-        .filteredOn(
-            one -> one.check(chains.alpha.chain(), PAIR.committee(), TestChains.VERIFIER).isEmpty())
+        .filteredOn(one -> one.check(trust(ChainKind.ALPHA)).isEmpty())
         .containsExactly(right, right);
   }
 
@@ -370,7 +370,11 @@ class SnapshotJoinIT {
                 new PairSnapshot(emptied, right.delta()),
                 new PairSnapshot(right.alpha(), oldDelta),
                 new PairSnapshot(right.alpha(), earlier.delta())))
-        .filteredOn(one -> one.check(PAIR.id(), PAIR.committee(), TestChains.VERIFIER).isEmpty())
+        .filteredOn(one -> one.check(trust(ChainKind.ALPHA), trust(ChainKind.DELTA)).isEmpty())
         .containsExactly(right);
+  }
+
+  private static ChainTrust trust(ChainKind kind) {
+    return new ChainTrust(PAIR.id().chain(kind), PAIR.committee(), TestChains.VERIFIER);
   }
 }

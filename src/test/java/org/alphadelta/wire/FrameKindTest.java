@@ -32,6 +32,7 @@ class FrameKindTest {
         + " PARAMETERS_RESPONSE CERTIFICATES_REQUEST CERTIFICATES STATE_OUTLINE_REQUEST"
         + " STATE_OUTLINE_RESPONSE STATE_CHUNK_REQUEST STATE_CHUNK_RESPONSE SNAPSHOT_REQUEST"
         + " SNAPSHOT_RESPONSE INHERITANCE_REQUEST INHERITANCE_RESPONSE"
+        + " CHANGES_REQUEST CHANGES_RESPONSE"
   })
   void eachDestinationTakesItsKinds(Destination destination, String kinds) {
     assertThat(Arrays.stream(FrameKind.values()).filter(k -> k.isFor(destination)).map(Enum::name))

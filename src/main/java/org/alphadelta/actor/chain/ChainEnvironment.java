@@ -7,6 +7,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.ChainHead;
 
 /** The node's shared resources together with the operator's chain settings. */
 public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
@@ -33,5 +34,10 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
   /** Returns this node's current validator key, or empty on an observer. */
   Optional<PublicKey> self() {
     return node.validator().map(Signer::publicKey);
+  }
+
+  /** Returns whether a chain is still below the block in the pin file, and so may be forged. */
+  boolean isBelowPin(ChainHead head) {
+    return node.pins().block(head.chain()).filter(pin -> head.height() < pin.height()).isPresent();
   }
 }

@@ -22,6 +22,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.AlphaBlock;
@@ -29,6 +30,7 @@ import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.BuiltBlock;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -145,6 +147,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final AlphaView alpha;
   private final ActorRef<Notification> pair;
   private final Function<Committee, Optional<PublicKey>> selfIn;
+  private final Optional<BlockPin> pin;
   private final BlockExecutor executor;
   private final OwnSignatures own;
 
@@ -180,9 +183,13 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.alpha = chain.alpha();
     this.pair = pair;
     this.selfIn = environment::selfIn;
+    this.pin = environment.node().pins().block(head.chain());
     this.executor = new BlockExecutor(alpha, verifier);
     this.own = new OwnSignatures(environment::holds);
     this.signedHeight = own.newest(store, head.height());
+    if (isAgainstPin(pin.flatMap(pinned -> pinned.checkStore(head.chain(), store)))) {
+      return; // without a head, the pair neither signs nor serves clients
+    }
     timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
     tell(
         List.of(),
@@ -309,6 +316,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   private void advance(LedgerStep.Applied applied, List<SignedVote> shown) {
+    Header header = applied.block().block().header();
+    if (isAgainstPin(pin.flatMap(pinned -> pinned.checkBlock(header)))) {
+      return;
+    }
     shared.share(head.chain(), applied.block());
     store(applied);
     executor.advanced(head);
@@ -316,6 +327,17 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       signedHeight = head.height();
     }
     tell(applied.block().block().transactions(), shown);
+  }
+
+  /** Stops the node if its history contradicts the pin file, and returns whether it does. */
+  private boolean isAgainstPin(Optional<Rejection> rejection) {
+    rejection.ifPresent(
+        why ->
+            contradicted(
+                why.sentence()
+                    + " Either the pin file is wrong, or old keys have signed this node's blocks;"
+                    + " see \"Pin a recent block\" in docs/joining.md"));
+    return rejection.isPresent();
   }
 
   private void store(LedgerStep.Applied applied) {

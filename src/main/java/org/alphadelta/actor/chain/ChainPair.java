@@ -364,7 +364,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     now.membership(kind)
         .map(Consensus.Membership::new)
         .ifPresent(keys -> chain(kind).consensus().tell(keys));
-    now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
+    if (views.get(kind).filter(view -> environment.isBelowPin(view.head())).isEmpty()) {
+      now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
+    }
   }
 
   private PairLifecycle lifecycle() {

@@ -18,6 +18,9 @@ public record Freshness(State state, long ageMillis) {
     CATCHING_UP,
     /** The newest block's timestamp is in the future, and no block has arrived since the start. */
     UNDATED,
+    /** This node has not reached the block in its pin file, so its blocks may be forged. */
+    BELOW_PIN,
+
     /** This validator has left the chain in an upgrade, and the chain continues without it. */
     LEFT,
     /** An upgrade has ended the chain, and this node should move to its successor. */
@@ -62,6 +65,7 @@ public record Freshness(State state, long ageMillis) {
       case CATCHING_UP -> "this node is catching up";
       case UNDATED ->
           "the newest block is dated " + seconds + " s in the future; waiting for a further block";
+      case BELOW_PIN -> "this node has not reached the block in its pin file";
       case LEFT -> "this validator has left the chain, which continues without it";
       case ENDED -> "an upgrade has ended the chain, and this node does not run its successor yet";
       case ARCHIVED -> "the chain has ended, and this node has its last block";

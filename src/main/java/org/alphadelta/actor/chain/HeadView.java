@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -10,6 +11,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TransactionLocation;
 
@@ -49,6 +51,11 @@ public interface HeadView extends LedgerView {
   @Override
   default Optional<SplitProof> split() {
     return head().split().isPresent() ? store().split() : Optional.empty();
+  }
+
+  @Override
+  default List<CommitteeChange> changes(long from, int most) {
+    return store().changes(from, most);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -9,6 +10,7 @@ import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SplitProof;
 
 /**
@@ -50,6 +52,17 @@ public interface LedgerView {
   /** Returns the committee of every height up to the next one. */
   default CommitteeHistory committees() {
     return state().governance().changes().committees(genesis().parameters().committee());
+  }
+
+  /** Returns the proofs of at most {@code most} validator changes, after skipping {@code from}. */
+  default List<CommitteeChange> changes(long from, int most) {
+    return List.of();
+  }
+
+  /** Returns the number of validator changes in the blocks up to a height. */
+  default int changeCount(long height) {
+    long last = Math.min(height, split().map(one -> one.header().height() - 1).orElse(height));
+    return committees().successors().headMap(last, true).size();
   }
 
   /** Returns the proof that an upgrade has changed the committee, or empty if none has. */

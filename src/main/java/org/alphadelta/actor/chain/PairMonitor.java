@@ -63,6 +63,9 @@ final class PairMonitor {
    */
   Freshness freshness(ChainLedger.View view, Committee awaited) {
     ChainHead head = view.head();
+    if (environment.isBelowPin(head)) {
+      return Freshness.of(Freshness.State.BELOW_PIN);
+    }
     if (head.concluded()) {
       return Freshness.of(Freshness.State.ENDED);
     }

@@ -8,6 +8,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
@@ -37,7 +39,8 @@ import org.alphadelta.store.disk.StoreDamage;
  * prunes blocks, a snapshot is also due when Delta's height is a multiple of the interval, because
  * Delta may grow much faster than Alpha.
  *
- * <p>The actor also writes the accounts that cross an upgrade; see {@link InheritedTrees}.
+ * <p>The actor also writes the validator changes for joining nodes, and the accounts that cross an
+ * upgrade; see {@link InheritedTrees}.
  */
 final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Command> {
   sealed interface Command extends LocalMessage {}
@@ -78,6 +81,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private final TimerScheduler<Command> timers;
   private final InheritedTrees inherited = new InheritedTrees();
   private final InheritanceFiles inheritances;
+
+  /** For each chain, the height of the newest change that peers are offered. */
+  private final Map<ChainKind, Long> offeredChanges = new EnumMap<>(ChainKind.class);
 
   private Optional<ChainLedger.View> newestAlpha = Optional.empty();
 
@@ -126,6 +132,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   private Behavior<Command> advanced(Advanced now) {
     inherited.advanced(now.kind(), now.view()).forEach(tree -> schedule(tree, tree.delay()));
     ChainHead head = now.view().head();
+    offerChanges(now.view());
     boolean possible = every > 0 && head.height() > 0 && !head.concluded();
     switch (now.kind()) {
       case ALPHA -> {
@@ -148,6 +155,25 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       }
     }
     return this;
+  }
+
+  /**
+   * Writes each validator change at once, not only with the next snapshot. A joining node then
+   * learns that keys have left, and refuses the snapshots that those keys sign.
+   */
+  private void offerChanges(ChainLedger.View view) {
+    ChainHead head = view.head();
+    long last = head.committees().lastChange();
+    if (offeredChanges.getOrDefault(head.kind(), 0L) == last) {
+      return;
+    }
+    try {
+      files.changes().write(head.chain(), view.store().changes());
+      offeredChanges.put(head.kind(), last);
+    } catch (IllegalArgumentException | StoreDamage | DiskFailure unfinished) {
+      LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
+          "cannot write the validator changes of {}: {}", head.chain(), unfinished.getMessage());
+    }
   }
 
   private void schedule(InheritedTrees.Tree tree, Duration delay) {

@@ -19,6 +19,7 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -148,11 +149,13 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
                   tree ->
                       new StateMessage.OutlineResponse(
                           tree, orEmpty(() -> state.encodedOutline(tree))));
-      case StateMessage.SnapshotRequest ask ->
-          Stream.of(ask.pair())
+      case StateMessage.SnapshotRequest ask -> Stream.of(ask.pair()).map(this::snapshot);
+      case StateMessage.ChangesRequest ask ->
+          Stream.of(ask.chain())
               .map(
-                  pair ->
-                      new StateMessage.SnapshotResponse(orEmpty(() -> snapshots.offered(pair))));
+                  chain ->
+                      new StateMessage.ChangesResponse(
+                          chain, orEmpty(() -> snapshots.changes().encoded(chain, ask.page()))));
       case StateMessage.InheritanceRequest ask ->
           Stream.of(ask.chain())
               .map(
@@ -173,6 +176,16 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
                       .filter(c -> c.source().generation() == ask.generation())
                       .toList()));
     };
+  }
+
+  private StateMessage.SnapshotResponse snapshot(GenesisPairId pair) {
+    return orElse(
+        () ->
+            new StateMessage.SnapshotResponse(
+                snapshots.offered(pair).orElse(Bytes.EMPTY),
+                snapshots.changes().count(pair.chain(ChainKind.ALPHA)),
+                snapshots.changes().count(pair.chain(ChainKind.DELTA))),
+        new StateMessage.SnapshotResponse(Bytes.EMPTY));
   }
 
   private List<GenesisMessage.Attestations> attestations(GenesisMessage.AttestationsRequest ask) {
@@ -200,12 +213,16 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
    * node.
    */
   private Bytes orEmpty(Supplier<Optional<Bytes>> content) {
+    return orElse(() -> content.get().orElse(Bytes.EMPTY), Bytes.EMPTY);
+  }
+
+  private static <T> T orElse(Supplier<T> read, T nothing) {
     try {
-      return content.get().orElse(Bytes.EMPTY);
+      return read.get();
     } catch (DiskFailure failure) {
 
       LogCode.STORAGE_READ_FAILED.log("cannot serve a peer's request: {}", failure.getMessage());
-      return Bytes.EMPTY;
+      return nothing;
     }
   }
 

@@ -15,16 +15,25 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.wire.StateMessage;
 
 /**
  * Finds and downloads a state snapshot from which a new node can start. It asks peers for their
- * snapshots and picks the newest one with valid commit certificates.
+ * snapshots and picks the newest one with valid commit certificates. A peer's validator changes are
+ * read before its snapshot, and every snapshot must fit the changes of all peers ({@link
+ * ChangeSearch}). The search does not end while those contradict each other or the pinned blocks.
  *
  * <p>If the download stalls, for example because peers have moved on to a newer snapshot, the
  * search restarts and reuses unchanged chunks. A peer whose snapshot stalled gets a lower priority,
@@ -61,6 +70,15 @@ final class SnapshotSearch {
   /** For each connection, the number of snapshots that were abandoned before it opened. */
   private final Map<PeerConnection, Integer> openedAfter = new HashMap<>();
 
+  private final ChangeSearch alpha;
+  private final ChangeSearch delta;
+
+  /**
+   * The peers whose validator changes must be read before a snapshot is chosen, with the ticks
+   * since their last page. Only peers that answered in time are among them.
+   */
+  private final Map<PeerConnection, Integer> proving = new HashMap<>();
+
   private int abandoned;
   private Optional<Offer> best = Optional.empty();
   private List<StateDownload> downloads = List.of();
@@ -76,6 +94,9 @@ final class SnapshotSearch {
    * imply the opposite, because a snapshot of an empty state needs no download.
    */
   private boolean chosen;
+
+  /** Whether validator changes that arrived after the best offer have refuted it. */
+  private boolean outdated;
 
   private int ticks;
   private long arrived;
@@ -95,6 +116,14 @@ final class SnapshotSearch {
     this.environment = environment;
     this.files = new SnapshotFiles(environment.disk(), environment.home());
     this.pair = pair;
+    this.alpha = changesOf(pair.id().chain(ChainKind.ALPHA));
+    this.delta = changesOf(pair.id().chain(ChainKind.DELTA));
+  }
+
+  private ChangeSearch changesOf(ChainId chain) {
+    return new ChangeSearch(
+        new ChainTrust(chain, pair.committee(), environment.verifier()),
+        environment.pins().block(chain));
   }
 
   void ask(Collection<PeerConnection> peers) {
@@ -107,15 +136,32 @@ final class SnapshotSearch {
    * Handles a peer's reply that describes the state snapshot that it can serve. Returns the reason
    * if the reply is invalid and the peer should be dropped. Only one reply is read per request.
    */
-  Optional<Rejection> offered(PeerConnection from, Bytes content) {
-    if (!unanswered.remove(from) || content.isEmpty() || chosen) {
+  Optional<Rejection> offered(PeerConnection from, StateMessage.SnapshotResponse response) {
+    if (!unanswered.remove(from)) {
+      return Optional.empty();
+    }
+    alpha.claimed(from, response.alphaChanges());
+    delta.claimed(from, response.deltaChanges());
+    if (owesChanges(from)) {
+      // The snapshot is requested again afterwards, so that no unverified snapshot is kept.
+      if (!chosen && ticks < OFFER_TIMEOUT_TICKS) {
+        proving.putIfAbsent(from, 0);
+      }
+      return Optional.empty();
+    }
+    proving.remove(from);
+    Bytes content = response.content();
+    if (content.isEmpty()
+        || chosen
+        || !hasHistory()
+        || !alpha.counts(from)
+        || !delta.counts(from)) {
       return Optional.empty();
     }
     return switch (PairSnapshot.CODEC.decode(content)) {
       case Decoded.Malformed<PairSnapshot>(var malformed) -> Optional.of(malformed);
       case Decoded.Ok<PairSnapshot>(PairSnapshot snapshot) -> {
-        Optional<Rejection> wrong =
-            snapshot.check(pair.id(), pair.committee(), environment.verifier());
+        Optional<Rejection> wrong = check(snapshot);
         int distrust = openedAfter.getOrDefault(from, 0) + givenUp.getOrDefault(from.nodeKey(), 0);
         Offer offer = new Offer(snapshot, from.nodeKey(), distrust);
         if (wrong.isEmpty() && best.filter(other -> !isBetter(offer, other)).isEmpty()) {
@@ -125,6 +171,63 @@ final class SnapshotSearch {
         yield wrong;
       }
     };
+  }
+
+  /** Handles a page of validator changes. Returns the reason if the peer should be dropped. */
+  Optional<Rejection> take(PeerConnection from, StateMessage.ChangesResponse page) {
+    ChangeSearch changes = page.chain().kind() == ChainKind.ALPHA ? alpha : delta;
+    if (!changes.awaits(from)) {
+      return Optional.empty();
+    }
+    Optional<Rejection> wrong = changes.take(from, page.content());
+    proving.replace(from, 0);
+    if (!changes.awaits(from)) {
+      outdated |=
+          best.filter(offer -> !hasHistory() || check(offer.snapshot()).isPresent()).isPresent();
+    }
+    if (wrong.isEmpty() && !owesChanges(from)) {
+      ask(List.of(from));
+    }
+    return wrong;
+  }
+
+  private boolean owesChanges(PeerConnection peer) {
+    return alpha.awaits(peer) || delta.awaits(peer);
+  }
+
+  private boolean hasHistory() {
+    return alpha.trust().isPresent() && delta.trust().isPresent();
+  }
+
+  private Optional<Rejection> check(PairSnapshot snapshot) {
+    return snapshot
+        .check(alpha.trust().orElseThrow(), delta.trust().orElseThrow())
+        .or(() -> checkPinned(snapshot.alpha()))
+        .or(() -> checkPinned(snapshot.delta()));
+  }
+
+  /**
+   * A snapshot below the pinned block may pass. The ledger then checks the pin when it gets there.
+   */
+  private Optional<Rejection> checkPinned(StateSnapshot snapshot) {
+    return environment
+        .pins()
+        .block(snapshot.header().chain())
+        .flatMap(
+            pin -> pin.checkHeader(snapshot.header(), snapshot.split().map(SplitProof::header)));
+  }
+
+  private void explainWait() {
+    if (alpha.isContradicted() || delta.isContradicted()) {
+      LogCode.GENESIS_HISTORIES_DIFFER.log(
+          "peers prove contradicting validator changes of {}, so old keys have signed a false"
+              + " history; run 'adn genesis pin' against a node that you trust, and restart with"
+              + " that pin file",
+          pair.id());
+    } else {
+      LogCode.GENESIS_PIN_MISSING.log(
+          "waiting for a peer whose validator changes lead to the pinned blocks of {}", pair.id());
+    }
   }
 
   private static boolean isBetter(Offer one, Offer other) {
@@ -142,7 +245,23 @@ final class SnapshotSearch {
       // Keep waiting, because a chain that has started from its genesis never searches again.
       return false;
     }
+    if (outdated) {
+      abandon(peers);
+    }
     ticks++;
+    proving.replaceAll((peer, silent) -> silent + 1);
+    proving.values().removeIf(silent -> silent > OFFER_TIMEOUT_TICKS);
+    if (!proving.isEmpty()) {
+      return false;
+    }
+    if (!hasHistory()) {
+      if (ticks >= OFFER_TIMEOUT_TICKS) {
+        explainWait();
+        ticks = 0;
+        ask(peers.stream().filter(peer -> !unanswered.contains(peer)).toList());
+      }
+      return false;
+    }
     if (!chosen) {
       boolean late = best.isEmpty() && !givenUp.isEmpty() && !unanswered.isEmpty();
       return ticks >= (late ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS) && !isFound();
@@ -165,6 +284,7 @@ final class SnapshotSearch {
     best = Optional.empty();
     downloads = List.of();
     chosen = false;
+    outdated = false;
     ticks = 0;
     ask(peers);
   }
@@ -221,9 +341,16 @@ final class SnapshotSearch {
     }
     boolean complete = hasAll();
     if (complete) {
-      files.beginWith(pair.id(), best.orElseThrow().snapshot());
+      PairSnapshot snapshot = best.orElseThrow().snapshot();
+      keepChanges(alpha, snapshot.alpha().header());
+      keepChanges(delta, snapshot.delta().header());
+      files.beginWith(pair.id(), snapshot);
     }
     return complete;
+  }
+
+  private void keepChanges(ChangeSearch changes, Header last) {
+    files.changes().write(last.chain(), changes.upTo(last.height()));
   }
 
   private boolean hasAll() {
@@ -242,6 +369,9 @@ final class SnapshotSearch {
   void closed(PeerConnection connection) {
     unanswered.remove(connection);
     openedAfter.remove(connection);
+    proving.remove(connection);
+    alpha.closed(connection);
+    delta.closed(connection);
     Stream.concat(downloads.stream(), earlier.stream()).forEach(one -> one.closed(connection));
   }
 }

@@ -364,7 +364,9 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
               chunk.tree(),
               new StateAnswer.Chunk(chunk.part(), chunk.content(), Optional.empty()));
       case StateMessage.SnapshotResponse offer ->
-          handle(message, () -> snapshot.flatMap(search -> search.offered(from, offer.content())));
+          handle(message, () -> snapshot.flatMap(search -> search.offered(from, offer)));
+      case StateMessage.ChangesResponse page ->
+          handle(message, () -> snapshot.flatMap(search -> search.take(from, page)));
       case StateMessage.InheritanceResponse offer ->
           handle(message, () -> inheritances.offered(from, offer));
       case StateMessage request -> message.done();

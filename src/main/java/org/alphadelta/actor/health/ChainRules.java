@@ -94,7 +94,8 @@ final class ChainRules {
     String sentence;
     if (freshness.isBehind(chain.clockAheadMillis())) {
       sentence = distance(chain.catchUp(), ageSeconds) + pace(chain.catchUp());
-    } else if (freshness.state() == Freshness.State.ENDED) {
+    } else if (freshness.state() == Freshness.State.ENDED
+        || freshness.state() == Freshness.State.BELOW_PIN) {
       sentence = freshness.sentence();
     } else {
       return Optional.empty();

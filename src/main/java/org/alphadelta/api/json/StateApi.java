@@ -21,6 +21,7 @@ import org.alphadelta.governance.Closure;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.Readiness;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
@@ -72,6 +73,8 @@ public interface StateApi {
    *
    * @param split the canonical {@link SplitProof}; present only if an upgrade has changed the
    *     committee before this height
+   * @param changes how many validator changes the chain has had up to this height; absent if none.
+   *     Their proofs lead from the genesis committee to the committee of this block.
    */
   record ProofJson(
       ChainIdJson chain,
@@ -82,13 +85,28 @@ public interface StateApi {
       List<Hash> siblings,
       List<Hash> mappings,
       Bytes canonical,
-      @JsonInclude(NON_ABSENT) Optional<Bytes> split) {}
+      @JsonInclude(NON_ABSENT) Optional<Bytes> split,
+      @JsonInclude(NON_ABSENT) Optional<Integer> changes) {}
+
+  /**
+   * Consecutive validator changes of a chain, oldest first. The list is empty after the last page.
+   *
+   * @param from the number of earlier changes
+   * @param changes the canonical {@link CommitteeChange} of each
+   */
+  record ChangeProofsJson(ChainIdJson chain, int from, List<Bytes> changes) {
+    public static ChangeProofsJson of(ChainId chain, int from, List<CommitteeChange> changes) {
+      return new ChangeProofsJson(
+          ChainIdJson.of(chain), from, Json.list(changes, CommitteeChange::canonical));
+    }
+  }
 
   /**
    * A chain's state after the block at {@code height}. The node and the verifier of its proofs both
    * build their JSON here, so an entry shows nothing that its proof does not cover.
    */
-  record Version(ChainId chain, long height, Hash block, Hash root, Optional<SplitProof> split) {
+  record Version(
+      ChainId chain, long height, Hash block, Hash root, Optional<SplitProof> split, int changes) {
     /**
      * Returns the entry that a proof is about, with or without the proof itself.
      *
@@ -118,7 +136,8 @@ public interface StateApi {
           proof.siblings(),
           proof.mappings(),
           proof.canonical(),
-          split.map(SplitProof::canonical));
+          split.map(SplitProof::canonical),
+          Optional.of(changes).filter(count -> count > 0));
     }
 
     private StateValueJson decode(StateKey at, Bytes value) {

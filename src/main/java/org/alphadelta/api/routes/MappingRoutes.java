@@ -1,5 +1,6 @@
 package org.alphadelta.api.routes;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -10,6 +11,7 @@ import org.alphadelta.api.http.Operation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi.ChangeProofsJson;
 import org.alphadelta.api.json.StateApi.StateEntryJson;
 import org.alphadelta.api.json.StateApi.Version;
 import org.alphadelta.core.Hash;
@@ -19,17 +21,22 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.VoteKey;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
+import org.alphadelta.ledger.sync.ChangePage;
 import org.alphadelta.ledger.tree.StateKey;
 
 /**
- * The route that reads one entry of the chain state, identified by program, mapping (a key-value
- * table) and key. On request, the response includes a Merkle proof. A client can then check the
- * value against a signed block header instead of trusting this node.
+ * The routes for state proofs. The first reads one entry of the chain state, identified by program,
+ * mapping (a key-value table) and key. On request, the response includes a Merkle proof. A client
+ * can then check the value against a signed block header instead of trusting this node.
  */
 public record MappingRoutes(NodeClient client) {
+  /** A page of validator changes ends once their proofs have about this many bytes. */
+  private static final int PAGE_BYTES = 128 * 1024;
+
   public List<Operation> endpoints() {
     return List.of(
         Operation.get(
@@ -40,7 +47,33 @@ public record MappingRoutes(NodeClient client) {
             .named("getStateEntry", StateEntryJson.class)
             .with("proof", "If true, the response has a Merkle proof against the state root.")
             .with("height", "A recent height whose state is still stored. Default: the latest.")
+            .ofGeneration(),
+        Operation.get(
+                "/{network}/{chain}/committee-changes",
+                "Get a page of the proofs that lead from the genesis committee to the current one",
+                this::changes)
+            .named("getCommitteeChanges", ChangeProofsJson.class)
+            .with("from", "The number of changes to skip. Default: 0.")
             .ofGeneration());
+  }
+
+  private CompletionStage<Answer> changes(Call call) {
+    long from =
+        call.text("from").map(text -> Call.number("from", text, 0, Integer.MAX_VALUE)).orElse(0L);
+    return client.chainOf(
+        call, view -> Answer.ok(ChangeProofsJson.of(view.chain(), (int) from, page(view, from))));
+  }
+
+  private static List<CommitteeChange> page(LedgerView view, long from) {
+    List<CommitteeChange> page = new ArrayList<>();
+    long bytes = 0;
+    List<CommitteeChange> next;
+    do {
+      next = view.changes(from + page.size(), ChangePage.SIZE);
+      page.addAll(next);
+      bytes += next.stream().mapToLong(change -> change.canonical().length()).sum();
+    } while (next.size() == ChangePage.SIZE && bytes < PAGE_BYTES);
+    return page;
   }
 
   private CompletionStage<Answer> value(Call call) {
@@ -81,7 +114,14 @@ public record MappingRoutes(NodeClient client) {
         withProof ? view.split().filter(one -> one.header().height() < height) : Optional.empty();
     Hash block = view.hash(height).orElseThrow();
     return Answer.ok(
-        new Version(view.chain(), height, block, state.root(), split).entry(proof, withProof));
+        new Version(
+                view.chain(),
+                height,
+                block,
+                state.root(),
+                split,
+                withProof ? view.changeCount(height) : 0)
+            .entry(proof, withProof));
   }
 
   /** Returns a requested key in its normal form. */

@@ -26,6 +26,7 @@ public final class GenesisCommandGroup extends CommandGroup {
         .addSubcommand(new GenesisViews.HashOf(context.shell()))
         .addSubcommand(new GenesisShow(context.shell()))
         .addSubcommand(new GenesisViews.Fetch(context))
+        .addSubcommand(new GenesisPin(context.shell()))
         .addSubcommand(new GenesisViews.Verify(context.shell()))
         .addSubcommand(new GenesisViews.Diff(context.shell()));
   }

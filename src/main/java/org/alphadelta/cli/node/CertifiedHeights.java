@@ -18,6 +18,7 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -30,6 +31,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.OwnSignatures;
@@ -49,6 +51,7 @@ final class CertifiedHeights {
   private final long beganMillis = System.currentTimeMillis();
   private final Shell shell;
   private final PublicKey key;
+  private final Pins pinned;
   private final Set<Hash> newBlocks = new HashSet<>();
 
   /**
@@ -59,6 +62,7 @@ final class CertifiedHeights {
       throws IOException, ConfigException {
     this.shell = shell;
     this.key = key;
+    this.pinned = PinFile.read(pins);
     nodes.addAll(named);
     for (NodeHttpClient node : named) {
       try {
@@ -133,7 +137,8 @@ final class CertifiedHeights {
     String account = new Address(pair().id().network(), key).toString();
     ProvenEntry latest =
         ProvenEntry.fetch(
-            node, pair(), new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account));
+                node, pair(), new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account))
+            .requirePinned(Optional.of(pinned), node);
     Optional<Header> made =
         latest
             .header()

@@ -20,8 +20,11 @@ import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.WrongPins;
 import org.alphadelta.cli.client.MinHeightOption;
 import org.alphadelta.cli.client.ProvenEntry;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -29,6 +32,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.ledger.tree.StateKey;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -58,7 +62,8 @@ public final class ProofCommand extends CommandGroup {
           "Verify a Merkle proof that a state key has a given value, or is absent, at a "
               + "finalized block, and print the value and its height. FILE contains two JSON "
               + "responses from any node: the key, requested with ?proof=true, and the block at "
-              + "the proof's height. Exits with 3 if any field in FILE is not proven.",
+              + "the proof's height. If the validators have changed, add the pages of "
+              + "committee-changes. Exits with 3 if any field in FILE is not proven.",
       footer = "  adn proof verify answers.json --genesis genesis.pair --min-height 1200")
   static final class Verify extends AdnCommand {
     @Parameters(
@@ -81,6 +86,14 @@ public final class ProofCommand extends CommandGroup {
                 + "credits.alpha/account/ADDRESS.")
     private Optional<String> key = Optional.empty();
 
+    @Option(
+        names = "--pins",
+        paramLabel = "FILE",
+        description =
+            "Pin file from 'adn genesis pin'. Exit with 3 unless the proof continues the "
+                + "history of the pinned block.")
+    private Optional<Path> pins = Optional.empty();
+
     @Mixin private final MinHeightOption minHeight = new MinHeightOption();
 
     Verify(Shell shell) {
@@ -88,11 +101,13 @@ public final class ProofCommand extends CommandGroup {
     }
 
     @Override
-    protected int run() throws IOException {
+    protected int run() throws IOException, ConfigException {
       Optional<StateKey> expected = key.map(Verify::stateKey);
       GenesisPair pair = InputFile.read(genesis, GenesisPair.CODEC);
       Failures.requireValid(genesis, GenesisGenerator.check(pair));
-      ProvenEntry proven = SavedResponses.read(file).verify(pair);
+      Optional<Pins> pinned = PinFile.read(pins);
+      pinned.ifPresent(all -> WrongPins.requireMatch(genesis, pair, all, pins.orElseThrow()));
+      ProvenEntry proven = SavedResponses.read(file).verify(pair).requirePinned(pinned, file);
       expected.ifPresent(at -> proven.requireKey(at, file));
       minHeight.require(proven.height(), file);
       printResult(proven);
@@ -147,7 +162,7 @@ public final class ProofCommand extends CommandGroup {
                       "certified by the %s of %s validators that remained after the upgrade at"
                           + " height %s",
                       proven.split().orElseThrow().stayers().size(),
-                      proven.trust().founders().size(),
+                      proven.trust().committees().current().size(),
                       last)));
       print(
           lines,

@@ -16,10 +16,12 @@ import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.StateApi.ChangeProofsJson;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -27,21 +29,26 @@ import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
- * A file with a node's JSON responses: one state entry with its proof, the block at its height, and
- * optionally earlier blocks and committees of the same chain.
+ * A file with a node's JSON responses: one state entry with its proof, the block at its height, the
+ * pages of validator changes if the proof needs any, and optionally earlier blocks and committees
+ * of the same chain.
  *
  * <p>People and scripts believe the readable fields of a file that has passed. Each response is
  * therefore rebuilt from verified data, and every field in the file must equal the rebuilt field.
  * Fields may be left out, except from the value of a shown key, but not added or repeated.
  */
 record SavedResponses(Path file, List<JsonNode> responses) {
-  /** Enough for two full blocks, whose JSON is about seven times their binary size. */
+  /**
+   * Enough for two full blocks, whose JSON is about seven times their binary size, or for about
+   * 20,000 changes of four validators.
+   */
   private static final int MAX_BYTES = 32 << 20;
 
-  private static final int MAX_RESPONSES = 8;
+  private static final int MAX_RESPONSES = 256;
   private static final int MAX_QUOTED_CHARS = 100;
 
   /** Reads a file, or standard input for {@code -}. Fails with exit code 3 if it is malformed. */
@@ -65,7 +72,7 @@ record SavedResponses(Path file, List<JsonNode> responses) {
       throw no("exactly one response must contain a proof. Request the key with ?proof=true.");
     }
     JsonNode entry = entries.getFirst();
-    ProvenEntry proven = ProvenEntry.verify(pair, entry, block(entry), file);
+    ProvenEntry proven = ProvenEntry.verify(pair, trust(pair, entry), entry, block(entry), file);
     for (JsonNode response : responses) {
       JsonNode rebuilt = Json.parse(Json.write(rebuilt(response, proven)).utf8());
       compare("", response, rebuilt);
@@ -74,6 +81,32 @@ record SavedResponses(Path file, List<JsonNode> responses) {
       }
     }
     return proven;
+  }
+
+  /** Follows the pages of validator changes in the order of the file. */
+  private ChainTrust trust(GenesisPair pair, JsonNode entry) {
+    ChainTrust trust = ProvenEntry.genesisTrust(pair, entry, file);
+    for (JsonNode page : responses) {
+      if (page.has("changes")) {
+        if (page.path("from").asInt(trust.changes().size()) != trust.changes().size()) {
+          throw no("the pages of validator changes must be in order, beginning with from=0.");
+        }
+        trust = ProvenEntry.follow(trust, ProvenEntry.changes(page, file), file);
+      }
+    }
+    if (trust.changes().size() < ProvenEntry.statedChanges(entry)) {
+      throw new OperatorError(
+          ExitCode.CANNOT_TELL,
+          lenientFormat(
+              "%s: the proof needs %s validator changes, and the file has %s. Add the response of"
+                  + " /network/%s/committee-changes?from=%s.",
+              file,
+              ProvenEntry.statedChanges(entry),
+              trust.changes().size(),
+              trust.chain().kind().label(),
+              trust.changes().size()));
+    }
+    return trust;
   }
 
   /** Refuses an entry that shows its key but hides its value, which would read as "absent". */
@@ -120,7 +153,13 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     if (response.has("members")) {
       return rebuiltCommittee(response, proven);
     }
-    throw no("a response is not a proof, a block or a committee. Remove it.");
+    if (response.has("changes")) {
+      return ChangeProofsJson.of(
+          proven.trust().chain(),
+          response.path("from").asInt(),
+          ProvenEntry.changes(response, file));
+    }
+    throw no("a response is not a proof, a block, a committee or a page of changes. Remove it.");
   }
 
   private BlockJson rebuiltBlock(JsonNode response, ProvenEntry proven) {

@@ -22,6 +22,7 @@ import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -106,6 +107,7 @@ final class ProposalVerify extends ReviewingCommand {
     Hash id = lookup.id(typed);
     progress().busy("Verifying");
     Found found = find(id, running, lookup);
+    found.proven().requirePinned(PinFile.read(pins), client);
     minHeight.require(found.proven().height(), client);
     Proposal proposal = proposal(id, found.proven(), client);
     ProposalTerms terms = proposal.terms();

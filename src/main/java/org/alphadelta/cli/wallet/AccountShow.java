@@ -17,6 +17,7 @@ import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -141,7 +142,7 @@ final class AccountShow extends ContextCommand {
   }
 
   private Optional<OnChain> read(
-      NodeHttpClient client, Optional<GenesisPair> trusted, ChainKind kind) {
+      NodeHttpClient client, Optional<GenesisPair> trusted, ChainKind kind) throws ConfigException {
     Balance balance;
     try {
       if (trusted.isPresent() && lacksProof(client, trusted.get(), kind)) {
@@ -149,7 +150,8 @@ final class AccountShow extends ContextCommand {
       }
       balance =
           trusted.isPresent()
-              ? Balance.proven(client, trusted.get(), kind, address.orElseThrow())
+              ? Balance.proven(
+                  client, trusted.get(), PinFile.read(pins), kind, address.orElseThrow())
               : Balance.believed(client, kind, address.orElseThrow());
     } catch (OperatorError failure) {
       if (NodeHttpClient.isChainNotOpen(failure)) {

@@ -11,6 +11,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateKey;
 
@@ -23,9 +24,10 @@ import org.alphadelta.ledger.tree.StateKey;
  */
 record Balance(Optional<AccountJson> account, Optional<Header> header, boolean isAfterSplit) {
   /** Verifies the node's answer from a trusted genesis. Fails with exit code 3 if it is false. */
-  static Balance proven(NodeHttpClient node, GenesisPair pair, ChainKind kind, Address address) {
+  static Balance proven(
+      NodeHttpClient node, GenesisPair pair, Optional<Pins> pins, ChainKind kind, Address address) {
     StateKey key = new StateKey(Mappings.program(kind), Mappings.ACCOUNT, address.toString());
-    ProvenEntry entry = ProvenEntry.fetch(node, pair, key);
+    ProvenEntry entry = ProvenEntry.fetch(node, pair, key).requirePinned(pins, node);
     return new Balance(
         entry.json().value().map(AccountJson.class::cast),
         entry.header(),
@@ -63,7 +65,6 @@ record Balance(Optional<AccountJson> account, Optional<Header> header, boolean i
 
   /** Returns whether validators have left this chain for a newer one. */
   boolean isUpgraded() {
-    return isAfterSplit
-        || header.filter(last -> !last.nextCommittee().equals(last.committee())).isPresent();
+    return isAfterSplit || header.filter(last -> last.upgrade().isPresent()).isPresent();
   }
 }

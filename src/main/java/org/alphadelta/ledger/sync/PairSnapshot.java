@@ -5,14 +5,12 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.tree.StateTree;
 
@@ -52,12 +50,11 @@ public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements 
    * an Alpha block at or above the Alpha snapshot's height. Returns empty if a node may start from
    * these snapshots.
    */
-  public Optional<Rejection> check(
-      GenesisPairId pair, Committee founders, SignatureVerifier verifier) {
+  public Optional<Rejection> check(ChainTrust ofAlpha, ChainTrust ofDelta) {
     long anchor = delta.header().anchor().map(Anchor::height).orElse(0L);
     return alpha
-        .check(pair.chain(ChainKind.ALPHA), founders, verifier)
-        .or(() -> delta.check(pair.chain(ChainKind.DELTA), founders, verifier))
+        .check(ofAlpha)
+        .or(() -> delta.check(ofDelta))
         .or(
             () ->
                 anchor >= alpha.header().height()

@@ -28,12 +28,16 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
         files.begin(pair).map(both -> both.of(genesis.header().kind()));
     if (snapshot.isPresent()) {
       List<StateTree> trees = load(snapshot.get().trees());
-      return store.begin(genesis, trees, snapshot);
+      return store.begin(
+          genesis,
+          trees,
+          snapshot.get(),
+          files.changesUpTo(snapshot.get(), genesis.parameters().committee()));
     }
     if (genesis.parameters().stored().isPresent()) {
       List<Hash> roots =
           GenesisGenerator.roots(genesis.parameters()).stream().map(StateNode::hash).toList();
-      return store.begin(genesis, load(roots), Optional.empty());
+      return store.begin(genesis, load(roots));
     }
     return store.initialize(GenesisGenerator.origin(genesis));
   }

@@ -139,21 +139,27 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   /**
    * Completes the initialization of a new store whose state trees were written with {@link #load}.
-   * The trees hold the state of the snapshot {@code after}, or the genesis state if {@code after}
-   * is empty. A crash before this call leaves the store uninitialized.
+   * The trees hold the genesis state. A crash before this call leaves the store uninitialized.
    */
-  ChainOrigin begin(Genesis genesis, List<StateTree> loaded, Optional<StateSnapshot> after) {
-    if (after.isEmpty()) {
-      return initialize(origin(genesis, loaded));
-    }
-    Header header = after.get().header();
+  ChainOrigin begin(Genesis genesis, List<StateTree> loaded) {
+    return initialize(origin(genesis, loaded));
+  }
+
+  /**
+   * Like {@link #begin(Genesis, List)}, for trees that hold the state of the snapshot {@code
+   * after}. {@code changes} are all validator changes up to that snapshot.
+   */
+  ChainOrigin begin(
+      Genesis genesis, List<StateTree> loaded, StateSnapshot after, List<CommitteeChange> changes) {
+    Header header = after.header();
     List<StateNode> first = GenesisGenerator.roots(genesis.parameters());
     database.commit(
         batch -> {
           batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
           putCommittee(batch, genesis.parameters().committee());
-          putBlock(batch, after.get().block());
-          after.get().split().ifPresent(split -> putSplit(batch, split));
+          putBlock(batch, after.block());
+          putChanges(batch, changes);
+          after.split().ifPresent(split -> putSplit(batch, split));
           state.begin(batch, first, header.height(), loaded);
           batch.put(BlockKeys.PRUNED, BlockKeys.number(header.height() - 1));
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
@@ -272,6 +278,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   @Override
   public List<CommitteeChange> changes() {
     return LongStream.range(0, changeCount()).mapToObj(this::change).toList();
+  }
+
+  @Override
+  public List<CommitteeChange> changes(long from, int most) {
+    return LongStream.range(from, changeCount()).limit(most).mapToObj(this::change).toList();
   }
 
   private long changeCount() {

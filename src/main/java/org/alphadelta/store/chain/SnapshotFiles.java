@@ -8,12 +8,17 @@ import java.util.Set;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Stores the state snapshots of a chain pair. There are at most two. One is the newest snapshot
@@ -37,6 +42,29 @@ public final class SnapshotFiles {
 
   public StateFiles trees() {
     return trees;
+  }
+
+  public ChangeFiles changes() {
+    return new ChangeFiles(disk, home);
+  }
+
+  /**
+   * Returns the validator changes that lead to a downloaded snapshot.
+   *
+   * @throws StoreDamage if their files have been damaged since the download
+   */
+  List<CommitteeChange> changesUpTo(StateSnapshot snapshot, Committee founders) {
+    Header header = snapshot.header();
+    List<CommitteeChange> changes =
+        changes().read(header.chain()).stream()
+            .filter(change -> change.header().height() <= header.height())
+            .toList();
+    Hash last =
+        snapshot.split().map(split -> split.header().committee()).orElse(header.nextCommittee());
+    if (!(changes.isEmpty() ? founders : changes.getLast().next()).hash().equals(last)) {
+      throw new StoreDamage(home.state(), 0, "the snapshot's validator changes are incomplete");
+    }
+    return changes;
   }
 
   /** Returns the canonical bytes of the snapshot that is served to peers. */
@@ -113,7 +141,8 @@ public final class SnapshotFiles {
 
   /**
    * Copies to {@code to} the state that a joining node would download: the genesis or inherited
-   * accounts and the snapshot that is served to peers. Anything that is not stored here is skipped.
+   * accounts, the validator changes and the snapshot that is served to peers. Anything that is not
+   * stored here is skipped.
    */
   public void copy(GenesisPair pair, SnapshotFiles to) {
     for (ChainKind kind : ChainKind.values()) {
@@ -123,6 +152,7 @@ public final class SnapshotFiles {
           .ifPresent(accounts -> trees.copy(accounts.root(), to.trees));
       new InheritanceFiles(disk, home)
           .copy(pair.id().chain(kind), new InheritanceFiles(to.disk, to.home));
+      to.changes().write(pair.id().chain(kind), changes().read(pair.id().chain(kind)));
     }
     snapshot(pair.id(), OFFERED)
         .ifPresent(
@@ -142,7 +172,7 @@ public final class SnapshotFiles {
 
   /**
    * Records that this node will start both chains from a downloaded snapshot instead of from the
-   * genesis. The snapshot's state trees must already be stored.
+   * genesis. The snapshot's state trees and {@link #changes} must already be stored.
    */
   public void beginWith(GenesisPairId pair, PairSnapshot snapshot) {
     file(pair, BEGIN).replace(snapshot.canonical());

@@ -42,6 +42,7 @@ const Commit = message({
 export const CertifiedBlock = message({
   block: message({ header: Header, transactions: list(bytes(), Infinity) }), commit: Commit,
 });
+export const CommitteeChange = message({ header: Header, commit: Commit, next: Committee });
 export const SplitProof = message({ header: Header, commit: Commit, stayers: Committee, trees });
 
 export const Account = message({ balance: uint64, nextSequence: uint64 });

@@ -1,5 +1,6 @@
 // Addresses and pin files, as in the Java classes Address and PinFile. Pins are {network,
-// generation, governors}, with the governors' keys in ascending order.
+// generation, governors, blocks}, with the governors' keys in ascending order. `blocks` is undefined
+// or {alpha, delta}, as in the Java class BlockPin.
 import { isValidKey } from './ed25519.js';
 import { Refusal, check } from './encoding.js';
 import { NETWORKS } from './messages.js';
@@ -46,13 +47,26 @@ function parseJson(text) {
   }
 }
 
+function parseBlock(json, require) {
+  const isHash = (text) => typeof text === 'string' && /^[0-9a-f]{64}$/.test(text);
+  const { height, hash, history, split } = json ?? {};
+  require(Number.isSafeInteger(height) && height >= 0 && isHash(hash) && isHash(history)
+    && (split === undefined || isHash(split)), "must have blocks as 'adn genesis pin' writes them");
+  return { height: BigInt(height), hash, history, split };
+}
+
 /** Reads the text of a pin file, or throws a Refusal. */
 export function parsePins(text) {
   const require = (holds, problem) => check(holds, 'bad-pins', `The pin file ${problem}.`);
   const json = parseJson(text);
   const names = (text.match(/"(?:[^"\\]|\\.)*"\s*:?/g) ?? []).filter((one) => one.endsWith(':'));
-  require(names.length === FIELDS.length && FIELDS.every((name) => Object.hasOwn(json, name)),
-    'must have the fields network, generation and governors, once each, and no others');
+  const blocks = json.blocks === undefined ? undefined : {
+    alpha: parseBlock(json.blocks?.alpha, require), delta: parseBlock(json.blocks?.delta, require),
+  };
+  const namesOf = (block) => (block.split ? 5 : 4);
+  const expected = FIELDS.length + (blocks ? 1 + namesOf(blocks.alpha) + namesOf(blocks.delta) : 0);
+  require(names.length === expected && FIELDS.every((name) => Object.hasOwn(json, name)),
+    'must have the fields network, generation and governors, once each, and no others but blocks');
   require(NETWORKS.includes(json.network), `must name one of ${NETWORKS.join(', ')} as network`);
   require(Number.isInteger(json.generation) && json.generation >= 0 && json.generation < 2 ** 31,
     'must have a whole number of 0 or more as its generation');
@@ -64,5 +78,5 @@ export function parsePins(text) {
     return key;
   });
   require(new Set(governors).size === governors.length, 'must name each governor once');
-  return { network, generation: BigInt(json.generation), governors: governors.sort() };
+  return { network, generation: BigInt(json.generation), governors: governors.sort(), blocks };
 }

@@ -1,11 +1,11 @@
 // Asks a node for its genesis, certificates, newest blocks and an account, and believes only what
 // follows from the pin file. Nothing that the node merely states reaches the findings.
-import { checkFits, verifyAccount, verifyBlock } from './chain.js';
+import { checkFits, checkPinned, committeeAt, follow, verifyAccount, verifyBlock } from './chain.js';
 import { Refusal, check, toHex } from './encoding.js';
 import {
-  ALPHA, CertifiedBlock, Committee, DELTA, GOVERNOR, GenesisHeader, NETWORKS, PUBLIC, PairId,
-  SignedAttestation, SplitProof, StateProof, UpgradeCertificate, chainOf, committeeHash,
-  genesisHash, isSame, keysOf,
+  ALPHA, CertifiedBlock, Committee, CommitteeChange, DELTA, GOVERNOR, GenesisHeader, NETWORKS,
+  PUBLIC, PairId, SignedAttestation, SplitProof, StateProof, UpgradeCertificate, chainOf,
+  committeeHash, genesisHash, isSame, keysOf,
 } from './messages.js';
 import { addressOf, keyOf, nameOf, parsePins } from './pins.js';
 import { MAX_UPGRADES, agreed, succession } from './upgrades.js';
@@ -96,14 +96,26 @@ async function findGenesis(node, pins) {
   return {
     ...genesis,
     upgrades,
+    blocks: nameOf(pins) === nameOf(genesis.pair) ? pins.blocks : undefined,
     attested: verifyGenesis(genesis, pins, upgrades, attestations),
     next: upgrades.find(isFrom(genesis.pair)),
     unchecked: certificates.filter((one) => !upgrades.some(isFrom(one.source))).length,
   };
 }
 
+/** Follows the pages of validator changes at `path` until `count` changes are verified. */
+async function findChanges(node, path, genesis, count) {
+  let trust = follow(genesis, []);
+  while (trust.changes.length < count) {
+    const { changes } = await request(node, `${path}&from=${trust.changes.length}`);
+    check(changes.length > 0, 'changes-withheld', 'The node withholds validator changes.');
+    trust = follow(trust, changes.map((one) => CommitteeChange.decode(one)));
+  }
+  return trust;
+}
+
 /** Returns a chain's newest block and an account in it, both verified. */
-async function findChain(node, { pair, chains, founders, next }, kind, owner) {
+async function findChain(node, { pair, chains, founders, next, blocks }, kind, owner) {
   const [network, query] = [NETWORKS[pair.network], `generation=${pair.generation}`];
   const entry = `program/credits.${kind}/mapping/account/${addressOf(pair.network, owner)}`;
   const { proof: json } = await request(node, `${network}/${entry}?${query}&proof=true`);
@@ -114,19 +126,31 @@ async function findChain(node, { pair, chains, founders, next }, kind, owner) {
     async (response) => toHex(new Uint8Array(await response.arrayBuffer()))));
   const proof = StateProof.decode(json.canonical);
   const split = json.split ? SplitProof.decode(json.split) : null;
-  const committee = verifyBlock({ chain: chains[kind], founders }, certified, proof.trees, split);
+  const trust = await findChanges(node, `${network}/${kind}/committee-changes?${query}`,
+    { chain: chains[kind], founders }, json.changes ?? 0);
+  const committee = verifyBlock(trust, certified, proof.trees, split);
   const { header, transactions } = certified.block;
+  if (blocks) {
+    check(header.height >= blocks[kind].height, 'pin-contradicted',
+      `The node has not reached the pinned block ${blocks[kind].height}.`);
+    checkPinned(trust, blocks[kind], split ? [header, split.header] : [header]);
+  }
   if (next && KINDS[kind] === ALPHA) {
     // The node may have left out the split, or sent another, but the certificate proves it.
-    checkFits(header, next.certificate.activation);
-    if (split) checkFits(split.header, next.certificate.activation);
+    const { activation, changes } = next.certificate;
+    const whole = follow({ chain: chains[kind], founders }, changes ?? []);
+    check(header.height > activation.height
+      || header.committee === committeeHash(committeeAt(whole, header.height)),
+    'split-contradicted', `Block ${header.height} contradicts the upgrade certificate.`);
+    checkFits(whole, header, activation);
+    if (split) checkFits(whole, split.header, activation);
   }
   return {
     header,
     transactions: transactions.length,
     signers: certified.commit.signatures.length,
     members: committee.members.length,
-    isLeft: Boolean(next || split) || header.nextCommittee !== committeeHash(founders),
+    isLeft: Boolean(next || split) || header.upgrade !== null,
     ageMillis: Date.now() - Number(header.timeMillis),
     account: verifyAccount(owner, proof),
   };

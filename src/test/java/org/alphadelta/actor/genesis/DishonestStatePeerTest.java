@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.Effect;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
+import com.google.common.collect.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,29 +14,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.ChangePage;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateNode;
@@ -49,6 +59,8 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.StateMessage;
+import org.alphadelta.wire.StateMessage.ChangesRequest;
+import org.alphadelta.wire.StateMessage.ChangesResponse;
 import org.alphadelta.wire.StateMessage.ChunkRequest;
 import org.alphadelta.wire.StateMessage.ChunkResponse;
 import org.alphadelta.wire.StateMessage.OutlineRequest;
@@ -85,6 +97,7 @@ class DishonestStatePeerTest {
     final PeerConnection connection;
     final List<StateMessage> asked = new ArrayList<>();
     Bytes offer = Bytes.EMPTY;
+    List<CommitteeChange> changes = List.of();
     UnaryOperator<StateMessage> lie = UnaryOperator.identity();
     boolean dropped;
 
@@ -97,6 +110,12 @@ class DishonestStatePeerTest {
     Server offering(PairSnapshot snapshot) {
       offer = snapshot.canonical();
       return this;
+    }
+
+    /** Offers Alpha's changes, and a snapshot that their last committee has signed. */
+    Server showing(SignedHistory history, PairSnapshot snapshot) {
+      changes = history.changes();
+      return offering(snapshot);
     }
 
     Server lying(UnaryOperator<StateMessage> how) {
@@ -134,7 +153,12 @@ class DishonestStatePeerTest {
             new OutlineResponse(ask.tree(), outlines.get(ask.tree()).canonical());
         case ChunkRequest ask ->
             new ChunkResponse(ask.tree(), ask.part(), chunks.get(ask.part()).canonical());
-        default -> new SnapshotResponse(offer);
+        case ChangesRequest ask -> {
+          List<CommitteeChange> all = ask.chain().kind() == ChainKind.ALPHA ? changes : List.of();
+          var page = new ChangePage(Lists.partition(all, ChangePage.SIZE).get(ask.page()));
+          yield new ChangesResponse(ask.chain(), page.canonical());
+        }
+        default -> new SnapshotResponse(offer, changes.size(), 0);
       };
     }
   }
@@ -285,6 +309,105 @@ class DishonestStatePeerTest {
 
     assertBeginsWith(right);
     assertThat(liar.dropped).isTrue();
+  }
+
+  private static SignedHistory founded(PairSnapshot model) {
+    return new SignedHistory(model.alpha().block().block(), PAIR.committee());
+  }
+
+  /**
+   * Returns a history in which the founders leave, and validator 5 has more than a page of keys.
+   */
+  private static SignedHistory withoutFounders(PairSnapshot model) {
+    SignedHistory history = founded(model).to(2, 3, 4).to(3, 4).to(4);
+    for (int key = 5; key < 5 + ChangePage.SIZE; key++) {
+      history = history.to(key);
+    }
+    return history;
+  }
+
+  /** Returns the model's state, as a history's last committee certifies it at an Alpha height. */
+  private static PairSnapshot signed(PairSnapshot model, SignedHistory history, long height) {
+    Block delta = model.delta().block().block();
+    Anchor anchor = new Anchor(height, history.block(height).block().hash());
+    Header anchored = Records.with(delta.header(), "anchor", Optional.of(anchor));
+    var ofDelta = new SignedHistory(new Block(anchored, delta.transactions()), PAIR.committee());
+    return new PairSnapshot(
+        Records.with(model.alpha(), "block", history.block(height)),
+        Records.with(model.delta(), "block", ofDelta.block(1)));
+  }
+
+  @Test
+  void aLaterSnapshotOfTheFoundersGivesWayToThePeerThatShowsThatTheyLeft() {
+    PairSnapshot model = nextSnapshot();
+    SignedHistory real = withoutFounders(model);
+    Server liar = new Server("liar").offering(signed(model, founded(model), 900));
+    search();
+    runUntil(() -> liar.wasAsked(SnapshotRequest.class));
+    new Server("honest").showing(real, signed(model, real, 500));
+
+    assertBeginsWith(signed(model, real, 500));
+    assertThat(files().changes().read(chains.alpha.chain())).isEqualTo(real.changes());
+    assertThat(liar.dropped).isTrue();
+  }
+
+  @Test
+  void changesThatAreNewerThanEverySnapshotCountToo() {
+    PairSnapshot model = nextSnapshot();
+    PairSnapshot early = signed(model, founded(model), 5);
+    new Server("liar").offering(signed(model, founded(model), 900));
+    new Server("honest").showing(withoutFounders(model), early);
+    search();
+
+    assertBeginsWith(early);
+    assertThat(files().changes().read(chains.alpha.chain())).isEmpty();
+  }
+
+  /** That needs no key, so it must not look like a second history. */
+  @Test
+  void aPeerThatOmitsAChangeAndItsReversalDoesNotStopTheSearch() {
+    PairSnapshot model = nextSnapshot();
+    SignedHistory real = founded(model).to(1, 2, 3, 4, 5).to(1, 2, 3, 4).to(1, 2, 3);
+    PairSnapshot snapshot = signed(model, real, 500);
+    new Server("liar").offering(snapshot).changes = real.changes().subList(2, 3);
+    new Server("honest").showing(real, snapshot);
+    search();
+
+    assertBeginsWith(snapshot);
+    assertThat(files().changes().read(chains.alpha.chain())).isEqualTo(real.changes());
+  }
+
+  @Test
+  void onlyAPinnedBlockDecidesBetweenTwoHistories() {
+    PairSnapshot model = nextSnapshot();
+    SignedHistory real = withoutFounders(model);
+    SignedHistory forged = founded(model).to(1, 2, 3);
+    new Server("liar").showing(forged, signed(model, forged, 900));
+    new Server("honest").showing(real, signed(model, real, 500));
+    search();
+    assertKeepsSearching();
+
+    restartWith(real.pin(600));
+    new Server("liar").showing(forged, signed(model, forged, 900));
+    new Server("founders").offering(signed(model, founded(model), 900));
+    search();
+    assertKeepsSearching();
+    new Server("honest").showing(real, signed(model, real, 500));
+
+    assertBeginsWith(signed(model, real, 500));
+  }
+
+  private void restartWith(BlockPin pin) {
+    NodeEnvironment plain = Pairs.observer(home, PAIR);
+    Pins pins = Records.with(plain.pins(), "blocks", Map.of(ChainKind.ALPHA, pin));
+    servers.clear();
+    fetcher = BehaviorTestKit.create(StateFetcher.create(Records.with(plain, "pins", pins), cores));
+  }
+
+  private void assertKeepsSearching() {
+    AtomicInteger ticks = new AtomicInteger();
+    runUntil(() -> ticks.incrementAndGet() > 200);
+    assertThat(results.hasMessages()).isFalse();
   }
 
   /** Each offer costs the signature checks of up to four certificates. */

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.DoubleAttestation;
@@ -18,6 +21,7 @@ import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.wire.GenesisMessage;
@@ -144,9 +148,8 @@ class JoiningAttacksTest {
         PairSnapshot.CODEC
             .decode(host.takeSent(StateMessage.SnapshotResponse.class).getFirst().content())
             .orThrow();
-    assertThat(offered.check(GENESIS.id(), GENESIS.committee(), (key, message, signature) -> true))
-        .isEmpty();
-    assertThat(offered.check(GENESIS.id(), GENESIS.committee(), TestChains.VERIFIER)).isPresent();
+    assertThat(check(offered, (key, message, signature) -> true)).isEmpty();
+    assertThat(check(offered, TestChains.VERIFIER)).isPresent();
   }
 
   @Test
@@ -166,5 +169,11 @@ class JoiningAttacksTest {
     assertThat(host.defences)
         .extracting(seen -> seen.node() + " " + seen.held())
         .containsExactly("v1 true", "v2 false");
+  }
+
+  private static Optional<Rejection> check(PairSnapshot snapshot, SignatureVerifier verifier) {
+    return snapshot.check(
+        new ChainTrust(GENESIS.id().chain(ChainKind.ALPHA), GENESIS.committee(), verifier),
+        new ChainTrust(GENESIS.id().chain(ChainKind.DELTA), GENESIS.committee(), verifier));
   }
 }

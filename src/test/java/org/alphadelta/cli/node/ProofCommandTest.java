@@ -73,7 +73,8 @@ class ProofCommandTest {
         Optional.of(head.kind() == ChainKind.ALPHA ? ALPHA_SPLIT : DELTA_SPLIT)
             .filter(one -> one.header().height() < head.height());
     return json(
-        new StateApi.Version(head.chain(), head.height(), head.hash(), head.state().root(), split)
+        new StateApi.Version(
+                head.chain(), head.height(), head.hash(), head.state().root(), split, 0)
             .entry(head.state().prove(at).orElseThrow(), true));
   }
 

@@ -350,7 +350,7 @@ class ProposalVerifyTest {
   /** Returns a response with a proof from this state, labelled with the given height. */
   private Record proof(Hash id, long height, ChainHead head) {
     StateProof proof = head.state().prove(Mappings.proposal(ChainKind.ALPHA, id)).orElseThrow();
-    return new StateApi.Version(head.chain(), height, head.hash(), head.state().root(), split)
+    return new StateApi.Version(head.chain(), height, head.hash(), head.state().root(), split, 0)
         .entry(proof, true);
   }
 

@@ -158,7 +158,7 @@ class AccountShowTest {
     node.on(
         request(kind),
         new StateApi.Version(
-                head.chain(), head.height(), head.hash(), state.root(), Optional.empty())
+                head.chain(), head.height(), head.hash(), state.root(), Optional.empty(), 0)
             .entry(state.prove(key).orElseThrow(), true));
   }
 }

@@ -205,7 +205,7 @@ class TxCommandsTest {
         SplitProof.of(chains.alphaBlocks.getLast(), head.committee(), head.state());
     node.on(
         "GET /testnet" + Balance.path(ChainKind.ALPHA, nobody) + "?generation=0&proof=true",
-        new StateApi.Version(ALPHA, 41, head.hash(), head.state().root(), split)
+        new StateApi.Version(ALPHA, 41, head.hash(), head.state().root(), split, 0)
             .entry(head.state().prove(at).orElseThrow(), true));
     serve(next);
     include(signed(1), 40);

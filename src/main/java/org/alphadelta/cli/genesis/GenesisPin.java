@@ -1,0 +1,115 @@
+package org.alphadelta.cli.genesis;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.client.NodeHttpClient;
+import org.alphadelta.cli.client.ProvenEntry;
+import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.tree.StateKey;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code adn genesis pin}: writes a pin file with the newest blocks of a trusted node. */
+@Command(
+    name = "pin",
+    description =
+        "Write a pin file that also names the newest Alpha and Delta blocks of a node that you "
+            + "trust. Nodes and commands with that file refuse every history without those "
+            + "blocks, so validator keys that left earlier cannot deceive them.",
+    footer = "  adn genesis pin recent.json --node http://127.0.0.1:4180 --pins pins.json")
+final class GenesisPin extends AdnCommand {
+  @Parameters(paramLabel = "FILE", description = "Output file. Must not exist.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--node",
+      required = true,
+      paramLabel = "URL",
+      description = "URL of the public port of a node that you trust, such as your own.")
+  private URI node = URI.create("http://127.0.0.1");
+
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description = "Your present pin file. The node's history must follow from it.")
+  private Optional<Path> pins = Optional.empty();
+
+  private record PinnedJson(
+      ChainKind chain, @Json.Numeric long height, Hash hash, Optional<Long> timeMillis) {}
+
+  private record Report(String file, List<PinnedJson> blocks) {}
+
+  GenesisPin(Shell shell) {
+    super(shell);
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    NodeHttpClient client = NodeHttpClient.at(node);
+    Optional<Pins> present = PinFile.read(pins);
+    progress().busy("Asking the node");
+    GenesisPair pair = RemoteGenesis.pair(client, pins, shell());
+    Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
+    List<PinnedJson> shown = new ArrayList<>();
+    for (ChainKind kind : ChainKind.values()) {
+      ProvenEntry latest = latest(client, pair, kind).requirePinned(present, client);
+      BlockPin pin = latest.pin();
+      blocks.put(kind, pin);
+      shown.add(
+          new PinnedJson(kind, pin.height(), pin.hash(), latest.header().map(Header::timeMillis)));
+    }
+    Pins recent =
+        new Pins(
+            pair.id().network(),
+            pair.id().generation(),
+            pair.committee().keys(Role.GOVERNOR),
+            blocks);
+    HomeFiles.write(file, PinFile.text(recent), false);
+    List<String> lines = new ArrayList<>(Json.list(shown, GenesisPin::line));
+    lines.add("wrote " + file);
+    print(lines, new Report(file.toString(), shown));
+    return ExitCode.DONE;
+  }
+
+  /** Any state proof brings the latest certified header, and the changes that lead to it. */
+  private static ProvenEntry latest(NodeHttpClient client, GenesisPair pair, ChainKind kind) {
+    Address anybody = new Address(pair.id().network(), pair.committee().keys().getFirst());
+    return ProvenEntry.fetch(
+        client, pair, new StateKey(Mappings.program(kind), Mappings.ACCOUNT, anybody.toString()));
+  }
+
+  private static String line(PinnedJson block) {
+    return lenientFormat(
+        "pinned %s block %s of %s: %s",
+        block.chain(),
+        block.height(),
+        block.timeMillis().map(at -> Instant.ofEpochMilli(at).toString()).orElse("the genesis"),
+        block.hash().hex());
+  }
+}

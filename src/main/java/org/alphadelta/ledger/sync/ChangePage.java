@@ -1,0 +1,38 @@
+package org.alphadelta.ledger.sync;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import java.util.List;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.ledger.CommitteeChange;
+
+/**
+ * A part of a chain's validator changes, as peers exchange them. Page {@code n} begins with change
+ * {@code n * SIZE}, counted from 0. Only the last page has fewer than {@link #SIZE} changes.
+ */
+public record ChangePage(List<CommitteeChange> changes) implements Canonical {
+  /** A page takes about 11 KB with 4 validators, and about 450 KB with 200. */
+  public static final int SIZE = 16;
+
+  public static final int MAX_BYTES = SIZE * CommitteeChange.MAX_BYTES + Codec.SMALL_BYTES;
+
+  public static final Codec<ChangePage> CODEC =
+      Codec.of(
+          "change page",
+          MAX_BYTES,
+          Field.list(1, "changes", SIZE, CommitteeChange.CODEC, ChangePage::changes),
+          ChangePage::new);
+
+  public ChangePage {
+    checkArgument(changes.size() <= SIZE, "a page holds at most %s changes", SIZE);
+    changes = List.copyOf(changes);
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}

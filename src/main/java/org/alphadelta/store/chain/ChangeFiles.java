@@ -1,0 +1,77 @@
+package org.alphadelta.store.chain;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.sync.ChangePage;
+import org.alphadelta.store.disk.CheckedFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * The validator changes that go with the snapshots, in one file for each {@link ChangePage}. Peers
+ * are served from these files, and a joining node keeps the changes here until its stores exist.
+ * Missing or damaged files are written again when their chain opens.
+ */
+public record ChangeFiles(Disk disk, HomeLayout home) {
+  /** Makes the files hold exactly these changes. Pages that are already right are not written. */
+  public void write(ChainId chain, List<CommitteeChange> changes) {
+    int page = 0;
+    for (List<CommitteeChange> part : Lists.partition(changes, ChangePage.SIZE)) {
+      Bytes content = new ChangePage(part).canonical();
+      if (!encoded(chain, page).equals(Optional.of(content))) {
+        file(chain, page).replace(content);
+      }
+      page++;
+    }
+    for (int last = pages(chain) - 1; last >= page; last--) {
+      disk.delete(file(chain, last).path());
+    }
+  }
+
+  /** Returns the changes up to the first page that is missing or damaged. */
+  public List<CommitteeChange> read(ChainId chain) {
+    List<CommitteeChange> changes = new ArrayList<>();
+    for (int page = 0; changes.size() == page * ChangePage.SIZE; page++) {
+      changes.addAll(decoded(chain, page));
+    }
+    return changes;
+  }
+
+  /** Returns the number of changes. It reads only the last page. */
+  public int count(ChainId chain) {
+    int last = pages(chain) - 1;
+    return last < 0 ? 0 : last * ChangePage.SIZE + decoded(chain, last).size();
+  }
+
+  /** Returns the canonical bytes of a page, or empty if it is missing or damaged. */
+  public Optional<Bytes> encoded(ChainId chain, int page) {
+    return file(chain, page).read() instanceof CheckedFile.Content(Bytes content)
+        ? Optional.of(content)
+        : Optional.empty();
+  }
+
+  private List<CommitteeChange> decoded(ChainId chain, int page) {
+    return encoded(chain, page)
+        .flatMap(content -> ChangePage.CODEC.decode(content).toOptional())
+        .map(ChangePage::changes)
+        .orElse(List.of());
+  }
+
+  private int pages(ChainId chain) {
+    int pages = 0;
+    while (disk.exists(file(chain, pages).path())) {
+      pages++;
+    }
+    return pages;
+  }
+
+  private CheckedFile file(ChainId chain, int page) {
+    String name = chain.genesis().hex() + "." + page + ".changes";
+    return new CheckedFile(disk, home.state().resolve(name), ChangePage.MAX_BYTES);
+  }
+}
