@@ -38,6 +38,8 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.CertificateSamples;
+import org.alphadelta.genesis.ChangedUpgrade;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
@@ -148,18 +150,38 @@ class VerifierVerdictsIT {
     assertThat(upgrades(good, good)).isEqualTo("1");
     assertThat(upgrades(good, CertificateSamples.rival().canonical().hex()))
         .isEqualTo("contradiction");
-    assertThat(upgrades(good + "6001")).as("an unknown field").isEqualTo("malformed");
+    assertThat(upgrades(good + "6801")).as("an unknown field").isEqualTo("malformed");
     assertThat(upgrades(good + good)).as("repeated fields").isEqualTo("malformed");
     UpgradeCertificate two = with(GOOD, "attestations", GOOD.attestations().subList(0, 2));
     assertThat(upgrades(two.canonical().hex())).isEqualTo("bad-certificate");
   }
 
-  /** Returns how many upgrades the certificates prove, or a refusal. */
+  @Test
+  void onAnUpgradeAfterValidatorChanges() {
+    Pins first = Pairs.pins(ChangedUpgrade.SOURCE);
+    UpgradeCertificate good = ChangedUpgrade.CERTIFICATE;
+
+    assertThat(upgrades(first, good.canonical().hex())).isEqualTo("1");
+    assertThat(ChangedUpgrade.brokenChanges())
+        .map(changes -> upgrades(first, with(good, "changes", changes).canonical().hex()))
+        .containsExactly(
+            "bad-certificate",
+            "wrong-committee",
+            "bad-certificate",
+            "change-out-of-order",
+            "certificate-unknown-signer");
+  }
+
   private String upgrades(String... certificates) {
+    return upgrades(PINS, certificates);
+  }
+
+  /** Returns how many upgrades the certificates prove, or a refusal. */
+  private String upgrades(Pins pins, String... certificates) {
     return call(
         "(v, pins, all) =>"
             + " [...v.succession(v.parsePins(pins), all.map(v.UpgradeCertificate.decode))].length",
-        PinFile.text(PINS),
+        PinFile.text(pins),
         List.of(certificates));
   }
 

@@ -2,9 +2,11 @@ package org.alphadelta.genesis;
 
 import static org.alphadelta.governance.Actors.v;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.chaos.sim.SimStore;
@@ -12,6 +14,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
@@ -20,6 +23,7 @@ import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 
@@ -67,6 +71,25 @@ public final class ChangedUpgrade {
   }
 
   private ChangedUpgrade() {}
+
+  /** Each list lacks a change, repeats one, or has one that nobody signed. */
+  public static Stream<List<CommitteeChange>> brokenChanges() {
+    List<CommitteeChange> real = CERTIFICATE.changes();
+    List<CommitteeChange> unsigned = new ArrayList<>(real);
+    Header first = real.getFirst().header();
+    unsigned.set(
+        0,
+        Records.with(
+            real.getFirst(),
+            "certificate",
+            TestChains.commit(first.chain(), first.height(), 0, first.hash(), List.of(v(2)))));
+    return Stream.of(
+        List.of(),
+        real.subList(1, 5),
+        real.subList(0, 4),
+        Stream.concat(real.stream(), Stream.of(real.getLast())).toList(),
+        unsigned);
+  }
 
   private static GenesisPair target(Committee committee) {
     GenesisPair listed = Pairs.pair(1, committee, 1, Optional.of(SOURCE.alpha().hash()));

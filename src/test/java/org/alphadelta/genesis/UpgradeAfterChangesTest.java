@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.consensus.message.CommitCertificate;
@@ -61,24 +60,6 @@ class UpgradeAfterChangesTest {
     return UpgradeCertificates.verify(certificate, Pairs.pins(SOURCE), VERIFIER);
   }
 
-  /** Each list lacks a change, repeats one, or has one that nobody signed. */
-  static Stream<List<CommitteeChange>> brokenChanges() {
-    List<CommitteeChange> unsigned = new ArrayList<>(CHANGES);
-    Header first = CHANGES.getFirst().header();
-    unsigned.set(
-        0,
-        Records.with(
-            CHANGES.getFirst(),
-            "certificate",
-            TestChains.commit(first.chain(), first.height(), 0, first.hash(), List.of(v(2)))));
-    return Stream.of(
-        List.of(),
-        CHANGES.subList(1, 5),
-        CHANGES.subList(0, 4),
-        Stream.concat(CHANGES.stream(), Stream.of(CHANGES.getLast())).toList(),
-        unsigned);
-  }
-
   @Test
   void theFirstPinsLeadToTheNewGovernors() {
     UpgradeCertificate decoded = UpgradeCertificate.CODEC.decode(CERTIFICATE.canonical()).orThrow();
@@ -90,7 +71,7 @@ class UpgradeAfterChangesTest {
   }
 
   @ParameterizedTest(name = "{index}")
-  @MethodSource("brokenChanges")
+  @MethodSource("org.alphadelta.genesis.ChangedUpgrade#brokenChanges")
   void everyChangeMustBeProven(List<CommitteeChange> changes) {
     Inheritance proof = Records.with(deltaProof(), "changes", changes);
 

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
@@ -219,7 +220,13 @@ final class HeldCertificates {
   }
 
   private boolean verifies(UpgradeCertificate certificate, GenesisPairId id, Committee committee) {
-    var governors = new Pins(id.network(), id.generation(), committee.keys(Role.GOVERNOR));
+    Pins pinned = environment.pins();
+    var governors =
+        new Pins(
+            id.network(),
+            id.generation(),
+            committee.keys(Role.GOVERNOR),
+            pinned.areOf(id) ? pinned.blocks() : Map.of());
     return UpgradeCertificates.verify(
             certificate, governors, Optional.of(id), environment.verifier())
         instanceof UpgradeVerdict.Verified;

@@ -9,6 +9,8 @@ export const [ALPHA, DELTA, GOVERNOR, PUBLIC, YES] = [1n, 2n, 1n, 2n, 1n];
 export const NETWORKS = ['mainnet', 'testnet', 'devnet'];
 
 const MAX_MEMBERS = 200;
+/** As HistoryBudget.MAX_CHANGES in Java. */
+const MAX_CHANGES = 9175;
 const [hash, key, signature] = [bytes(32), bytes(32), bytes(64)];
 const [uint32, uint64] = [between(0n, 2n ** 31n - 1n), between(0n, 2n ** 63n - 1n)];
 const [network, kind, generation] = [between(0n, 2n), between(ALPHA, DELTA), uint32];
@@ -76,11 +78,12 @@ export const VoteTransaction = message({
 const SignedVote = message({ transaction: VoteTransaction, signature });
 export const UpgradeCertificate = message({
   source: GenesisHeader,
-  committee: Committee,
+  founders: Committee,
   attestations: list(SignedAttestation, MAX_MEMBERS, (one) => one.attestation.governor),
   proposal: hash, terms: Terms, proposer: key, sequence: uint64,
   yesVotes: list(SignedVote, MAX_MEMBERS, (one) => one.transaction.sender),
   stayers: Committee, activation: Header, commit: Commit,
+  changes: list(CommitteeChange, MAX_CHANGES),
 });
 
 export const committeeHash = (committee) => tagged('adn/committee', Committee.encode(committee));

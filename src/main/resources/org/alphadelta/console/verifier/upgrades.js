@@ -1,6 +1,6 @@
 // Attestations and upgrade certificates, as in the Java classes AttestationTally, UpgradeCheck,
 // ProposalRules, Approval and Succession.
-import { agreementNeeded, checkSplit } from './chain.js';
+import { agreementNeeded, checkPinned, checkSplit, committeeAt, follow } from './chain.js';
 import { isValidKey } from './ed25519.js';
 import { check, tagged } from './encoding.js';
 import {
@@ -50,10 +50,10 @@ export function agreed(pins, attestations) {
 }
 
 /** Verifies the chain that approved the upgrade, and returns the id of its pair. */
-function verifySource({ source, committee, attestations }, pins) {
+function verifySource({ source, founders, attestations }, pins) {
   require(source.kind === ALPHA && nameOf(source) === nameOf(pins), 'is of another chain');
-  require(committeeHash(committee) === source.committee, 'names a wrong committee');
-  require(String(keysOf(committee, GOVERNOR)) === String(pins.governors),
+  require(committeeHash(founders) === source.committee, 'names a wrong committee');
+  require(String(keysOf(founders, GOVERNOR)) === String(pins.governors),
     `names other governors of ${nameOf(pins)} than the pin file leads to`);
   const equal = agreed(pins, attestations);
   require(equal.length > 0 && equal.length === attestations.length
@@ -82,7 +82,7 @@ function checkTerms(terms, source) {
 }
 
 /** Verifies the Yes votes, and returns the voters' keys. */
-function verifyVotes({ yesVotes, proposal, committee, stayers }, chain) {
+function verifyVotes({ yesVotes, proposal, stayers }, committee, chain) {
   for (const { transaction, signature } of yesVotes) {
     const { sender, vote } = transaction;
     require(isSame(ChainId, transaction.chain, chain) && vote.proposal === proposal
@@ -96,7 +96,7 @@ function verifyVotes({ yesVotes, proposal, committee, stayers }, chain) {
   return voters;
 }
 
-function checkApproval({ terms, committee }, voters) {
+function checkApproval(terms, committee, voters) {
   const { successor } = terms;
   const committed = voters.filter((key) => keysOf(successor).includes(key));
   const count = (keys, among, role) => keysOf(among, role).filter((k) => keys.includes(k)).length;
@@ -109,21 +109,24 @@ function checkApproval({ terms, committee }, voters) {
 }
 
 /**
- * Verifies an UpgradeCertificate against the governors who approved it, or throws a Refusal.
+ * Verifies an UpgradeCertificate against the governors of its source genesis, or throws a Refusal.
  * Returns the ids of the old and new pair (`from`, `to`), the new `pins` and the `certificate`.
  */
 export function verifyUpgrade(certificate, pins) {
-  const { committee, terms, proposal, activation, commit, stayers } = certificate;
+  const { founders, changes, terms, proposal, activation, commit, stayers } = certificate;
   const from = verifySource(certificate, pins);
   const chain = chainOf(certificate.source);
+  const trust = follow({ chain, founders }, changes);
+  const committee = committeeAt(trust);
   const members = keysOf(committee);
   require(proposal === proposalId(chain, certificate) && members.includes(certificate.proposer),
     'has other terms than were proposed');
   checkTerms(terms, chain);
-  checkApproval(certificate, verifyVotes(certificate, chain));
+  checkApproval(terms, committee, verifyVotes(certificate, committee, chain));
   require(activation.height === terms.activationHeight && activation.upgrade === proposal
     && members.includes(activation.proposer), 'has a block that does not activate its proposal');
-  checkSplit({ chain, founders: committee }, { header: activation, commit, stayers });
+  checkSplit(trust, { header: activation, commit, stayers });
+  if (pins.blocks) checkPinned(trust, pins.blocks.alpha, [activation]);
   require(keysOf(terms.successor).every((key) => members.includes(key) || isValidKey(key)),
     'admits an invalid key');
   const { network, generation, alpha, delta, successor } = terms;

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -17,13 +18,18 @@ import org.alphadelta.Records;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.LastChange;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.disk.FileDisk;
@@ -92,6 +98,24 @@ class HeldCertificatesTest {
     store().keep(ChangedUpgrade.CERTIFICATE);
 
     assertThat(afterChanges(ChangedUpgrade.TARGET).keep(ChangedUpgrade.FORGED, pool())).isFalse();
+  }
+
+  @Test
+  void aPinnedBlockAlsoBindsTheCertificatesOfAServedGenesis() {
+    pinned = ChangedUpgrade.SOURCE;
+    ChainHead head =
+        ChangedUpgrade.CHAINS.alphaHeads.get(
+            (int) ChangedUpgrade.CERTIFICATE.activation().height() - 1);
+    ChainTrust trust =
+        new ChainTrust(head.chain(), pinned.committee(), TestChains.VERIFIER)
+            .follow(ChangedUpgrade.CERTIFICATE.changes())
+            .orThrow(why -> new IllegalStateException(why.sentence()));
+    BlockPin block = BlockPin.of(trust, head.height(), head.hash(), Optional.empty());
+    Pins pins = Records.with(Pairs.pins(pinned), "blocks", Map.of(ChainKind.ALPHA, block));
+    HeldCertificates held = new HeldCertificates(Pairs.machine(home, pins, Optional.empty()));
+
+    assertThat(held.keep(ChangedUpgrade.FORGED, pool(pinned))).isFalse();
+    assertThat(held.keep(ChangedUpgrade.CERTIFICATE, pool(pinned))).isTrue();
   }
 
   @Test
