@@ -75,6 +75,11 @@ public record Correlation(Subject subject, Hash id) implements Canonical {
         Hash.ofHex(text.substring(space + 1)));
   }
 
+  /** Returns whether {@code id} is that of an upgrade proposal. */
+  public boolean isAboutAProposal() {
+    return subject == Subject.PROPOSAL || subject == Subject.UPGRADE;
+  }
+
   @Override
   public Bytes canonical() {
     return CODEC.encode(this);

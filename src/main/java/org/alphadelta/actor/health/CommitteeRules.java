@@ -40,10 +40,8 @@ final class CommitteeRules {
   private Stream<Condition> all() {
     List<Condition> found = new ArrayList<>();
     changes.open().forEach(open -> found.add(pending(open)));
-    changes.scheduled().map(this::pending).ifPresent(found::add);
-    if (isMember()) {
-      changes.scheduled().flatMap(this::withoutQuorum).ifPresent(found::add);
-    } else {
+    changes.scheduled().ifPresent(scheduled -> found.addAll(scheduled(scheduled)));
+    if (!isMember()) {
       now.held().stream()
           .flatMap(key -> changes.ended(key).stream())
           .max(Comparator.comparingLong(ChangeProposal::closedAtHeight))
@@ -51,6 +49,19 @@ final class CommitteeRules {
           .ifPresent(found::add);
     }
     return found.stream();
+  }
+
+  /** Only a member receives the messages that show which validators are running. */
+  private List<Condition> scheduled(ChangeProposal scheduled) {
+    Condition usual = pending(scheduled);
+    return withoutQuorum(scheduled)
+        .filter(alarm -> isMember())
+        .map(
+            alarm ->
+                usual.code() == ConditionCode.CHANGE_PENDING
+                    ? List.of(alarm)
+                    : List.of(alarm, usual))
+        .orElse(List.of(usual));
   }
 
   private Condition pending(ChangeProposal proposal) {

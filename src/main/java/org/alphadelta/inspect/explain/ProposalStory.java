@@ -84,9 +84,7 @@ public final class ProposalStory {
    * Returns the id of the proposal that the journal mentions last, or empty if it mentions none.
    */
   public static Optional<Hash> newest(RecordSource source, EventCodecs codecs) {
-    return last(
-        source,
-        record -> codecs.subject(record).filter(of -> of.subject() != Correlation.Subject.JOIN));
+    return last(source, record -> codecs.subject(record).filter(Correlation::isAboutAProposal));
   }
 
   /**
@@ -133,9 +131,7 @@ public final class ProposalStory {
 
   private void take(JournalRecord record) {
     Optional<Correlation> subject =
-        codecs
-            .subject(record)
-            .filter(of -> of.id().equals(id) && of.subject() != Correlation.Subject.JOIN);
+        codecs.subject(record).filter(of -> of.id().equals(id) && of.isAboutAProposal());
     if (subject.isPresent()) {
       tell(record, subject.get().subject());
     } else if (is(record, "proposal-approved")

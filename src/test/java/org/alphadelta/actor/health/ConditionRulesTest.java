@@ -19,11 +19,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.Records;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ChangeStatus;
 import org.junit.jupiter.api.Test;
 
 class ConditionRulesTest {
@@ -151,5 +153,22 @@ class ConditionRulesTest {
 
   private static String address(int validator) {
     return new Address(HEALTHY.network(), v(validator)).toString();
+  }
+
+  @Test
+  void takesOnlyARotationToAKeyThatTheNodeLacksForTheft() {
+    for (ChangeStatus status : List.of(ChangeStatus.SCHEDULED, ChangeStatus.EFFECTIVE)) {
+      Facts stolen = SampleFacts.changing(SampleFacts.rotation(1, 6), status, List.of());
+      Facts.Changes bothKeys =
+          Records.with(stolen.changes().orElseThrow(), "held", List.of(Actors.v(1), Actors.v(6)));
+      Facts rotated = Records.with(stolen, "changes", Optional.of(bothKeys));
+
+      assertThat(ConditionRules.evaluate(stolen, (code, subject) -> false))
+          .extracting(Condition::code)
+          .containsExactly(ConditionCode.KEY_STOLEN);
+      assertThat(ConditionRules.evaluate(rotated, (code, subject) -> false))
+          .extracting(Condition::code)
+          .isSubsetOf(ConditionCode.CHANGE_PENDING);
+    }
   }
 }

@@ -18,6 +18,7 @@ import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.explain.ChangeStory;
+import org.alphadelta.inspect.explain.ProposalStory;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
@@ -79,6 +80,7 @@ class ChangeCheckTest {
     for (int key : List.of(4, 7)) {
       assertThat(ChangeStory.ofValidator(v(key), journal, Histories.CODECS).sentences()).hasSize(8);
     }
+    assertThat(ProposalStory.newest(journal, Histories.CODECS)).isEmpty();
     assertThat(ChangeStory.ofValidator(v(1), journal, Histories.CODECS).sentences()).isEmpty();
     assertThat(ChangeStory.ofChange(Optional.empty(), journal, Histories.CODECS).sentences())
         .extracting(sentence -> sentence.events().getFirst().sequence())

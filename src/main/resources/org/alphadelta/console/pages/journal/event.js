@@ -44,6 +44,12 @@ function summary(event) {
 
 function subject(correlation) {
   const [kind, id] = correlation.split(' ');
+  if (kind === 'change') {
+    return html`<span class="journal-links">
+      <span>Validator change <code title=${id}>${format.short(id)}</code></span>
+      <a href=${href(['journal'], { subject: id })}>All its events</a>
+    </span>`;
+  }
   const isProposal = kind !== 'join';
   return html`<span class="journal-links">
     <span>${isProposal ? 'Proposal' : 'Joining the network of genesis'}

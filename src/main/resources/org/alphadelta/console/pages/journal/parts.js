@@ -7,7 +7,8 @@ import { badge, foreign, heading, href, notice } from '../../ui.js';
 const MAX_PROBLEMS = 3;
 const SECTIONS = { Events: [], Explain: ['explain'], Integrity: ['verify'] };
 const STREAM_TONES = new Map([
-  ['governor', 'governance'], ['ratifier', 'governance'], ['succession', 'info'],
+  ['governor', 'governance'], ['ratifier', 'governance'], ['validators', 'governance'],
+  ['succession', 'info'],
   ['genesis', 'good'], ['evidence-alpha', 'bad'], ['evidence-delta', 'bad'],
 ]);
 
