@@ -2,6 +2,9 @@ package org.alphadelta.core;
 
 /** A remote {@link Signer} has read the request and will not sign it. */
 public final class SignerRefused extends RuntimeException {
+  /** The code of a request that the signer's operator has not approved yet. */
+  public static final String NEEDS_APPROVAL = "needs-approval";
+
   private static final long serialVersionUID = 1L;
 
   private final transient Rejection rejection;
@@ -9,6 +12,11 @@ public final class SignerRefused extends RuntimeException {
   public SignerRefused(Rejection rejection) {
     super(rejection.sentence(), null, false, false);
     this.rejection = rejection;
+  }
+
+  /** Returns whether the same request succeeds once the signer's operator has approved it. */
+  public boolean awaitsApproval() {
+    return rejection.code().equals(NEEDS_APPROVAL);
   }
 
   public Rejection rejection() {

@@ -1,5 +1,6 @@
 package org.alphadelta.signer;
 
+import org.alphadelta.core.SignerRefused;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -190,7 +191,7 @@ public sealed interface SignerMessage {
   /** The signer will not do what was asked. */
   record Refused(String code, String text) implements SignerMessage, Canonical {
     /** The code of a request that succeeds once the signer's operator has approved it. */
-    public static final String NEEDS_APPROVAL = "needs-approval";
+    public static final String NEEDS_APPROVAL = SignerRefused.NEEDS_APPROVAL;
 
     /** The code of a request that may succeed later: a queue is full, or the token is away. */
     public static final String BUSY = "signer-busy";

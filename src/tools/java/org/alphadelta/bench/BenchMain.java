@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
       UpgradeBench.class,
       JournalBench.class,
       SeatBench.class,
+      SignerBench.class,
       StateBench.class,
       GenesisBench.class,
       CatchUpBench.class,

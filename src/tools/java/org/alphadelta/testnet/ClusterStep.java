@@ -48,6 +48,10 @@ final class ClusterStep {
     this.watch = run.watch(machines);
   }
 
+  List<Participant> machines() {
+    return machines;
+  }
+
   /**
    * Starts the clustered validator's other machines, moves the right to sign from the first machine
    * to the second, and returns the second. Waits until the first machine forwards operator commands

@@ -1,5 +1,6 @@
 package org.alphadelta.testnet;
 
+import java.util.function.BiPredicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,6 +28,7 @@ final class CommandRunner {
   private final Function<CliContext, CommandLine> commands;
   private final RunLog runLog;
   private final Script script;
+  private BiPredicate<List<String>, Outcome> remedy = (command, failed) -> false;
 
   /** Result of a command. */
   record Outcome(String line, int exitCode, String out, String err) {
@@ -78,6 +80,9 @@ final class CommandRunner {
     all.add("-o");
     all.add("json");
     Outcome typed = type(all.toArray(String[]::new));
+    if (typed.exitCode() != 0 && remedy.test(all, typed)) {
+      typed = type(all.toArray(String[]::new));
+    }
     if (typed.exitCode() != 0) {
       throw new MissionFailed(
           step,
@@ -108,6 +113,11 @@ final class CommandRunner {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Sets what {@link #demand} does about a failed command. It repeats the command after a true. */
+  void whenRefused(BiPredicate<List<String>, Outcome> other) {
+    remedy = other;
   }
 
   private Outcome run(String line, String... arguments) {

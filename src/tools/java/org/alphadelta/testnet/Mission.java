@@ -31,6 +31,7 @@ final class Mission {
   private final SourcePace pace = new SourcePace();
   private Optional<BootstrappedNetwork> network = Optional.empty();
   private Optional<ClusterStep> cluster = Optional.empty();
+  private Optional<RemoteSignerStep> signer = Optional.empty();
   private List<Participant> started = List.of();
   private Map<String, Path> decided = Map.of();
 
@@ -107,11 +108,17 @@ final class Mission {
         run.plan().scenario().cluster() ? bootstrapCluster() : new Bootstrap(run).run();
     network = Optional.of(made);
     started = made.founders();
+    if (run.plan().scenario().remoteSigner()) {
+      List<Participant> machines =
+          cluster.map(ClusterStep::machines).orElse(List.of(made.of(made.validators().proposer())));
+      signer = Optional.of(new RemoteSignerStep(run, made, machines));
+    }
     pace.start(run.plan(), made);
     new ConsensusStep(run, made).run();
     Optional<Participant> signing = cluster.map(ClusterStep::start);
     if (run.plan().includes(ScenarioStep.TRANSFER)) {
       new TransferStep(run, made).run();
+      signer.ifPresent(RemoteSignerStep::exercise);
     }
     if (!run.plan().includes(ScenarioStep.VOTES)) {
       return;
@@ -128,6 +135,7 @@ final class Mission {
     payments.start();
     pace.hold();
     VoteStep.Voted voted = new VoteStep(run, made).run(signing);
+    signer.ifPresent(RemoteSignerStep::voted);
     cluster.ifPresent(step -> step.preflight(voted));
     if (!run.plan().includes(ScenarioStep.SPLIT)) {
       return;
@@ -182,6 +190,7 @@ final class Mission {
     }
     if (run.plan().includes(ScenarioStep.SWAP)) {
       swap(made, voted);
+      signer.ifPresent(RemoteSignerStep::upgraded);
     }
     if (run.plan().includes(ScenarioStep.JOINER)) {
       started = new ArrayList<>(made.participants().values());

@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
       "  adn testnet run --validators 11 --stay 4 --one-short",
       "  adn testnet run --late",
       "  adn testnet run --cluster",
+      "  adn testnet run --remote-signer",
       "  adn testnet run --change-validators",
       "  adn testnet run --change-validators --from mainnet",
       "  adn testnet run --seed 7 -o json"

@@ -1,5 +1,6 @@
 package org.alphadelta.testnet;
 
+import org.alphadelta.harness.SignerSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +75,13 @@ final class Scenario {
   private boolean cluster;
 
   @Option(
+      names = "--remote-signer",
+      description =
+          "Keep the first validator's key in SoftHSM, behind 'adn signer serve'. Its transfers and "
+              + "votes are approved at the signer, which is also killed and restarted.")
+  private boolean remoteSigner;
+
+  @Option(
       names = "--change-validators",
       description =
           "Grow a network from one validator to four, rotate a key, remove the founder, upgrade, and add a node that trusts only the founder. With --from mainnet, the nodes run the mainnet build and do not upgrade.")
@@ -103,6 +111,10 @@ final class Scenario {
   /** Returns whether the first validator runs on several machines. */
   boolean cluster() {
     return cluster;
+  }
+
+  boolean remoteSigner() {
+    return remoteSigner;
   }
 
   /** Returns whether the run is a {@link ChangeMission}. */
@@ -162,6 +174,11 @@ final class Scenario {
       return noChanges();
     }
     List<String> lines = new ArrayList<>(cluster ? noCluster() : List.of());
+    if (remoteSigner && late) {
+      lines.add("--remote-signer cannot be combined with --late.");
+    } else if (remoteSigner && SignerSetup.softHsm().isEmpty()) {
+      lines.add("--remote-signer needs SoftHSM. Install the Debian package softhsm2.");
+    }
     if (from == NetworkId.MAINNET) {
       lines.add("--from: " + from + " has no successor. Choose testnet or devnet.");
     } else if (!Progression.allows(from, 0, to, target().number())) {
@@ -205,7 +222,7 @@ final class Scenario {
   }
 
   private List<String> noChanges() {
-    if (cluster
+    if (cluster || remoteSigner
         || late
         || oneShort
         || listedAccounts

@@ -373,18 +373,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
 
     @Override
     public Optional<Bytes> context(Payload payload) {
-      return payload instanceof Payload.CastVote vote
-          ? state.flatMap(now -> now.governance().proposal(vote.proposal())).map(this::submission)
-          : Optional.empty();
-    }
-
-    private Bytes submission(Proposal proposal) {
-      return new Transaction(
-              next.orElseThrow().chain(),
-              proposal.proposer(),
-              proposal.sequence(),
-              new Payload.SubmitProposal(proposal.terms()))
-          .canonical();
+      return state.flatMap(now -> VoteContext.of(next.orElseThrow().chain(), now, payload));
     }
 
     @Override

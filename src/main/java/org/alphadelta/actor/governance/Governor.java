@@ -1,5 +1,6 @@
 package org.alphadelta.actor.governance;
 
+import org.alphadelta.core.RemoteSigner;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -242,12 +243,22 @@ public final class Governor extends GovernorJournal<Governor.Command> {
             cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty()),
         after -> duties.sendVote(chain.get(), cast),
         refused -> {
+          if (self.get() instanceof RemoteSigner && isUnsent(journal.state(), snapshot, self.get(), cast)) {
+            duties.sendVote(chain.get(), cast); // the signer's operator may have approved it now
+            return;
+          }
           Rejection reason = cause(cast.proposal(), refused);
           if (reason.code().equals(GovernanceRejections.GENESIS_NOT_REBUILT)) {
             duties.fetchBoth(snapshot, cast.proposal());
           }
           whenRefused.accept(reason);
         });
+  }
+
+  /** Returns whether this very vote is in the journal, but not on the chain yet. */
+  private static boolean isUnsent(GovernorState state, GovernanceSnapshot snapshot, Signer self, Cast cast) {
+    return state.votesToSend(snapshot.chain(), snapshot.state(), self.publicKey(), snapshot.height() + 1).stream()
+        .anyMatch(vote -> vote.proposal().equals(cast.proposal()) && vote.ballot() == cast.ballot());
   }
 
   /** Replaces a refusal for lack of files or of a genesis with its cause, if that is known. */

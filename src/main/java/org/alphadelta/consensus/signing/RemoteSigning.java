@@ -23,7 +23,7 @@ final class RemoteSigning {
    * Returns the signature, or empty if the caller must ask again later. A signature is returned
    * only after {@code meanwhile} has run.
    *
-   * @throws SignerRefused if the signer has refused
+   * @throws SignerRefused if the signer has refused for good
    */
   Optional<Signature> sign(RemoteSigner signer, Bytes message, Meanwhile meanwhile)
       throws IOException {
@@ -38,6 +38,11 @@ final class RemoteSigning {
       return signature;
     } catch (SignerUnavailable away) {
       return Optional.empty();
+    } catch (SignerRefused refused) {
+      if (refused.awaitsApproval()) {
+        return Optional.empty(); // the chain may be waiting for just this message
+      }
+      throw refused;
     }
   }
 }

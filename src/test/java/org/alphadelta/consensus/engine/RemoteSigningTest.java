@@ -32,6 +32,7 @@ class RemoteSigningTest {
     AWAY,
     SLOW,
     LOSING,
+    UNAPPROVED,
     REFUSING
   }
 
@@ -70,6 +71,7 @@ class RemoteSigningTest {
           case PROMPT -> Optional.of(EngineStage.sign(publicKey(), message));
           case SLOW -> Optional.empty();
           case AWAY, LOSING -> throw new SignerUnavailable("gone");
+          case UNAPPROVED -> throw new SignerRefused(Rejection.of(SignerRefused.NEEDS_APPROVAL, "Not yet."));
           case REFUSING -> throw new SignerRefused(Rejection.of("no", "No."));
         };
       };
@@ -123,6 +125,12 @@ class RemoteSigningTest {
     proposedWhile(Mood.SLOW).on(new EngineInput.AskSigner());
     assertThat(afterReturn()).containsExactly(own(PREVOTE));
     assertThat(asked).hasSize(1);
+  }
+
+  @Test
+  void asksAgainUntilTheOperatorHasApprovedTheChain() {
+    proposedWhile(Mood.UNAPPROVED);
+    assertThat(afterReturn()).containsExactly(own(PREVOTE));
   }
 
   @Test

@@ -1,0 +1,122 @@
+package org.alphadelta.bench;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import com.google.common.math.Quantiles;
+import com.google.common.util.concurrent.Uninterruptibles;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Launch;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.SignerSetup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code adn bench signer} command. It measures what a remote signer adds to a block. */
+@Command(
+    name = "signer",
+    description = {
+      "Compares the block time of validators with local keys and with remote signers.",
+      "Blocks are empty and follow each other at once. In the second network, every",
+      "validator has its own 'adn signer serve' process on loopback."
+    },
+    footer = {"  adn bench signer", "  adn bench signer --validators 1 --rounds 1 -o json"})
+final class SignerBench extends Benchmark {
+  /** The most that a block with remote signers may take, in times of one with local keys. */
+  private static final double TARGET = 1.25;
+
+  private static final long BLOCK_INTERVAL_MILLIS = 1;
+  private static final int MOST_ROUNDS = 100;
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  @Mixin private final LoadOptions load = new LoadOptions();
+
+  @Option(
+      names = "--rounds",
+      description = "How often to measure both networks, in turn (default: ${DEFAULT-VALUE}).")
+  private int rounds = 3;
+
+  /** {@code ratio} is the median of the rounds' ratios of remote to local. */
+  record Report(
+      int validators,
+      List<BigDecimal> localBlockMs,
+      List<BigDecimal> remoteBlockMs,
+      BigDecimal ratio,
+      double target,
+      boolean targetMet) {}
+
+  @Override
+  Optional<String> usageError() {
+    return load.usageError().or(() -> outside("--rounds", List.of(rounds), 1, MOST_ROUNDS));
+  }
+
+  @Override
+  Report measure() throws IOException {
+    List<BigDecimal> local = new ArrayList<>();
+    List<BigDecimal> remote = new ArrayList<>();
+    List<Double> ratios = new ArrayList<>();
+    for (int round = 1; round <= rounds; round++) {
+      say("Round " + round + " of " + rounds);
+      double near = blockMillis(false);
+      double far = blockMillis(true);
+      local.add(Rounded.to(2, near));
+      remote.add(Rounded.to(2, far));
+      ratios.add(far / near);
+    }
+    double ratio = Quantiles.median().compute(ratios);
+    return new Report(load.validators, local, remote, Rounded.to(3, ratio), TARGET, ratio <= TARGET);
+  }
+
+  private double blockMillis(boolean remote) throws IOException {
+    List<Process> signers = new CopyOnWriteArrayList<>();
+    try (TemporaryFolder folder = TemporaryFolder.create();
+        LiveNetwork network =
+            LiveNetwork.found(folder.path(), load.validators, BLOCK_INTERVAL_MILLIS)) {
+      Runnable stopSigners = () -> Processes.end(signers.stream().map(Process::toHandle).toList(), PATIENCE);
+      Runtime.getRuntime().addShutdownHook(new Thread(stopSigners, "stop-signers"));
+      try {
+        for (LiveMember member : remote ? network.members() : List.<LiveMember>of()) {
+          signers.add(startSigner(member, folder.path().resolve(member.name() + "-signer")));
+        }
+        LoadedNetwork.start(network, List.of(), load.java());
+        return blockMillis(network.members().getFirst());
+      } finally {
+        stopSigners.run();
+      }
+    }
+  }
+
+  private Process startSigner(LiveMember member, Path directory) throws IOException {
+    SignerSetup signer = new SignerSetup(directory, OperatorCommands::json);
+    signer.run("init", "--network", "devnet", "--from", member.home().toString(), "--yes");
+    List<String> serve = signer.command("serve", "--node", signer.connect(member.home()));
+    return Launch.start(
+        Launch.ofBuiltJar().withOptions(load.java()).adn(serve, false),
+        OperatorCommands.environment(System.getenv()),
+        directory.resolveSibling(member.name() + "-signer.log"));
+  }
+
+  private double blockMillis(LiveMember member) throws IOException {
+    MonotonicClock clock = MonotonicClock.system();
+    Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(load.warmUp));
+    long first = member.height(ChainKind.ALPHA);
+    long began = clock.millis();
+    Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(load.seconds));
+    long last = member.height(ChainKind.ALPHA);
+    if (first < 0 || last <= first) {
+      throw new IOException(member.name() + " has made no block during the measurement");
+    }
+    return (double) (clock.millis() - began) / (last - first);
+  }
+}
