@@ -1,6 +1,5 @@
 package org.alphadelta.signer;
 
-import org.alphadelta.core.SignerRefused;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.signing.SignRecord;
@@ -8,6 +7,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;

@@ -1,5 +1,7 @@
 package org.alphadelta.bench;
 
+import com.google.common.math.Quantiles;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -8,11 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import com.google.common.math.Quantiles;
-import com.google.common.util.concurrent.Uninterruptibles;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
@@ -75,7 +74,8 @@ final class SignerBench extends Benchmark {
       ratios.add(far / near);
     }
     double ratio = Quantiles.median().compute(ratios);
-    return new Report(load.validators, local, remote, Rounded.to(3, ratio), TARGET, ratio <= TARGET);
+    return new Report(
+        load.validators, local, remote, Rounded.to(3, ratio), TARGET, ratio <= TARGET);
   }
 
   private double blockMillis(boolean remote) throws IOException {
@@ -83,7 +83,8 @@ final class SignerBench extends Benchmark {
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
             LiveNetwork.found(folder.path(), load.validators, BLOCK_INTERVAL_MILLIS)) {
-      Runnable stopSigners = () -> Processes.end(signers.stream().map(Process::toHandle).toList(), PATIENCE);
+      Runnable stopSigners =
+          () -> Processes.end(signers.stream().map(Process::toHandle).toList(), PATIENCE);
       Runtime.getRuntime().addShutdownHook(new Thread(stopSigners, "stop-signers"));
       try {
         for (LiveMember member : remote ? network.members() : List.<LiveMember>of()) {

@@ -64,7 +64,10 @@ public record SignerSetup(Path directory, Function<List<String>, JsonNode> adn) 
     Files.write(
         home.configFile(),
         List.of(
-            RemoteSignerKeys.LINK_KEY.key() + " = \"" + run("status").path("link_key").asText() + "\"",
+            RemoteSignerKeys.LINK_KEY.key()
+                + " = \""
+                + run("status").path("link_key").asText()
+                + "\"",
             RemoteSignerKeys.HOST.key() + " = \"" + host + "\"",
             RemoteSignerKeys.PORT.key() + " = " + port),
         StandardOpenOption.APPEND);

@@ -1,6 +1,5 @@
 package org.alphadelta.testnet;
 
-import java.util.function.BiPredicate;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;

@@ -1,19 +1,19 @@
 package org.alphadelta.testnet;
 
-import org.alphadelta.crypto.PublicKeyFile;
-import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.config.Home;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.config.Home;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.SignerSetup;
@@ -56,7 +56,14 @@ final class RemoteSignerStep {
     importKey();
     for (Participant machine : machines) {
       Path key = new Home(machine.home()).validatorKey();
-      run.command(STEP + "-setup", List.of("sh", "-ec", "head -1 \"$0\" >\"$1\"; rm \"$0\"", key.toString(), PublicKeyFile.of(key).toString()));
+      run.command(
+          STEP + "-setup",
+          List.of(
+              "sh",
+              "-ec",
+              "head -1 \"$0\" >\"$1\"; rm \"$0\"",
+              key.toString(),
+              PublicKeyFile.of(key).toString()));
       nodes.add(signer.connect(machine.home()));
     }
     String genesis = run.directory().genesis(0).resolve("genesis.pair").toString();
@@ -77,23 +84,48 @@ final class RemoteSignerStep {
         softhsm2-util --init-token --free --label adn --pin "$0" --so-pin "$0"
         softhsm2-util --import "$1" --file-pin "$(cat "$2")" --token adn --label validator --id 01 --pin "$0"\
         """;
-    run.command(STEP + "-setup", withToken(List.of("sh", "-ec", script, PIN, home.validatorKey().toString(), home.passphrase().toString())));
+    run.command(
+        STEP + "-setup",
+        withToken(
+            List.of(
+                "sh",
+                "-ec",
+                script,
+                PIN,
+                home.validatorKey().toString(),
+                home.passphrase().toString())));
     List<String> init =
-        signer.command("init", "--network", validator.network().label(),
-            "--pkcs11-module", SignerSetup.softHsm().orElseThrow().toString(),
-            "--token", "adn", "--key-label", "validator", "--pin-file", pin.toString());
+        signer.command(
+            "init",
+            "--network",
+            validator.network().label(),
+            "--pkcs11-module",
+            SignerSetup.softHsm().orElseThrow().toString(),
+            "--token",
+            "adn",
+            "--key-label",
+            "validator",
+            "--pin-file",
+            pin.toString());
     run.command(STEP + "-setup", withToken(run.launch().adn(init, false)));
   }
 
   private List<String> withToken(List<String> command) {
-    return Stream.concat(Stream.of("env", "SOFTHSM2_CONF=" + host.resolve("softhsm2.conf")), command.stream()).toList();
+    return Stream.concat(
+            Stream.of("env", "SOFTHSM2_CONF=" + host.resolve("softhsm2.conf")), command.stream())
+        .toList();
   }
 
   private void start() {
     List<String> serve = signer.command("serve", "--node", String.join(",", nodes));
     List<String> command = withToken(run.launch().adn(serve, false));
     Path log = run.directory().log(STEP);
-    run.runner().shell(SystemCommand.quoted(command) + " >>" + SystemCommand.quoted(log.toString()) + " 2>&1 &");
+    run.runner()
+        .shell(
+            SystemCommand.quoted(command)
+                + " >>"
+                + SystemCommand.quoted(log.toString())
+                + " 2>&1 &");
     run.processes().start(STEP, command, log);
   }
 
@@ -114,8 +146,19 @@ final class RemoteSignerStep {
     run.begin(STEP, validator + " sends a transfer, which its signer refuses until it is approved");
     String receiver = network.witness().address(source.network());
     run.runner()
-        .demand(STEP, "tx", "transfer", "--home", validator.home().toString(), "--chain", "delta",
-            "--to", receiver, "--amount", "1", "--wait");
+        .demand(
+            STEP,
+            "tx",
+            "transfer",
+            "--home",
+            validator.home().toString(),
+            "--chain",
+            "delta",
+            "--to",
+            receiver,
+            "--amount",
+            "1",
+            "--wait");
     checkRefused("signer.transfer", "tx transfer");
 
     run.begin(STEP, "Kill the signer. " + validator + " must report that, and follow the chain");
@@ -128,7 +171,13 @@ final class RemoteSignerStep {
         "Alpha block " + height + " on " + validator,
         round -> round.reached(List.of(validator), source, height, 0));
     run.runLog()
-        .check(new Check("signer.away", true, validator + " reports its signer as away, and has followed Alpha to block " + height));
+        .check(
+            new Check(
+                "signer.away",
+                true,
+                validator
+                    + " reports its signer as away, and has followed Alpha to block "
+                    + height));
 
     run.begin(STEP, "Start the signer again");
     start();
@@ -172,7 +221,11 @@ final class RemoteSignerStep {
             Check.of(
                 check,
                 was,
-                "'adn " + command + (was ? "' was refused until the signer's operator approved it" : "' needed no approval"),
+                "'adn "
+                    + command
+                    + (was
+                        ? "' was refused until the signer's operator approved it"
+                        : "' needed no approval"),
                 "a refusal"));
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.testnet;
 
-import org.alphadelta.harness.SignerSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Progression;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Postgres;
+import org.alphadelta.harness.SignerSetup;
 import picocli.CommandLine.Option;
 
 /**
@@ -222,7 +222,8 @@ final class Scenario {
   }
 
   private List<String> noChanges() {
-    if (cluster || remoteSigner
+    if (cluster
+        || remoteSigner
         || late
         || oneShort
         || listedAccounts

@@ -23,7 +23,6 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
-import org.alphadelta.governance.Proposal;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.ChainState;

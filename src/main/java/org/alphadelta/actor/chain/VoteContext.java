@@ -25,21 +25,39 @@ final class VoteContext {
     if (payload instanceof Payload.CastVote vote) {
       submission = state.governance().proposal(vote.proposal()).map(one -> submission(chain, one));
     } else if (payload instanceof Payload.VoteOnChange vote) {
-      submission = state.governance().changes().get(vote.change()).flatMap(one -> submission(chain, state, one));
+      submission =
+          state
+              .governance()
+              .changes()
+              .get(vote.change())
+              .flatMap(one -> submission(chain, state, one));
     }
     return submission.map(Transaction::canonical);
   }
 
   private static Transaction submission(ChainId chain, Proposal proposal) {
-    return new Transaction(chain, proposal.proposer(), proposal.sequence(), new Payload.SubmitProposal(proposal.terms()));
+    return new Transaction(
+        chain,
+        proposal.proposer(),
+        proposal.sequence(),
+        new Payload.SubmitProposal(proposal.terms()));
   }
 
-  private static Optional<Transaction> submission(ChainId chain, ChainState state, ChangeProposal proposal) {
+  private static Optional<Transaction> submission(
+      ChainId chain, ChainState state, ChangeProposal proposal) {
     long next = state.account(proposal.proposer()).nextSequence();
     return LongStream.iterate(next - 1, sequence -> sequence >= 0, sequence -> sequence - 1)
         .limit(MAX_SEQUENCES)
-        .filter(sequence -> proposal.change().id(chain, proposal.proposer(), sequence).equals(proposal.id()))
-        .mapToObj(sequence -> new Transaction(chain, proposal.proposer(), sequence, new Payload.ProposeChange(proposal.change())))
+        .filter(
+            sequence ->
+                proposal.change().id(chain, proposal.proposer(), sequence).equals(proposal.id()))
+        .mapToObj(
+            sequence ->
+                new Transaction(
+                    chain,
+                    proposal.proposer(),
+                    sequence,
+                    new Payload.ProposeChange(proposal.change())))
         .findFirst();
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.actor.governance;
 
-import org.alphadelta.core.RemoteSigner;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -28,6 +27,7 @@ import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.Ballot;
@@ -243,7 +243,8 @@ public final class Governor extends GovernorJournal<Governor.Command> {
             cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty()),
         after -> duties.sendVote(chain.get(), cast),
         refused -> {
-          if (self.get() instanceof RemoteSigner && isUnsent(journal.state(), snapshot, self.get(), cast)) {
+          if (self.get() instanceof RemoteSigner
+              && isUnsent(journal.state(), snapshot, self.get(), cast)) {
             duties.sendVote(chain.get(), cast); // the signer's operator may have approved it now
             return;
           }
@@ -256,9 +257,13 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   }
 
   /** Returns whether this very vote is in the journal, but not on the chain yet. */
-  private static boolean isUnsent(GovernorState state, GovernanceSnapshot snapshot, Signer self, Cast cast) {
-    return state.votesToSend(snapshot.chain(), snapshot.state(), self.publicKey(), snapshot.height() + 1).stream()
-        .anyMatch(vote -> vote.proposal().equals(cast.proposal()) && vote.ballot() == cast.ballot());
+  private static boolean isUnsent(
+      GovernorState state, GovernanceSnapshot snapshot, Signer self, Cast cast) {
+    return state
+        .votesToSend(snapshot.chain(), snapshot.state(), self.publicKey(), snapshot.height() + 1)
+        .stream()
+        .anyMatch(
+            vote -> vote.proposal().equals(cast.proposal()) && vote.ballot() == cast.ballot());
   }
 
   /** Replaces a refusal for lack of files or of a genesis with its cause, if that is known. */

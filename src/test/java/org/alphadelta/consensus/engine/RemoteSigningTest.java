@@ -71,7 +71,8 @@ class RemoteSigningTest {
           case PROMPT -> Optional.of(EngineStage.sign(publicKey(), message));
           case SLOW -> Optional.empty();
           case AWAY, LOSING -> throw new SignerUnavailable("gone");
-          case UNAPPROVED -> throw new SignerRefused(Rejection.of(SignerRefused.NEEDS_APPROVAL, "Not yet."));
+          case UNAPPROVED ->
+              throw new SignerRefused(Rejection.of(SignerRefused.NEEDS_APPROVAL, "Not yet."));
           case REFUSING -> throw new SignerRefused(Rejection.of("no", "No."));
         };
       };
