@@ -182,7 +182,7 @@ public final class HomeFiles {
 
   /** Reads the key for signing. Fails with exit code 10 in a restored or retired home. */
   public static KeyPair validatorKey(NodeConfig config) throws KeyFileException {
-    SigningHold.of(layout(config.home())).requireNone();
+    requireMaySign(config);
     return KeyFile.read(config.home().validatorKey(), Passphrase.read(config.passphraseFile()));
   }
 
@@ -191,7 +191,7 @@ public final class HomeFiles {
    * exit code 10 in a restored or retired home, and with 2 if the home also has a private key.
    */
   public static List<PublicKey> remoteKeys(NodeConfig config) throws KeyFileException {
-    SigningHold.of(layout(config.home())).requireNone();
+    requireMaySign(config);
     if (Files.exists(config.home().validatorKey())) {
       throw OperatorError.usage(
           RemoteSignerKeys.LINK_KEY.key()
@@ -209,6 +209,10 @@ public final class HomeFiles {
     return config.hasRemoteSigner()
         ? remoteKeys(config).getFirst()
         : validatorKey(config).publicKey();
+  }
+
+  private static void requireMaySign(NodeConfig config) {
+    SigningHold.of(layout(config.home())).requireNone();
   }
 
   /** Creates a file and syncs it to disk. If {@code secret} is set, only its owner can read it. */
