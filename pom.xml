@@ -77,6 +77,7 @@
     <protoc.version>4.36.2</protoc.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <corretto.version>2.5.0</corretto.version>
+    <ipkcs11wrapper.version>1.0.9</ipkcs11wrapper.version>
     <jetty.version>12.1.15</jetty.version>
     <picocli.version>4.7.7</picocli.version>
     <config.version>1.4.9</config.version>
@@ -398,6 +399,12 @@
       <artifactId>AmazonCorrettoCryptoProvider</artifactId>
       <version>${corretto.version}</version>
       <classifier>linux-x86_64</classifier>
+    </dependency>
+    <dependency>
+      <!-- Keys in a PKCS#11 token (ADR 126). The JDK's provider has no EdDSA. -->
+      <groupId>org.xipki</groupId>
+      <artifactId>ipkcs11wrapper</artifactId>
+      <version>${ipkcs11wrapper.version}</version>
     </dependency>
 
     <!-- Commands, configuration, metrics, logs. -->

@@ -122,6 +122,7 @@ install_tools() {
   command -v python3 >/dev/null || apt_install python3 || fail "Python 3 is not installed, and apt does not offer it."
   command -v strace >/dev/null || apt_install strace || echo "No strace: RealSyncsIT will be skipped."
   command -v faketime >/dev/null || apt_install faketime || echo "No faketime: WallClockIT will be skipped."
+  command -v softhsm2-util >/dev/null || apt_install softhsm2 || echo "No SoftHSM: keys in a PKCS#11 token will not be tested."
   command -v zsh >/dev/null || apt_install zsh || echo "No zsh: its completion will not be tested."
   command -v fish >/dev/null || apt_install fish || echo "No fish: its completion will not be tested."
   command -v ip >/dev/null || apt_install iproute2 || echo "No iproute2: cluster machines will share one network namespace."

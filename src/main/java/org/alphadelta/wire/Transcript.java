@@ -1,5 +1,10 @@
 package org.alphadelta.wire;
 
+import java.util.stream.Stream;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.CanonicalWriter;
@@ -9,7 +14,7 @@ import org.alphadelta.core.codec.CanonicalWriter;
  * signed bytes also include the signer's side, the kind of key and the requested chain, so a
  * signature cannot be reused anywhere else.
  */
-record Transcript(Hello dialer, Hello listener) {
+public record Transcript(Hello dialer, Hello listener) {
   /** The key with which a node signs the handshake: its node key or its validator key. */
   enum Key {
     NODE(1),
@@ -31,6 +36,30 @@ record Transcript(Hello dialer, Hello listener) {
       case DIALER -> new Transcript(own, peer);
       case LISTENER -> new Transcript(peer, own);
     };
+  }
+
+  /**
+   * Returns whether {@code message} is what a validator key signs in some handshake. A remote signer
+   * checks this.
+   *
+   * @param content the part of the message after its purpose and chain
+   */
+  public static boolean isValidatorProof(Bytes content, Bytes message) {
+    // Only the hellos are kept. Comparing with the message checks the other fields.
+    Codec<Transcript> hellos =
+        Codec.of("transcript", content.length(),
+            Field.of(1, "side", FieldType.UINT32, (Transcript any) -> 0),
+            Field.of(2, "key", FieldType.UINT32, any -> 0),
+            Field.of(3, "dialer_key", FieldType.BYTES, any -> Bytes.EMPTY),
+            Field.of(4, "listener_key", FieldType.BYTES, any -> Bytes.EMPTY),
+            Field.of(5, "dialer_nonce", FieldType.BYTES, any -> Bytes.EMPTY),
+            Field.of(6, "listener_nonce", FieldType.BYTES, any -> Bytes.EMPTY),
+            Field.of(7, "dialer", Hello.CODEC, Transcript::dialer),
+            Field.of(8, "listener", Hello.CODEC, Transcript::listener),
+            (a, b, c, d, e, f, dialer, listener) -> new Transcript(dialer, listener));
+    return hellos.decode(content).toOptional().stream()
+        .flatMap(found -> Stream.of(Side.values()).map(side -> found.signingBytes(side, Key.VALIDATOR)))
+        .anyMatch(message::equals);
   }
 
   Bytes signingBytes(Side signer, Key key) {

@@ -1,5 +1,8 @@
 package org.alphadelta.core.chain;
 
+import java.util.Arrays;
+import java.util.Optional;
+
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.CanonicalWriter;
 
@@ -21,6 +24,11 @@ public enum Purpose {
 
   Purpose(String tag) {
     this.tag = tag;
+  }
+
+  /** Returns the purpose with this tag, if there is one. */
+  public static Optional<Purpose> ofTag(String tag) {
+    return Arrays.stream(values()).filter(purpose -> purpose.tag.equals(tag)).findFirst();
   }
 
   /** Returns the bytes to sign: the purpose tag, the chain id and then the content. */

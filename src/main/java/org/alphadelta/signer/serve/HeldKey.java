@@ -1,0 +1,22 @@
+package org.alphadelta.signer.serve;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.TokenKey;
+
+/**
+ * One of the validator's keys, and the place of its private key.
+ *
+ * @param isImported whether the key existed before this signer, and so may have signed elsewhere
+ */
+public record HeldKey(PublicKey publicKey, HeldKey.Source source, boolean isImported) {
+  /** The place of a private key. A relative path starts at the signer's directory. */
+  public sealed interface Source {}
+
+  /** A PKCS#8 file, which needs a passphrase if it is encrypted. */
+  public record InFile(Path file, Optional<Path> passphraseFile) implements Source {}
+
+  /** A key in a PKCS#11 token. Without a file, the PIN comes from the environment or a prompt. */
+  public record InToken(TokenKey.Location location, Optional<Path> pinFile) implements Source {}
+}

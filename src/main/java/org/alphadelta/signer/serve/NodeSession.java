@@ -1,0 +1,190 @@
+package org.alphadelta.signer.serve;
+
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.signer.SignerConnection;
+import org.alphadelta.signer.SignerFrame;
+import org.alphadelta.signer.SignerMessage;
+
+/**
+ * Serves one connection to a node.
+ *
+ * <p>Several threads take turns to read. The thread that has read a consensus message also signs
+ * and answers it, while the next thread reads on. All other signatures wait in bounded queues with
+ * a limited rate, so they never hold up a vote for longer than one signature takes.
+ */
+final class NodeSession {
+  /** One for Alpha, one for Delta, and one that reads while both wait for the disk. */
+  private static final int READERS = 3;
+
+  /** The most requests in each queue. */
+  static final int MAX_QUEUED = 64;
+
+  /** The pause after a handshake or endpoint, which allows at most 200 of them per second. */
+  private static final Duration INTRODUCTION_PAUSE = Duration.ofMillis(5);
+
+  /** The pause after any other queued request. It may have written to the disk. */
+  private static final Duration OPERATION_PAUSE = Duration.ofMillis(20);
+
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  /** Computes an answer. An exception means that the disk or the token has failed. */
+  private interface Work {
+    SignerMessage answer() throws IOException;
+  }
+
+  private record Job(long id, Work work) {}
+
+  private final SignerConnection connection;
+  private final SigningService service;
+  private final Consumer<Exception> onFailure;
+  private final Runnable onFirstRequest;
+  private final BlockingQueue<Job> introductions = new ArrayBlockingQueue<>(MAX_QUEUED);
+  private final BlockingQueue<Job> operations = new ArrayBlockingQueue<>(MAX_QUEUED);
+  private final AtomicBoolean hasRequest = new AtomicBoolean();
+  private final CompletableFuture<IOException> ended = new CompletableFuture<>();
+
+  /**
+   * @param onFailure receives a failure after which the signer must stop
+   * @param onFirstRequest runs once the node has shown that it accepts this signer
+   */
+  NodeSession(SignerConnection connection, SigningService service, Consumer<Exception> onFailure, Runnable onFirstRequest) {
+    this.connection = connection;
+    this.service = service;
+    this.onFailure = onFailure;
+    this.onFirstRequest = onFirstRequest;
+  }
+
+  /** Serves until the connection has ended and all work is done, and returns the reason. */
+  IOException run() throws InterruptedException {
+    SignerMessage.Hello said = service.hello();
+    send(0, said);
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 0; i < READERS; i++) {
+      threads.add(start("signer-read", this::read));
+    }
+    threads.add(start("signer-introductions", () -> drain(introductions, INTRODUCTION_PAUSE)));
+    threads.add(start("signer-operations", () -> drain(operations, OPERATION_PAUSE)));
+    while (!threads.getFirst().join(POLL)) {
+      SignerMessage.Hello now = service.hello();
+      if (!now.equals(said)) {
+        said = now;
+        send(0, now);
+      }
+    }
+    wake();
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    return ended.join();
+  }
+
+  /** Ends a queue's wait. An interrupt would close the file that its thread may be writing. */
+  private void wake() {
+    Job nothing = new Job(0, service::hello);
+    var unused = introductions.offer(nothing);
+    unused = operations.offer(nothing);
+  }
+
+  private interface Loop {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private Thread start(String name, Loop loop) {
+    return Thread.ofPlatform().daemon().name(name).start(() -> {
+      try {
+        loop.run();
+      } catch (IOException | InterruptedException | RuntimeException failure) {
+        onFailure.accept(failure);
+      } finally {
+        end(new IOException("the signer has failed"));
+      }
+    });
+  }
+
+  private void read() throws IOException {
+    for (Optional<SignerFrame> frame = next(); frame.isPresent(); frame = next()) {
+      if (!hasRequest.getAndSet(true)) {
+        onFirstRequest.run();
+      }
+      long id = frame.get().id();
+      switch (frame.get().message()) {
+        case SignerMessage.Sign sign -> sign(id, sign);
+        case SignerMessage.Ping ping -> send(id, service.pong());
+        case SignerMessage.Mark mark -> enqueue(operations, id, () -> service.mark(mark));
+        case SignerMessage.Query query -> enqueue(operations, id, () -> service.query(query.chain()));
+        case SignerMessage.Hello answer -> unexpected();
+        case SignerMessage.Signed answer -> unexpected();
+        case SignerMessage.State answer -> unexpected();
+        case SignerMessage.Pong answer -> unexpected();
+        case SignerMessage.Refused answer -> unexpected();
+      }
+    }
+  }
+
+  private Optional<SignerFrame> next() {
+    try {
+      return ended.isDone() ? Optional.empty() : Optional.of(connection.read());
+    } catch (IOException lost) {
+      end(lost);
+      return Optional.empty();
+    }
+  }
+
+  private void sign(long id, SignerMessage.Sign request) throws IOException {
+    Ruling ruling = service.judge(request);
+    Work work = () -> logged(service.sign(request, ruling));
+    if (ruling instanceof Ruling.Consensus consensus && service.guard(consensus.chain()).isPresent()) {
+      send(id, work.answer());
+    } else {
+      enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
+    }
+  }
+
+  private static SignerMessage logged(SignerMessage answer) {
+    if (answer instanceof SignerMessage.Refused refused && !refused.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
+      LogCode.SIGNER_REQUEST_REFUSED.log("{}", refused.rejection().sentence());
+    }
+    return answer;
+  }
+
+  private void enqueue(BlockingQueue<Job> queue, long id, Work work) {
+    if (!queue.offer(new Job(id, work))) {
+      send(id, SignerMessage.Refused.of(SignerRejections.busy()));
+    }
+  }
+
+  private void drain(BlockingQueue<Job> queue, Duration pause) throws IOException, InterruptedException {
+    for (Job job = queue.take(); !ended.isDone(); job = queue.take()) {
+      send(job.id(), job.work().answer());
+      Thread.sleep(pause);
+    }
+  }
+
+  private void send(long id, SignerMessage message) {
+    try {
+      connection.write(new SignerFrame(id, message));
+    } catch (IOException lost) {
+      end(lost);
+    }
+  }
+
+  private void unexpected() {
+    end(new ProtocolException("the node has sent a message that is not a request"));
+  }
+
+  private void end(IOException reason) {
+    ended.complete(reason);
+    connection.close();
+  }
+}

@@ -1,0 +1,62 @@
+package org.alphadelta.signer.serve;
+
+import java.nio.file.Path;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+
+/**
+ * The directory of a remote signer. Its {@code lock} and {@code signing/} are like those of a
+ * node's home, and {@link Approvals} describes {@code requests/} and {@code approved/}. Every write
+ * is durable on return.
+ */
+public record SignerHome(Disk disk, Path root) {
+  /** The passphrase of the keys that the signer has made or copied, relative to the directory. */
+  public static final Path PASSPHRASE = Path.of("keys", "passphrase");
+
+  /** The key that identifies the signer to its nodes, relative to the directory. */
+  public static final Path LINK_KEY = Path.of("keys", "link.key");
+
+  private static final int MAX_SETTINGS_BYTES = 1024 * 1024;
+
+  public static SignerHome of(Path root) {
+    return new SignerHome(new FileDisk(), root);
+  }
+
+  public HomeLayout layout() {
+    return new HomeLayout(root);
+  }
+
+  public boolean exists() {
+    return disk.exists(settingsFile());
+  }
+
+  /** Reads the settings. Fails with exit code 2 if they are missing or malformed. */
+  public SignerSettings settings() {
+    Bytes text =
+        new ReadOnlyDisk().read(settingsFile(), MAX_SETTINGS_BYTES)
+            .orElseThrow(() -> OperatorError.usage(
+                root + " is not a signer's directory: it has no signer.conf. Check the path, or create one with 'adn signer init'."));
+    return SignerSettings.parse(settingsFile(), text.utf8());
+  }
+
+  public void write(SignerSettings settings) {
+    new AtomicFile(disk, settingsFile()).replace(Bytes.utf8(settings.text()));
+  }
+
+  public KeyPair linkKey() throws KeyFileException {
+    return KeyFile.read(root.resolve(LINK_KEY), Passphrase.read(root.resolve(PASSPHRASE)));
+  }
+
+  private Path settingsFile() {
+    return root.resolve("signer.conf");
+  }
+}

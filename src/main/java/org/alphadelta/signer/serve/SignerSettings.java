@@ -1,0 +1,94 @@
+package org.alphadelta.signer.serve;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.TokenKey;
+import org.alphadelta.signer.SignerMessage;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
+
+/**
+ * The content of {@code signer.conf}.
+ *
+ * @param keys oldest first; the first is the validator's identity
+ */
+public record SignerSettings(NetworkId network, List<HeldKey> keys) {
+  public SignerSettings {
+    keys = List.copyOf(keys);
+    if (keys.isEmpty() || keys.size() > SignerMessage.MAX_KEYS) {
+      throw new IllegalArgumentException("a signer holds 1 to " + SignerMessage.MAX_KEYS + " keys");
+    }
+  }
+
+  /** Returns the validator's first key, which names its signing states. */
+  public PublicKey identity() {
+    return keys.getFirst().publicKey();
+  }
+
+  public List<PublicKey> publicKeys() {
+    return keys.stream().map(HeldKey::publicKey).toList();
+  }
+
+  public SignerSettings with(HeldKey next) {
+    return new SignerSettings(network, Stream.concat(keys.stream(), Stream.of(next)).toList());
+  }
+
+  /** Fails with exit code 2 if the text is malformed. */
+  static SignerSettings parse(Path file, String text) {
+    try {
+      Config config = ConfigFactory.parseString(text);
+      return new SignerSettings(
+          NetworkId.ofLabel(config.getString("network"))
+              .orElseThrow(() -> new IllegalArgumentException("network must be one of " + NetworkId.labels())),
+          config.getConfigList("keys").stream().map(SignerSettings::key).toList());
+    } catch (ConfigException | IllegalArgumentException wrong) {
+      throw OperatorError.usage(file + " is malformed: " + wrong.getMessage());
+    }
+  }
+
+  private static HeldKey key(Config key) {
+    HeldKey.Source source =
+        key.hasPath("file")
+            ? new HeldKey.InFile(Path.of(key.getString("file")), path(key, "passphrase-file"))
+            : new HeldKey.InToken(
+                new TokenKey.Location(Path.of(key.getString("module")), key.getString("token"), key.getString("label")),
+                path(key, "pin-file"));
+    return new HeldKey(PublicKey.ofHex(key.getString("public-key")), source, key.getBoolean("imported"));
+  }
+
+  private static Optional<Path> path(Config key, String name) {
+    return key.hasPath(name) ? Optional.of(Path.of(key.getString(name))) : Optional.empty();
+  }
+
+  String text() {
+    return "# The keys of a remote signer, oldest first. Correct a path here if a file has moved.\n"
+        + ("network = " + network + "\nkeys = [\n")
+        + keys.stream().map(key -> "  {\n" + text(key) + "  }\n").collect(Collectors.joining())
+        + "]\n";
+  }
+
+  private static String text(HeldKey key) {
+    String source =
+        switch (key.source()) {
+          case HeldKey.InFile(Path file, Optional<Path> passphraseFile) ->
+              line("file", file) + passphraseFile.map(path -> line("passphrase-file", path)).orElse("");
+          case HeldKey.InToken(TokenKey.Location at, Optional<Path> pinFile) ->
+              line("module", at.module()) + line("token", at.token()) + line("label", at.label())
+                  + pinFile.map(path -> line("pin-file", path)).orElse("");
+        };
+    return line("public-key", key.publicKey().hex()) + source + "    imported = " + key.isImported() + "\n";
+  }
+
+  private static String line(String name, Object value) {
+    return "    " + name + " = " + ConfigUtil.quoteString(value.toString()) + "\n";
+  }
+}

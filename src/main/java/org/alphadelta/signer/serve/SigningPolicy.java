@@ -1,0 +1,182 @@
+package org.alphadelta.signer.serve;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.wire.Endpoint;
+import org.alphadelta.wire.Transcript;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+/**
+ * Parses a request for a signature, and says what it requires. This is a pure function of the
+ * request and the approvals. It assumes that the node is hostile.
+ *
+ * <p>A request is understood only if the parsed value encodes to exactly the requested bytes, and
+ * names the requested key as its author. The switches have no default, so a new purpose or payload
+ * does not compile until it has a rule here.
+ *
+ * @param network the network for which the signer was created
+ * @param approved says whether the operator has approved the permission with this id
+ */
+record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
+  private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
+  private static final Ruling MALFORMED = new Ruling.Never(SignerRejections.malformed());
+
+  Ruling judge(SignerMessage.Sign request) {
+    return SigningBytes.CODEC.decode(request.message()).toOptional()
+        .flatMap(parts -> Purpose.ofTag(parts.tag()).flatMap(purpose -> judge(purpose, parts, request)))
+        .orElse(MALFORMED);
+  }
+
+  /** Returns the approval without which the request is refused, if there is one. */
+  Optional<Permission> permission(SignerMessage.Sign request) {
+    return switch (judge(request)) {
+      case Ruling.Consensus consensus -> Optional.of(Permission.chain(consensus.chain()));
+      case Ruling.Attended attended -> Optional.of(attended.permission());
+      case Ruling.Attest attest -> Optional.of(attest.permission());
+      case Ruling.Never never -> Optional.empty();
+      case Ruling.Introduction introduction -> Optional.empty();
+      case Ruling.Unattended unattended -> Optional.empty();
+    };
+  }
+
+  boolean serves(NetworkId asked) {
+    return asked == network || approved.test(Permission.networkId(asked));
+  }
+
+  private Optional<Ruling> judge(Purpose purpose, SigningBytes parts, SignerMessage.Sign request) {
+    ChainId chain = parts.chain();
+    Bytes content = parts.content();
+    // A joiner's handshake names the network of its pins, which may have been upgraded since.
+    boolean isJoiner = purpose == Purpose.HANDSHAKE && chain.network().number() > network.number();
+    if (!isJoiner && !serves(chain.network())) {
+      return Optional.of(new Ruling.Never(SignerRejections.otherNetwork(chain.network())));
+    }
+    return switch (purpose) {
+      case PROPOSAL ->
+          BlockProposal.CODEC.decode(content).toOptional()
+              .flatMap(proposal -> consensus(chain, new OwnMessage.OfProposal(proposal, UNSIGNED), request));
+      case PREVOTE, PRECOMMIT ->
+          Vote.CODEC.decode(content).toOptional()
+              .flatMap(vote -> consensus(chain, new OwnMessage.OfVote(new SignedVote(vote, UNSIGNED)), request));
+      case TRANSACTION ->
+          Transaction.CODEC.decode(content).toOptional()
+              .filter(tx -> is(request, tx.sender(), tx.signingBytes()))
+              .map(tx -> transaction(tx, request.context()));
+      case ATTESTATION ->
+          Attestation.CODEC.decode(content).toOptional()
+              .filter(said -> is(request, said.governor(), said.signingBytes()))
+              .map(said -> new Ruling.Attest(Permission.genesis(said.pair()), said));
+      case ENDPOINT ->
+          Endpoint.CODEC.decode(content).toOptional()
+              .filter(endpoint -> is(request, endpoint.validator(), endpoint.signingBytes()))
+              .map(endpoint -> new Ruling.Introduction());
+      case HANDSHAKE ->
+          Transcript.isValidatorProof(content, request.message()) ? Optional.of(new Ruling.Introduction()) : Optional.empty();
+      case APPLICATION -> application(chain, content, request);
+    };
+  }
+
+  private static boolean is(SignerMessage.Sign request, PublicKey author, Bytes message) {
+    return request.key().equals(author) && request.message().equals(message);
+  }
+
+  private static Optional<Ruling> consensus(ChainId chain, OwnMessage message, SignerMessage.Sign request) {
+    return is(request, message.author(), message.signingBytes(chain))
+        ? Optional.of(new Ruling.Consensus(chain, message))
+        : Optional.empty();
+  }
+
+  private static Optional<Ruling> application(ChainId chain, Bytes content, SignerMessage.Sign request) {
+    Optional<PublicKey> rotates =
+        content.length() == 2 * PublicKey.LENGTH
+            ? Optional.of(new PublicKey(content.slice(PublicKey.LENGTH, content.length())))
+            : Optional.empty();
+    if (!request.message().equals(Application.signingBytes(chain, request.key(), rotates))) {
+      return Optional.empty();
+    }
+    String sentence =
+        lenientFormat("Apply on %s with the key %s, %s.", chain, request.key().hex(),
+            rotates.map(old -> "as the successor of the key " + old.hex()).orElse("to become a validator"));
+    return Optional.of(new Ruling.Attended(Permission.exactly(request.message(), sentence)));
+  }
+
+  private Ruling transaction(Transaction tx, Optional<Bytes> context) {
+    Optional<Transaction> shown = context.flatMap(bytes -> Transaction.CODEC.decode(bytes).toOptional());
+    NetworkId on = tx.chain().network();
+    return switch (tx.payload()) {
+      case Payload.TransferPublic transfer ->
+          once(tx, lenientFormat("Transfer %s credits to %s%s", transfer.amount(), new Address(on, transfer.recipient()),
+              transfer.memo().isEmpty() ? "" : " with a memo of " + transfer.memo().length() + " bytes"));
+      case Payload.SubmitProposal submit -> once(tx, "Propose to " + Permission.describe(submit.terms()));
+      case Payload.WithdrawProposal withdraw -> once(tx, "Withdraw proposal " + withdraw.proposal().hex());
+      case Payload.CastVote vote ->
+          vote.ballot() == Ballot.YES
+              ? yes(tx.chain(), vote.proposal(), shown)
+              : once(tx, "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
+      case Payload.AttestReadiness ready -> new Ruling.Attended(Permission.readiness(tx.chain(), ready));
+      case Payload.ProposeChange propose -> once(tx, "Propose to " + describe(propose.change()));
+      case Payload.VoteOnChange vote ->
+          once(tx, lenientFormat("Vote %s on validator change %s (%s)", vote.ballot(), vote.change().hex(),
+              shown.flatMap(submitted -> change(tx.chain(), vote.change(), submitted)).map(SigningPolicy::describe)
+                  .orElse("the node has not shown it; look it up on another node")));
+      case Payload.ConfirmSync confirm -> new Ruling.Unattended();
+    };
+  }
+
+  private static Ruling once(Transaction tx, String action) {
+    String sentence = lenientFormat("%s, on %s, as transaction %s of the key %s.", action, tx.chain(), tx.sequence(), tx.sender().brief());
+    return new Ruling.Attended(Permission.exactly(tx.signingBytes(), sentence));
+  }
+
+  /** The proposal's id is a hash of its terms, so the node cannot show others than it votes for. */
+  private Ruling yes(ChainId chain, Hash proposal, Optional<Transaction> shown) {
+    if (approved.test(Permission.upgradeId(chain, proposal))) {
+      return new Ruling.Unattended();
+    }
+    if (shown.isPresent()
+        && shown.get().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
+        && terms.id(chain, shown.get().sender(), shown.get().sequence()).equals(proposal)) {
+      return new Ruling.Attended(Permission.upgrade(chain, proposal, terms));
+    }
+    return new Ruling.Never(SignerRejections.unexplained(proposal));
+  }
+
+  private static Optional<ValidatorChange> change(ChainId chain, Hash id, Transaction shown) {
+    return shown.payload() instanceof Payload.ProposeChange(ValidatorChange change)
+            && change.id(chain, shown.sender(), shown.sequence()).equals(id)
+        ? Optional.of(change)
+        : Optional.empty();
+  }
+
+  private static String describe(ValidatorChange change) {
+    return switch (change) {
+      case ValidatorChange.Add add -> "add the key " + add.application().key().hex() + " with the role " + add.role().label();
+      case ValidatorChange.Remove remove -> "remove the validator " + remove.validator().hex();
+      case ValidatorChange.Replace replace -> "replace the key " + replace.validator().hex() + " by " + replace.application().key().hex();
+      case ValidatorChange.SetRole role -> "give the validator " + role.validator().hex() + " the role " + role.role().label();
+      case ValidatorChange.Rotate rotate -> "rotate the key " + rotate.validator().hex() + " to " + rotate.application().key().hex();
+      case ValidatorChange.Leave leave -> "leave the committee with the key " + leave.validator().hex();
+    };
+  }
+}
