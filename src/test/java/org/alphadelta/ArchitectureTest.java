@@ -165,7 +165,8 @@ public class ArchitectureTest {
           .resideOutsideOfPackage("org.alphadelta.crypto..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("org.bouncycastle..", "com.amazon.corretto..", "org.xipki..", "iaik..")
+          .resideInAnyPackage(
+              "org.bouncycastle..", "com.amazon.corretto..", "org.xipki..", "iaik..")
           .because("one verifier with one set of frozen verdicts must judge every signature");
 
   @ArchTest

@@ -1,5 +1,14 @@
 package org.alphadelta.crypto;
 
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_EC_POINT;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKM_EDDSA;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_CRYPTOKI_ALREADY_INITIALIZED;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_INCORRECT;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_LEN_RANGE;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_LOCKED;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_USER_ALREADY_LOGGED_IN;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKU_USER;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,16 +19,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
-
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_EC_POINT;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKM_EDDSA;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_CRYPTOKI_ALREADY_INITIALIZED;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_INCORRECT;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_LEN_RANGE;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_LOCKED;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_USER_ALREADY_LOGGED_IN;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKU_USER;
-
 import org.xipki.pkcs11.wrapper.AttributeVector;
 import org.xipki.pkcs11.wrapper.Mechanism;
 import org.xipki.pkcs11.wrapper.PKCS11Exception;
@@ -60,12 +59,18 @@ public final class TokenKey implements Signer {
     this.location = location;
     this.session = session;
     this.handle = find(AttributeVector.newPrivateKey(), "private");
-    byte[] point = session.getAttrValues(find(AttributeVector.newPublicKey(), "public"), CKA_EC_POINT).ecPoint();
+    byte[] point =
+        session
+            .getAttrValues(find(AttributeVector.newPublicKey(), "public"), CKA_EC_POINT)
+            .ecPoint();
     // Tokens return the point either bare or as a DER octet string, which has two more bytes.
-    if (point == null || (point.length != PublicKey.LENGTH && point.length != PublicKey.LENGTH + 2)) {
-      throw OperatorError.usage("The " + location + " is not an Ed25519 key. Choose or create one that is.");
+    if (point == null
+        || (point.length != PublicKey.LENGTH && point.length != PublicKey.LENGTH + 2)) {
+      throw OperatorError.usage(
+          "The " + location + " is not an Ed25519 key. Choose or create one that is.");
     }
-    this.publicKey = new PublicKey(Bytes.between(point, point.length - PublicKey.LENGTH, point.length));
+    this.publicKey =
+        new PublicKey(Bytes.between(point, point.length - PublicKey.LENGTH, point.length));
   }
 
   /**
@@ -80,11 +85,19 @@ public final class TokenKey implements Signer {
       logIn(session, location, pin);
       TokenKey key = new TokenKey(location, session);
       if (!Ed25519.verifier().verify(key.publicKey, PROBE, key.signInToken(PROBE))) {
-        throw OperatorError.usage("The two halves of the " + location + " do not belong together. Give each key pair its own label.");
+        throw OperatorError.usage(
+            "The two halves of the "
+                + location
+                + " do not belong together. Give each key pair its own label.");
       }
       return key;
     } catch (PKCS11Exception failure) {
-      throw OperatorError.usage("Cannot use the " + location + " for Ed25519: the module reports " + failure.getErrorName() + ".");
+      throw OperatorError.usage(
+          "Cannot use the "
+              + location
+              + " for Ed25519: the module reports "
+              + failure.getErrorName()
+              + ".");
     }
   }
 
@@ -100,8 +113,12 @@ public final class TokenKey implements Signer {
         labels.add("'" + label + "'");
       }
     }
-    throw new OperatorError(ExitCode.NOT_READY,
-        "There is no token '" + location.token() + "'. The module has " + (labels.isEmpty() ? "none" : String.join(", ", labels))
+    throw new OperatorError(
+        ExitCode.NOT_READY,
+        "There is no token '"
+            + location.token()
+            + "'. The module has "
+            + (labels.isEmpty() ? "none" : String.join(", ", labels))
             + ". Check the label, and that the token is present.");
   }
 
@@ -110,28 +127,44 @@ public final class TokenKey implements Signer {
     try {
       module = PKCS11Module.getInstance(library.toString());
     } catch (IOException | LinkageError | IllegalStateException failure) {
-      throw OperatorError.usage("Cannot load " + library + " as a PKCS#11 module (" + String.valueOf(failure.getMessage()).strip() + "). Give the path of the token's library.");
+      throw OperatorError.usage(
+          "Cannot load "
+              + library
+              + " as a PKCS#11 module ("
+              + String.valueOf(failure.getMessage()).strip()
+              + "). Give the path of the token's library.");
     }
     try {
       module.initialize();
     } catch (PKCS11Exception failure) {
       if (failure.getErrorCode() != CKR_CRYPTOKI_ALREADY_INITIALIZED) {
-        throw OperatorError.usage(library + " does not start: it reports " + failure.getErrorName() + ". Check the module's own configuration.");
+        throw OperatorError.usage(
+            library
+                + " does not start: it reports "
+                + failure.getErrorName()
+                + ". Check the module's own configuration.");
       }
     }
     return module;
   }
 
-  private static void logIn(Session session, Location location, Passphrase pin) throws PKCS11Exception {
+  private static void logIn(Session session, Location location, Passphrase pin)
+      throws PKCS11Exception {
     try {
       session.login(CKU_USER, pin.characters());
     } catch (PKCS11Exception failure) {
       long code = failure.getErrorCode();
       if (code == CKR_PIN_INCORRECT || code == CKR_PIN_LEN_RANGE) {
-        throw OperatorError.usage("The PIN of token '" + location.token() + "' is wrong. Correct it before you try again, because a token locks after a few attempts.");
+        throw OperatorError.usage(
+            "The PIN of token '"
+                + location.token()
+                + "' is wrong. Correct it before you try again, because a token locks after a few attempts.");
       }
       if (code == CKR_PIN_LOCKED) {
-        throw OperatorError.usage("The PIN of token '" + location.token() + "' is locked. Unlock it with the vendor's tool.");
+        throw OperatorError.usage(
+            "The PIN of token '"
+                + location.token()
+                + "' is locked. Unlock it with the vendor's tool.");
       }
       if (code != CKR_USER_ALREADY_LOGGED_IN) {
         throw failure;
@@ -142,8 +175,15 @@ public final class TokenKey implements Signer {
   private long find(AttributeVector kind, String half) throws PKCS11Exception {
     long[] found = session.findObjectsSingle(kind.label(location.label()), 2);
     if (found.length != 1) {
-      throw OperatorError.usage("Token '" + location.token() + "' has " + (found.length == 0 ? "no " : "more than one ") + half
-          + " key with the label '" + location.label() + "'. Check the label.");
+      throw OperatorError.usage(
+          "Token '"
+              + location.token()
+              + "' has "
+              + (found.length == 0 ? "no " : "more than one ")
+              + half
+              + " key with the label '"
+              + location.label()
+              + "'. Check the label.");
     }
     return found[0];
   }
@@ -163,8 +203,13 @@ public final class TokenKey implements Signer {
     try {
       return signInToken(message);
     } catch (PKCS11Exception failure) {
-      throw new OperatorError(ExitCode.NOT_READY,
-          "Cannot sign with the " + location + ": the module reports " + failure.getErrorName() + ". Check the token, and start again.");
+      throw new OperatorError(
+          ExitCode.NOT_READY,
+          "Cannot sign with the "
+              + location
+              + ": the module reports "
+              + failure.getErrorName()
+              + ". Check the token, and start again.");
     }
   }
 

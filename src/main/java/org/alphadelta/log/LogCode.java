@@ -183,11 +183,14 @@ public enum LogCode {
   SIGNER_KEY_NOT_SAVED(WARN, FEW, "The remote signer has a new key, which the home cannot record."),
   SIGNER_AWAITED(WARN, FEW, "The node cannot go on until its remote signer signs an attestation."),
   SIGNER_SERVING(INFO, ALL, "In the signer's log: it has loaded a key, and signs with it."),
-  SIGNER_KEY_UNUSABLE(WARN, MANY, "In the signer's log: it cannot load an older or a newly added key."),
+  SIGNER_KEY_UNUSABLE(
+      WARN, MANY, "In the signer's log: it cannot load an older or a newly added key."),
   SIGNER_NODE_CONNECTED(INFO, MANY, "In the signer's log: a node has accepted its connection."),
-  SIGNER_NODE_AWAY(WARN, MANY, "In the signer's log: it has no connection to a node. Gives the reason."),
+  SIGNER_NODE_AWAY(
+      WARN, MANY, "In the signer's log: it has no connection to a node. Gives the reason."),
   SIGNER_APPROVAL_NEEDED(WARN, MANY, "In the signer's log: a request awaits 'adn signer approve'."),
-  SIGNER_REQUEST_REFUSED(WARN, MANY, "In the signer's log: it has refused a request, such as one to sign twice."),
+  SIGNER_REQUEST_REFUSED(
+      WARN, MANY, "In the signer's log: it has refused a request, such as one to sign twice."),
   SIGNER_MARKED(WARN, MANY, "In the signer's log: a node has set a terminal mark."),
   SEAT_TAKEN(INFO, MANY, "This machine holds the seat, and signs."),
   SEAT_GIVEN_UP(INFO, MANY, "This machine has given up the seat."),

@@ -1,13 +1,12 @@
 package org.alphadelta.wire;
 
 import java.util.stream.Stream;
-import org.alphadelta.core.codec.Codec;
-import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
-
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.CanonicalWriter;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+import org.alphadelta.core.codec.FieldType;
 
 /**
  * The hello messages of both sides of a handshake. Each side signs them to prove its keys. The
@@ -39,15 +38,17 @@ public record Transcript(Hello dialer, Hello listener) {
   }
 
   /**
-   * Returns whether {@code message} is what a validator key signs in some handshake. A remote signer
-   * checks this.
+   * Returns whether {@code message} is what a validator key signs in some handshake. A remote
+   * signer checks this.
    *
    * @param content the part of the message after its purpose and chain
    */
   public static boolean isValidatorProof(Bytes content, Bytes message) {
     // Only the hellos are kept. Comparing with the message checks the other fields.
     Codec<Transcript> hellos =
-        Codec.of("transcript", content.length(),
+        Codec.of(
+            "transcript",
+            content.length(),
             Field.of(1, "side", FieldType.UINT32, (Transcript any) -> 0),
             Field.of(2, "key", FieldType.UINT32, any -> 0),
             Field.of(3, "dialer_key", FieldType.BYTES, any -> Bytes.EMPTY),
@@ -58,7 +59,8 @@ public record Transcript(Hello dialer, Hello listener) {
             Field.of(8, "listener", Hello.CODEC, Transcript::listener),
             (a, b, c, d, e, f, dialer, listener) -> new Transcript(dialer, listener));
     return hellos.decode(content).toOptional().stream()
-        .flatMap(found -> Stream.of(Side.values()).map(side -> found.signingBytes(side, Key.VALIDATOR)))
+        .flatMap(
+            found -> Stream.of(Side.values()).map(side -> found.signingBytes(side, Key.VALIDATOR)))
         .anyMatch(message::equals);
   }
 

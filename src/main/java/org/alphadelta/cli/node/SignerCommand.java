@@ -1,5 +1,6 @@
 package org.alphadelta.cli.node;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +13,19 @@ import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.cli.signer.SignerAddKey;
+import org.alphadelta.cli.signer.SignerApprovals;
+import org.alphadelta.cli.signer.SignerApprove;
+import org.alphadelta.cli.signer.SignerDismiss;
+import org.alphadelta.cli.signer.SignerInit;
+import org.alphadelta.cli.signer.SignerServe;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.signer.serve.Approvals;
+import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
 import org.alphadelta.store.signing.SigningHold;
@@ -24,14 +35,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code adn signer}: shows what a node's keys have signed, and raises a key's watermark. The
- * watermark is the height, round and step up to which the key refuses to sign. The command never
- * signs and never lowers a watermark.
+ * {@code adn signer}: runs a remote signer, shows what a validator has signed, and raises its
+ * watermark. The watermark is the height, round and step up to which it refuses to sign. No command
+ * lowers a watermark.
  */
 @Command(
     name = "signer",
     description =
-        "Show what a validator has signed, or prevent double signing by raising its "
+        "Run a remote signer, show what a validator has signed, or raise its "
             + "watermark (the height, round and step up to which it refuses to sign).",
     footer = "  adn signer status --home node1")
 public final class SignerCommand extends CommandGroup {
@@ -39,6 +50,12 @@ public final class SignerCommand extends CommandGroup {
 
   public static CommandLine tree(CliContext context) {
     return new CommandLine(new SignerCommand())
+        .addSubcommand(new SignerInit(context))
+        .addSubcommand(new SignerServe(context))
+        .addSubcommand(new SignerApprovals(context))
+        .addSubcommand(new SignerApprove(context))
+        .addSubcommand(new SignerDismiss(context))
+        .addSubcommand(new SignerAddKey(context))
         .addSubcommand(new Status(context))
         .addSubcommand(
             new CommandLine(new Watermark())
@@ -60,7 +77,7 @@ public final class SignerCommand extends CommandGroup {
       description =
           "For every key and chain, show the last signature, the mark (the height above "
               + "which the key may never sign) and the attestations (signatures over genesis "
-              + "hashes). Safe to use while the node is running.",
+              + "hashes). Works on a node's home and on a remote signer's directory, also while they run.",
       footer = {"  adn signer status --home node1", "  adn signer status --home node1 -o json"})
   static final class Status extends ContextCommand {
 
@@ -71,7 +88,11 @@ public final class SignerCommand extends CommandGroup {
     }
 
     @Override
-    protected int run() throws IOException {
+    protected int run() throws IOException, KeyFileException {
+      SignerHome remote = SignerHome.of(home.path());
+      if (remote.exists()) {
+        return status(remote);
+      }
       SigningReport report =
           new SigningReport(
               SharedRecords.readSigning(home.existing(), context, SignerCommand::seen));
@@ -80,6 +101,27 @@ public final class SignerCommand extends CommandGroup {
           .ifPresent(reason -> shell().say("note: " + reason));
       print(report.text(), report.json());
       return report.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
+    }
+
+    private int status(SignerHome remote) throws KeyFileException {
+      record Report(
+          PublicKey linkKey,
+          List<PublicKey> keys,
+          int awaitingApproval,
+          @JsonUnwrapped Record signed) {}
+      SigningReport signed = new SigningReport(new SigningFolder(remote.layout()).entries());
+      Report report =
+          new Report(
+              remote.linkKey().publicKey(),
+              remote.settings().publicKeys(),
+              new Approvals(remote).awaiting().size(),
+              signed.json());
+      List<String> lines = new ArrayList<>(List.of("link key    " + report.linkKey().hex()));
+      report.keys().forEach(key -> lines.add("key         " + key.hex()));
+      lines.add("requests    " + report.awaitingApproval() + " awaiting approval");
+      lines.addAll(signed.text());
+      print(lines, report);
+      return signed.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
   }
 

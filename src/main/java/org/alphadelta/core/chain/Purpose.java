@@ -2,7 +2,6 @@ package org.alphadelta.core.chain;
 
 import java.util.Arrays;
 import java.util.Optional;
-
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.CanonicalWriter;
 

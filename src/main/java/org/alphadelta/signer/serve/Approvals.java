@@ -25,7 +25,8 @@ import org.alphadelta.store.signing.FileSignState;
  * operator's commands share only these files, so nothing can be approved over the network.
  *
  * <ul>
- *   <li>{@code requests/ID} holds a refused request as the node sent it. Each reader parses it anew.
+ *   <li>{@code requests/ID} holds a refused request as the node sent it. Each reader parses it
+ *       anew.
  *   <li>{@code approved/ID} counts by its existence. Its text is a record for the operator.
  * </ul>
  */
@@ -65,7 +66,8 @@ public final class Approvals {
   /** Returns the permission with this id, if a node has asked for it. */
   public Optional<Permission> awaiting(Hash id) {
     try {
-      return new ReadOnlyDisk().read(request(id), SignerFrame.MAX_BYTES)
+      return new ReadOnlyDisk()
+          .read(request(id), SignerFrame.MAX_BYTES)
           .flatMap(bytes -> SignerMessage.Sign.CODEC.decode(bytes).toOptional())
           .flatMap(policy::permission)
           .filter(permission -> permission.id().equals(id));
@@ -101,13 +103,17 @@ public final class Approvals {
     boolean isImported = settings.keys().stream().anyMatch(HeldKey::isImported);
     List<ChainId> lacking = withoutState(permission);
     if (aboveHeight.isPresent() && lacking.isEmpty()) {
-      throw OperatorError.usage("--above-height applies only to a chain that has no signing state yet. Leave it out.");
+      throw OperatorError.usage(
+          "--above-height applies only to a chain that has no signing state yet. Leave it out.");
     }
     for (ChainId chain : lacking) {
       boolean isLost = isApproved(Permission.chain(chain).id());
       if (aboveHeight.isEmpty() && (isLost || (isImported && !permission.areFuture()))) {
-        throw new OperatorError(ExitCode.SAFETY_STOP,
-            (isLost ? "The signing state of " + chain + " is lost." : "The key may have signed on " + chain + " before it came to this signer.")
+        throw new OperatorError(
+            ExitCode.SAFETY_STOP,
+            (isLost
+                    ? "The signing state of " + chain + " is lost."
+                    : "The key may have signed on " + chain + " before it came to this signer.")
                 + " Add --above-height N, where N is above the chain's height on a node that you trust, or 0 if the key has never signed there.");
       }
     }
@@ -127,7 +133,10 @@ public final class Approvals {
       state.close();
     }
     Stream<Hash> chains = permission.chains().stream().map(chain -> Permission.chain(chain).id());
-    for (Hash id : Stream.of(chains, permission.implied().stream(), Stream.of(permission.id())).flatMap(ids -> ids).toList()) {
+    for (Hash id :
+        Stream.of(chains, permission.implied().stream(), Stream.of(permission.id()))
+            .flatMap(ids -> ids)
+            .toList()) {
       new AtomicFile(home.disk(), approval(id)).replace(Bytes.utf8(permission.sentence() + "\n"));
       dismiss(id);
     }
@@ -137,7 +146,8 @@ public final class Approvals {
     List<ChainId> lacking = new ArrayList<>();
     for (ChainId chain : permission.chains()) {
       // Loading also fails if the file belongs to another chain with the same genesis hash.
-      FileSignState state = new FileSignState(new ReadOnlyDisk(), home.layout(), chain, settings.identity());
+      FileSignState state =
+          new FileSignState(new ReadOnlyDisk(), home.layout(), chain, settings.identity());
       if (state.load().isEmpty()) {
         lacking.add(chain);
       }

@@ -29,7 +29,8 @@ final class ChainGuard {
     return switch (record.judge(unsigned)) {
       case SigningVerdict.Refused refused -> SignerMessage.Refused.of(refused.reason());
       // A state that came from a node may lack the signature. Signing again gives the same one.
-      case SigningVerdict.Repeat repeat -> new SignerMessage.Signed(key.sign(unsigned.signingBytes(record.chain())));
+      case SigningVerdict.Repeat repeat ->
+          new SignerMessage.Signed(key.sign(unsigned.signingBytes(record.chain())));
       case SigningVerdict.Fresh fresh -> {
         Signature signature = key.sign(unsigned.signingBytes(record.chain()));
         store(record.signed(with(unsigned, signature)));
@@ -43,7 +44,10 @@ final class ChainGuard {
     SignRecord stopped = record.stoppedAfter(Math.min(height, Long.MAX_VALUE - 1));
     if (!stopped.equals(record)) {
       store(stopped);
-      LogCode.SIGNER_MARKED.log("at the node's request, nothing will be signed on {} above height {}", record.chain(), height);
+      LogCode.SIGNER_MARKED.log(
+          "at the node's request, nothing will be signed on {} above height {}",
+          record.chain(),
+          height);
     }
     return record;
   }
@@ -64,7 +68,8 @@ final class ChainGuard {
   private static OwnMessage with(OwnMessage unsigned, Signature signature) {
     return switch (unsigned) {
       case OwnMessage.OfProposal one -> new OwnMessage.OfProposal(one.proposal(), signature);
-      case OwnMessage.OfVote one -> new OwnMessage.OfVote(new SignedVote(one.signed().vote(), signature));
+      case OwnMessage.OfVote one ->
+          new OwnMessage.OfVote(new SignedVote(one.signed().vote(), signature));
     };
   }
 }

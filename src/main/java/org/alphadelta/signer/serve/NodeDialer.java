@@ -1,5 +1,6 @@
 package org.alphadelta.signer.serve;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,10 +16,11 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.wire.ListenAddress;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 /** Keeps the signer connected to one node, whose key is pinned. */
 public final class NodeDialer implements AutoCloseable {
-  /** The pause before the next attempt. It is short, because the validator misses blocks meanwhile. */
+  /**
+   * The pause before the next attempt. It is short, because the validator misses blocks meanwhile.
+   */
   private static final Duration REDIAL = Duration.ofMillis(50);
 
   /** The pause after a node has answered, but one side has not accepted the other. */
@@ -47,7 +49,8 @@ public final class NodeDialer implements AutoCloseable {
    *
    * @param onFailure receives a failure of the disk or the token, after which the signer must stop
    */
-  public NodeDialer(Node node, KeyPair linkKey, SigningService service, Consumer<Exception> onFailure) {
+  public NodeDialer(
+      Node node, KeyPair linkKey, SigningService service, Consumer<Exception> onFailure) {
     this.node = node;
     this.linkKey = linkKey;
     this.tls = NodeTls.of(linkKey);
@@ -66,10 +69,12 @@ public final class NodeDialer implements AutoCloseable {
         wasAccepted = false;
         String reason = dial();
         if (!isClosed && (wasAccepted || !reason.equals(problem))) {
-          LogCode.SIGNER_NODE_AWAY.log("no connection to the node at {}: {}", node.address(), reason);
+          LogCode.SIGNER_NODE_AWAY.log(
+              "no connection to the node at {}: {}", node.address(), reason);
         }
         problem = reason;
-        LockSupport.parkNanos((socket.isConnected() && !wasAccepted ? REDIAL_AFTER_REJECTION : REDIAL).toNanos());
+        LockSupport.parkNanos(
+            (socket.isConnected() && !wasAccepted ? REDIAL_AFTER_REJECTION : REDIAL).toNanos());
       }
     } catch (InterruptedException | RuntimeException failure) {
       onFailure.accept(failure);
@@ -83,18 +88,25 @@ public final class NodeDialer implements AutoCloseable {
       if (isClosed) {
         return "the signer is stopping";
       }
-      plain.connect(new InetSocketAddress(node.address().host(), node.address().port()), (int) CONNECT_TIMEOUT.toMillis());
+      plain.connect(
+          new InetSocketAddress(node.address().host(), node.address().port()),
+          (int) CONNECT_TIMEOUT.toMillis());
       SSLSocket secure = tls.clientSocket(plain);
       SignerConnection connection = new SignerConnection(secure, plain);
       secure.startHandshake();
       PublicKey found = NodeTls.peerKey(secure.getSession());
       if (!found.equals(node.key())) {
-        return "found the node key " + found.hex() + ", expected " + node.key().hex() + " as in --node";
+        return "found the node key "
+            + found.hex()
+            + ", expected "
+            + node.key().hex()
+            + " as in --node";
       }
       IOException reason = new NodeSession(connection, service, onFailure, this::accepted).run();
       return wasAccepted
           ? describe(reason)
-          : "it does not accept this signer. See its log, and check that its adn.signer.link-key is " + linkKey.publicKey().hex();
+          : "it does not accept this signer. See its log, and check that its adn.signer.link-key is "
+              + linkKey.publicKey().hex();
     } catch (IOException failed) {
       return describe(failed);
     }
@@ -106,7 +118,9 @@ public final class NodeDialer implements AutoCloseable {
   }
 
   private static String describe(IOException failure) {
-    return failure instanceof EOFException ? "the node has closed it" : String.valueOf(failure.getMessage());
+    return failure instanceof EOFException
+        ? "the node has closed it"
+        : String.valueOf(failure.getMessage());
   }
 
   /** Ends the connection, and waits until its last request has been handled. */

@@ -58,7 +58,11 @@ final class NodeSession {
    * @param onFailure receives a failure after which the signer must stop
    * @param onFirstRequest runs once the node has shown that it accepts this signer
    */
-  NodeSession(SignerConnection connection, SigningService service, Consumer<Exception> onFailure, Runnable onFirstRequest) {
+  NodeSession(
+      SignerConnection connection,
+      SigningService service,
+      Consumer<Exception> onFailure,
+      Runnable onFirstRequest) {
     this.connection = connection;
     this.service = service;
     this.onFailure = onFailure;
@@ -101,15 +105,19 @@ final class NodeSession {
   }
 
   private Thread start(String name, Loop loop) {
-    return Thread.ofPlatform().daemon().name(name).start(() -> {
-      try {
-        loop.run();
-      } catch (IOException | InterruptedException | RuntimeException failure) {
-        onFailure.accept(failure);
-      } finally {
-        end(new IOException("the signer has failed"));
-      }
-    });
+    return Thread.ofPlatform()
+        .daemon()
+        .name(name)
+        .start(
+            () -> {
+              try {
+                loop.run();
+              } catch (IOException | InterruptedException | RuntimeException failure) {
+                onFailure.accept(failure);
+              } finally {
+                end(new IOException("the signer has failed"));
+              }
+            });
   }
 
   private void read() throws IOException {
@@ -122,7 +130,8 @@ final class NodeSession {
         case SignerMessage.Sign sign -> sign(id, sign);
         case SignerMessage.Ping ping -> send(id, service.pong());
         case SignerMessage.Mark mark -> enqueue(operations, id, () -> service.mark(mark));
-        case SignerMessage.Query query -> enqueue(operations, id, () -> service.query(query.chain()));
+        case SignerMessage.Query query ->
+            enqueue(operations, id, () -> service.query(query.chain()));
         case SignerMessage.Hello answer -> unexpected();
         case SignerMessage.Signed answer -> unexpected();
         case SignerMessage.State answer -> unexpected();
@@ -144,7 +153,8 @@ final class NodeSession {
   private void sign(long id, SignerMessage.Sign request) throws IOException {
     Ruling ruling = service.judge(request);
     Work work = () -> logged(service.sign(request, ruling));
-    if (ruling instanceof Ruling.Consensus consensus && service.guard(consensus.chain()).isPresent()) {
+    if (ruling instanceof Ruling.Consensus consensus
+        && service.guard(consensus.chain()).isPresent()) {
       send(id, work.answer());
     } else {
       enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
@@ -152,7 +162,8 @@ final class NodeSession {
   }
 
   private static SignerMessage logged(SignerMessage answer) {
-    if (answer instanceof SignerMessage.Refused refused && !refused.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
+    if (answer instanceof SignerMessage.Refused refused
+        && !refused.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
       LogCode.SIGNER_REQUEST_REFUSED.log("{}", refused.rejection().sentence());
     }
     return answer;
@@ -164,7 +175,8 @@ final class NodeSession {
     }
   }
 
-  private void drain(BlockingQueue<Job> queue, Duration pause) throws IOException, InterruptedException {
+  private void drain(BlockingQueue<Job> queue, Duration pause)
+      throws IOException, InterruptedException {
     for (Job job = queue.take(); !ended.isDone(); job = queue.take()) {
       send(job.id(), job.work().answer());
       Thread.sleep(pause);

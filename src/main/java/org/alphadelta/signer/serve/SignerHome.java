@@ -42,9 +42,13 @@ public record SignerHome(Disk disk, Path root) {
   /** Reads the settings. Fails with exit code 2 if they are missing or malformed. */
   public SignerSettings settings() {
     Bytes text =
-        new ReadOnlyDisk().read(settingsFile(), MAX_SETTINGS_BYTES)
-            .orElseThrow(() -> OperatorError.usage(
-                root + " is not a signer's directory: it has no signer.conf. Check the path, or create one with 'adn signer init'."));
+        new ReadOnlyDisk()
+            .read(settingsFile(), MAX_SETTINGS_BYTES)
+            .orElseThrow(
+                () ->
+                    OperatorError.usage(
+                        root
+                            + " is not a signer's directory: it has no signer.conf. Check the path, or create one with 'adn signer init'."));
     return SignerSettings.parse(settingsFile(), text.utf8());
   }
 

@@ -13,23 +13,36 @@ final class SignerRejections {
   private SignerRejections() {}
 
   static Rejection malformed() {
-    return Rejection.of("signer-malformed", "The signer does not understand the request, or it names another key or chain than it is signed for. Run the same version of adn on both sides.");
+    return Rejection.of(
+        "signer-malformed",
+        "The signer does not understand the request, or it names another key or chain than it is signed for. Run the same version of adn on both sides.");
   }
 
   static Rejection unknownKey(PublicKey key) {
-    return Rejection.of("signer-unknown-key", "The signer does not hold the key " + key.hex() + ".");
+    return Rejection.of(
+        "signer-unknown-key", "The signer does not hold the key " + key.hex() + ".");
   }
 
   static Rejection otherNetwork(NetworkId network) {
-    return Rejection.of("signer-other-network", "The signer was not created for " + network + ", and no approved upgrade leads there.");
+    return Rejection.of(
+        "signer-other-network",
+        "The signer was not created for " + network + ", and no approved upgrade leads there.");
   }
 
   static Rejection unexplained(Hash proposal) {
-    return Rejection.of("signer-unexplained", "The node has not shown the signer the terms that belong to proposal " + proposal.hex() + ".");
+    return Rejection.of(
+        "signer-unexplained",
+        "The node has not shown the signer the terms that belong to proposal "
+            + proposal.hex()
+            + ".");
   }
 
   static Rejection attestedAnother(Attestation earlier) {
-    return Rejection.of("signer-attested-another", "This validator has made another attestation for that generation, of " + earlier.pair() + ".");
+    return Rejection.of(
+        "signer-attested-another",
+        "This validator has made another attestation for that generation, of "
+            + earlier.pair()
+            + ".");
   }
 
   static Rejection noState(ChainId chain) {
@@ -37,11 +50,15 @@ final class SignerRejections {
   }
 
   static Rejection needsApproval(Permission permission) {
-    return Rejection.of(SignerMessage.Refused.NEEDS_APPROVAL,
-        "The signer's operator must approve this. On the signer's host, run 'adn signer approve " + permission.id().hex() + "'. Then try again.");
+    return Rejection.of(
+        SignerMessage.Refused.NEEDS_APPROVAL,
+        "The signer's operator must approve this. On the signer's host, run 'adn signer approve "
+            + permission.id().hex()
+            + "'. Then try again.");
   }
 
   static Rejection busy() {
-    return Rejection.of(SignerMessage.Refused.BUSY, "The remote signer has too many requests. Try again later.");
+    return Rejection.of(
+        SignerMessage.Refused.BUSY, "The remote signer has too many requests. Try again later.");
   }
 }

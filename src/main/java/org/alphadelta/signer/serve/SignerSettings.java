@@ -1,5 +1,9 @@
 package org.alphadelta.signer.serve;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,11 +14,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.TokenKey;
 import org.alphadelta.signer.SignerMessage;
-
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigUtil;
 
 /**
  * The content of {@code signer.conf}.
@@ -48,7 +47,9 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
       Config config = ConfigFactory.parseString(text);
       return new SignerSettings(
           NetworkId.ofLabel(config.getString("network"))
-              .orElseThrow(() -> new IllegalArgumentException("network must be one of " + NetworkId.labels())),
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException("network must be one of " + NetworkId.labels())),
           config.getConfigList("keys").stream().map(SignerSettings::key).toList());
     } catch (ConfigException | IllegalArgumentException wrong) {
       throw OperatorError.usage(file + " is malformed: " + wrong.getMessage());
@@ -60,9 +61,13 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
         key.hasPath("file")
             ? new HeldKey.InFile(Path.of(key.getString("file")), path(key, "passphrase-file"))
             : new HeldKey.InToken(
-                new TokenKey.Location(Path.of(key.getString("module")), key.getString("token"), key.getString("label")),
+                new TokenKey.Location(
+                    Path.of(key.getString("module")),
+                    key.getString("token"),
+                    key.getString("label")),
                 path(key, "pin-file"));
-    return new HeldKey(PublicKey.ofHex(key.getString("public-key")), source, key.getBoolean("imported"));
+    return new HeldKey(
+        PublicKey.ofHex(key.getString("public-key")), source, key.getBoolean("imported"));
   }
 
   private static Optional<Path> path(Config key, String name) {
@@ -80,12 +85,19 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
     String source =
         switch (key.source()) {
           case HeldKey.InFile(Path file, Optional<Path> passphraseFile) ->
-              line("file", file) + passphraseFile.map(path -> line("passphrase-file", path)).orElse("");
+              line("file", file)
+                  + passphraseFile.map(path -> line("passphrase-file", path)).orElse("");
           case HeldKey.InToken(TokenKey.Location at, Optional<Path> pinFile) ->
-              line("module", at.module()) + line("token", at.token()) + line("label", at.label())
+              line("module", at.module())
+                  + line("token", at.token())
+                  + line("label", at.label())
                   + pinFile.map(path -> line("pin-file", path)).orElse("");
         };
-    return line("public-key", key.publicKey().hex()) + source + "    imported = " + key.isImported() + "\n";
+    return line("public-key", key.publicKey().hex())
+        + source
+        + "    imported = "
+        + key.isImported()
+        + "\n";
   }
 
   private static String line(String name, Object value) {

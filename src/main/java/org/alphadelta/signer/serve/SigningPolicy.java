@@ -1,5 +1,7 @@
 package org.alphadelta.signer.serve;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.consensus.message.BlockProposal;
@@ -25,8 +27,6 @@ import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.wire.Endpoint;
 import org.alphadelta.wire.Transcript;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 /**
  * Parses a request for a signature, and says what it requires. This is a pure function of the
  * request and the approvals. It assumes that the node is hostile.
@@ -43,8 +43,11 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
   private static final Ruling MALFORMED = new Ruling.Never(SignerRejections.malformed());
 
   Ruling judge(SignerMessage.Sign request) {
-    return SigningBytes.CODEC.decode(request.message()).toOptional()
-        .flatMap(parts -> Purpose.ofTag(parts.tag()).flatMap(purpose -> judge(purpose, parts, request)))
+    return SigningBytes.CODEC
+        .decode(request.message())
+        .toOptional()
+        .flatMap(
+            parts -> Purpose.ofTag(parts.tag()).flatMap(purpose -> judge(purpose, parts, request)))
         .orElse(MALFORMED);
   }
 
@@ -74,25 +77,42 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
     }
     return switch (purpose) {
       case PROPOSAL ->
-          BlockProposal.CODEC.decode(content).toOptional()
-              .flatMap(proposal -> consensus(chain, new OwnMessage.OfProposal(proposal, UNSIGNED), request));
+          BlockProposal.CODEC
+              .decode(content)
+              .toOptional()
+              .flatMap(
+                  proposal ->
+                      consensus(chain, new OwnMessage.OfProposal(proposal, UNSIGNED), request));
       case PREVOTE, PRECOMMIT ->
-          Vote.CODEC.decode(content).toOptional()
-              .flatMap(vote -> consensus(chain, new OwnMessage.OfVote(new SignedVote(vote, UNSIGNED)), request));
+          Vote.CODEC
+              .decode(content)
+              .toOptional()
+              .flatMap(
+                  vote ->
+                      consensus(
+                          chain, new OwnMessage.OfVote(new SignedVote(vote, UNSIGNED)), request));
       case TRANSACTION ->
-          Transaction.CODEC.decode(content).toOptional()
+          Transaction.CODEC
+              .decode(content)
+              .toOptional()
               .filter(tx -> is(request, tx.sender(), tx.signingBytes()))
               .map(tx -> transaction(tx, request.context()));
       case ATTESTATION ->
-          Attestation.CODEC.decode(content).toOptional()
+          Attestation.CODEC
+              .decode(content)
+              .toOptional()
               .filter(said -> is(request, said.governor(), said.signingBytes()))
               .map(said -> new Ruling.Attest(Permission.genesis(said.pair()), said));
       case ENDPOINT ->
-          Endpoint.CODEC.decode(content).toOptional()
+          Endpoint.CODEC
+              .decode(content)
+              .toOptional()
               .filter(endpoint -> is(request, endpoint.validator(), endpoint.signingBytes()))
               .map(endpoint -> new Ruling.Introduction());
       case HANDSHAKE ->
-          Transcript.isValidatorProof(content, request.message()) ? Optional.of(new Ruling.Introduction()) : Optional.empty();
+          Transcript.isValidatorProof(content, request.message())
+              ? Optional.of(new Ruling.Introduction())
+              : Optional.empty();
       case APPLICATION -> application(chain, content, request);
     };
   }
@@ -101,13 +121,15 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
     return request.key().equals(author) && request.message().equals(message);
   }
 
-  private static Optional<Ruling> consensus(ChainId chain, OwnMessage message, SignerMessage.Sign request) {
+  private static Optional<Ruling> consensus(
+      ChainId chain, OwnMessage message, SignerMessage.Sign request) {
     return is(request, message.author(), message.signingBytes(chain))
         ? Optional.of(new Ruling.Consensus(chain, message))
         : Optional.empty();
   }
 
-  private static Optional<Ruling> application(ChainId chain, Bytes content, SignerMessage.Sign request) {
+  private static Optional<Ruling> application(
+      ChainId chain, Bytes content, SignerMessage.Sign request) {
     Optional<PublicKey> rotates =
         content.length() == 2 * PublicKey.LENGTH
             ? Optional.of(new PublicKey(content.slice(PublicKey.LENGTH, content.length())))
@@ -116,36 +138,62 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
       return Optional.empty();
     }
     String sentence =
-        lenientFormat("Apply on %s with the key %s, %s.", chain, request.key().hex(),
-            rotates.map(old -> "as the successor of the key " + old.hex()).orElse("to become a validator"));
+        lenientFormat(
+            "Apply on %s with the key %s, %s.",
+            chain,
+            request.key().hex(),
+            rotates
+                .map(old -> "as the successor of the key " + old.hex())
+                .orElse("to become a validator"));
     return Optional.of(new Ruling.Attended(Permission.exactly(request.message(), sentence)));
   }
 
   private Ruling transaction(Transaction tx, Optional<Bytes> context) {
-    Optional<Transaction> shown = context.flatMap(bytes -> Transaction.CODEC.decode(bytes).toOptional());
+    Optional<Transaction> shown =
+        context.flatMap(bytes -> Transaction.CODEC.decode(bytes).toOptional());
     NetworkId on = tx.chain().network();
     return switch (tx.payload()) {
       case Payload.TransferPublic transfer ->
-          once(tx, lenientFormat("Transfer %s credits to %s%s", transfer.amount(), new Address(on, transfer.recipient()),
-              transfer.memo().isEmpty() ? "" : " with a memo of " + transfer.memo().length() + " bytes"));
-      case Payload.SubmitProposal submit -> once(tx, "Propose to " + Permission.describe(submit.terms()));
-      case Payload.WithdrawProposal withdraw -> once(tx, "Withdraw proposal " + withdraw.proposal().hex());
+          once(
+              tx,
+              lenientFormat(
+                  "Transfer %s credits to %s%s",
+                  transfer.amount(),
+                  new Address(on, transfer.recipient()),
+                  transfer.memo().isEmpty()
+                      ? ""
+                      : " with a memo of " + transfer.memo().length() + " bytes"));
+      case Payload.SubmitProposal submit ->
+          once(tx, "Propose to " + Permission.describe(submit.terms()));
+      case Payload.WithdrawProposal withdraw ->
+          once(tx, "Withdraw proposal " + withdraw.proposal().hex());
       case Payload.CastVote vote ->
           vote.ballot() == Ballot.YES
               ? yes(tx.chain(), vote.proposal(), shown)
               : once(tx, "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
-      case Payload.AttestReadiness ready -> new Ruling.Attended(Permission.readiness(tx.chain(), ready));
+      case Payload.AttestReadiness ready ->
+          new Ruling.Attended(Permission.readiness(tx.chain(), ready));
       case Payload.ProposeChange propose -> once(tx, "Propose to " + describe(propose.change()));
       case Payload.VoteOnChange vote ->
-          once(tx, lenientFormat("Vote %s on validator change %s (%s)", vote.ballot(), vote.change().hex(),
-              shown.flatMap(submitted -> change(tx.chain(), vote.change(), submitted)).map(SigningPolicy::describe)
-                  .orElse("the node has not shown it; look it up on another node")));
+          once(
+              tx,
+              lenientFormat(
+                  "Vote %s on validator change %s (%s)",
+                  vote.ballot(),
+                  vote.change().hex(),
+                  shown
+                      .flatMap(submitted -> change(tx.chain(), vote.change(), submitted))
+                      .map(SigningPolicy::describe)
+                      .orElse("the node has not shown it; look it up on another node")));
       case Payload.ConfirmSync confirm -> new Ruling.Unattended();
     };
   }
 
   private static Ruling once(Transaction tx, String action) {
-    String sentence = lenientFormat("%s, on %s, as transaction %s of the key %s.", action, tx.chain(), tx.sequence(), tx.sender().brief());
+    String sentence =
+        lenientFormat(
+            "%s, on %s, as transaction %s of the key %s.",
+            action, tx.chain(), tx.sequence(), tx.sender().brief());
     return new Ruling.Attended(Permission.exactly(tx.signingBytes(), sentence));
   }
 
@@ -171,12 +219,20 @@ record SigningPolicy(NetworkId network, Predicate<Hash> approved) {
 
   private static String describe(ValidatorChange change) {
     return switch (change) {
-      case ValidatorChange.Add add -> "add the key " + add.application().key().hex() + " with the role " + add.role().label();
+      case ValidatorChange.Add add ->
+          "add the key " + add.application().key().hex() + " with the role " + add.role().label();
       case ValidatorChange.Remove remove -> "remove the validator " + remove.validator().hex();
-      case ValidatorChange.Replace replace -> "replace the key " + replace.validator().hex() + " by " + replace.application().key().hex();
-      case ValidatorChange.SetRole role -> "give the validator " + role.validator().hex() + " the role " + role.role().label();
-      case ValidatorChange.Rotate rotate -> "rotate the key " + rotate.validator().hex() + " to " + rotate.application().key().hex();
-      case ValidatorChange.Leave leave -> "leave the committee with the key " + leave.validator().hex();
+      case ValidatorChange.Replace replace ->
+          "replace the key "
+              + replace.validator().hex()
+              + " by "
+              + replace.application().key().hex();
+      case ValidatorChange.SetRole role ->
+          "give the validator " + role.validator().hex() + " the role " + role.role().label();
+      case ValidatorChange.Rotate rotate ->
+          "rotate the key " + rotate.validator().hex() + " to " + rotate.application().key().hex();
+      case ValidatorChange.Leave leave ->
+          "leave the committee with the key " + leave.validator().hex();
     };
   }
 }

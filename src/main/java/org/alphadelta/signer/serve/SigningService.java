@@ -59,7 +59,9 @@ public final class SigningService implements AutoCloseable {
     approvals.awaiting().forEach(asked -> awaiting.put(asked.id(), asked.sentence()));
   }
 
-  /** Starts to sign with a key. A key that the settings did not list at first becomes the newest. */
+  /**
+   * Starts to sign with a key. A key that the settings did not list at first becomes the newest.
+   */
   public synchronized void hold(Signer key) {
     signers.put(key.publicKey(), key);
     keys = Stream.concat(keys.stream(), Stream.of(key.publicKey())).distinct().toList();
@@ -81,15 +83,21 @@ public final class SigningService implements AutoCloseable {
     }
     return switch (ruling) {
       case Ruling.Never never -> SignerMessage.Refused.of(never.reason());
-      case Ruling.Introduction introduction -> new SignerMessage.Signed(key.sign(request.message()));
+      case Ruling.Introduction introduction ->
+          new SignerMessage.Signed(key.sign(request.message()));
       case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
       case Ruling.Consensus(ChainId chain, OwnMessage unsigned) -> {
         Optional<ChainGuard> guard = guard(chain);
-        yield guard.isPresent() ? guard.get().sign(unsigned, key) : ask(Permission.chain(chain), request);
+        yield guard.isPresent()
+            ? guard.get().sign(unsigned, key)
+            : ask(Permission.chain(chain), request);
       }
       case Ruling.Attended(Permission permission) ->
-          approvals.isApproved(permission.id()) ? new SignerMessage.Signed(key.sign(request.message())) : ask(permission, request);
-      case Ruling.Attest(Permission permission, Attestation attestation) -> attest(permission, attestation, request, key);
+          approvals.isApproved(permission.id())
+              ? new SignerMessage.Signed(key.sign(request.message()))
+              : ask(permission, request);
+      case Ruling.Attest(Permission permission, Attestation attestation) ->
+          attest(permission, attestation, request, key);
     };
   }
 
@@ -110,7 +118,8 @@ public final class SigningService implements AutoCloseable {
   SignerMessage.Pong pong() {
     synchronized (awaiting) {
       awaiting.keySet().removeIf(id -> !approvals.isAwaiting(id));
-      return new SignerMessage.Pong(awaiting.values().stream().limit(SignerMessage.MAX_AWAITING).toList());
+      return new SignerMessage.Pong(
+          awaiting.values().stream().limit(SignerMessage.MAX_AWAITING).toList());
     }
   }
 
@@ -129,13 +138,15 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** A validator attests one genesis per network and generation, whichever key it uses. */
-  private SignerMessage attest(Permission permission, Attestation wanted, SignerMessage.Sign request, Signer key) {
+  private SignerMessage attest(
+      Permission permission, Attestation wanted, SignerMessage.Sign request, Signer key) {
     synchronized (attesting) {
       for (PublicKey own : keys) {
         Attestation same = new Attestation(wanted.pair(), wanted.alpha(), wanted.delta(), own);
         Optional<SignedAttestation> earlier = slot(wanted.pair(), own).read();
         if (earlier.isPresent() && !earlier.get().attestation().equals(same)) {
-          return SignerMessage.Refused.of(SignerRejections.attestedAnother(earlier.get().attestation()));
+          return SignerMessage.Refused.of(
+              SignerRejections.attestedAnother(earlier.get().attestation()));
         }
       }
       AttestationSlot slot = slot(wanted.pair(), key.publicKey());
@@ -165,7 +176,8 @@ public final class SigningService implements AutoCloseable {
         }
         approvals.keep(id, request);
         awaiting.put(id, permission.sentence());
-        LogCode.SIGNER_APPROVAL_NEEDED.log("request {} awaits approval: {}", id.hex(), permission.sentence());
+        LogCode.SIGNER_APPROVAL_NEEDED.log(
+            "request {} awaits approval: {}", id.hex(), permission.sentence());
       }
     }
     return SignerMessage.Refused.of(SignerRejections.needsApproval(permission));

@@ -1,0 +1,60 @@
+package org.alphadelta.cli.signer;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.serve.HeldKey;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.SignerSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code adn signer add-key}: gives a signer the key to which its validator will rotate. */
+@Command(
+    name = "add-key",
+    description =
+        "Add the next key, for 'adn validator rotate-key'. It is new, unless an option names an existing one. A running signer loads it within a second.",
+    footer = "  adn signer add-key --home signer1")
+public final class SignerAddKey extends ContextCommand {
+  @Mixin private final SignerHomeOption directory = new SignerHomeOption();
+  @Mixin private final KeyOptions keyOptions = new KeyOptions();
+
+  public SignerAddKey(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws KeyFileException {
+    SignerHome home = directory.home();
+    SignerSettings settings = home.settings();
+    if (settings.keys().size() == SignerMessage.MAX_KEYS) {
+      throw OperatorError.usage(
+          "A signer holds at most "
+              + SignerMessage.MAX_KEYS
+              + " keys. Create a new signer, and have the validator's key replaced.");
+    }
+    KeyLoader loader = new KeyLoader(home, shell());
+    Optional<HeldKey> given = keyOptions.existing(loader);
+    HeldKey key =
+        given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()), false);
+    if (settings.publicKeys().contains(key.publicKey())) {
+      throw OperatorError.usage(
+          "The signer already holds the key " + key.publicKey().hex() + ". Choose another key.");
+    }
+    home.write(settings.with(key));
+    record Report(PublicKey key) {}
+    print(
+        List.of(
+            "added the key " + key.publicKey().hex(),
+            "Next, run 'adn validator rotate-key' on the node."),
+        new Report(key.publicKey()));
+    return ExitCode.DONE;
+  }
+}

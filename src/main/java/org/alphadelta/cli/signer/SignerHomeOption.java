@@ -1,0 +1,21 @@
+package org.alphadelta.cli.signer;
+
+import java.nio.file.Path;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.signer.serve.SignerHome;
+import picocli.CommandLine.Option;
+
+/** A picocli mixin for the {@code --home} option of a remote signer's commands. */
+final class SignerHomeOption {
+  @Option(
+      names = "--home",
+      required = true,
+      paramLabel = "DIR",
+      description = "Directory of the signer.")
+  private Path path = Path.of("");
+
+  SignerHome home() {
+    HomeFiles.requireAccess(path);
+    return SignerHome.of(path);
+  }
+}

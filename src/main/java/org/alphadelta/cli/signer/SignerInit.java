@@ -1,0 +1,188 @@
+package org.alphadelta.cli.signer;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ConfirmOption;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.NetworkOption;
+import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.signer.serve.Approvals;
+import org.alphadelta.signer.serve.HeldKey;
+import org.alphadelta.signer.serve.Permission;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.SignerSettings;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.signing.SigningFolder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code adn signer init}: creates the directory of a remote signer. */
+@Command(
+    name = "init",
+    description =
+        "Create the directory of a remote signer. It gets a new validator key, unless an option names an existing one.",
+    footer = {
+      "  adn signer init --home signer1 --network testnet",
+      "  adn signer init --home signer1 --network testnet --from node1",
+      "  adn signer init --home signer1 --network testnet --key validator.pem"
+    })
+public final class SignerInit extends ContextCommand {
+  @Mixin private final SignerHomeOption directory = new SignerHomeOption();
+  @Mixin private final NetworkOption network = new NetworkOption();
+  @Mixin private final KeyOptions keyOptions = new KeyOptions();
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
+  @Option(
+      names = "--from",
+      paramLabel = "DIR",
+      description = "Home of a stopped validator. Its keys and signing state move to the signer.")
+  private Optional<Path> from = Optional.empty();
+
+  public SignerInit(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
+  protected int run() throws IOException, ConfigException, KeyFileException {
+    SignerHome home = directory.home();
+    HomeFiles.requireFree(home.root());
+    KeyLoader loader = new KeyLoader(home, shell());
+    Optional<HeldKey> given = keyOptions.existing(loader);
+    if (from.isPresent()) {
+      move(home, loader, given, HomeFiles.config(HomeFiles.existing(from.get()), context));
+    } else {
+      create(home);
+      HeldKey key =
+          given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()), false);
+      home.write(new SignerSettings(network.id(), List.of(key)));
+    }
+    report(home);
+    return ExitCode.DONE;
+  }
+
+  private void create(SignerHome home) throws IOException, KeyFileException {
+    HomeFiles.privateDirectory(home.root());
+    HomeFiles.privateDirectory(home.root().resolve("keys"));
+    Passphrase.Generated made = Passphrase.generate(shell().random());
+    HomeFiles.write(home.root().resolve(SignerHome.PASSPHRASE), made.line(), true);
+    KeyFile.write(
+        home.root().resolve(SignerHome.LINK_KEY),
+        KeyPair.generate(shell().random()),
+        made.passphrase(),
+        shell().random());
+  }
+
+  /**
+   * The node loses its keys only when the signer has them, and the signer may sign only when the
+   * node has lost them. No crash can therefore leave two directories that sign, or none with a key.
+   */
+  private void move(SignerHome home, KeyLoader loader, Optional<HeldKey> given, NodeConfig node)
+      throws IOException, KeyFileException {
+    HomeLayout layout = HomeFiles.layout(node.home());
+    try (HomeLock lock = HomeFiles.lock(node.home())) {
+      List<KeyPair> pairs = List.of(HomeFiles.validatorKey(node));
+      List<SigningFolder.Entry> signed = movable(node, layout);
+      if (given.isPresent()
+          && pairs.stream().noneMatch(pair -> pair.publicKey().equals(given.get().publicKey()))) {
+        throw OperatorError.usage(
+            KeyLoader.describe(given.get().source()),
+            "the key " + given.get().publicKey().hex(),
+            "a key of " + layout.home());
+      }
+      confirmation.require(
+          shell(),
+          "The validator's private keys will be deleted from "
+              + layout.home()
+              + ". From then on, only this signer can sign for it.");
+      create(home);
+      List<HeldKey> keys = new ArrayList<>();
+      for (KeyPair pair : pairs) {
+        boolean isGiven = given.filter(key -> key.publicKey().equals(pair.publicKey())).isPresent();
+        keys.add(isGiven ? given.orElseThrow() : loader.store(pair, true));
+      }
+      for (SigningFolder.Entry entry : signed) {
+        new AtomicFile(home.disk(), home.layout().signing().resolve(entry.path().getFileName()))
+            .replace(Bytes.of(Files.readAllBytes(entry.path())));
+      }
+      SignerSettings settings = new SignerSettings(network.id(), keys);
+      home.write(settings);
+
+      new AtomicFile(home.disk(), PublicKeyFile.of(layout.validatorKey()))
+          .replace(Bytes.utf8(PublicKeyFile.text(settings.publicKeys())));
+      new FileTree(home.disk(), layout.validatorKey()).delete();
+
+      Approvals approvals = new Approvals(home);
+      for (SigningFolder.Entry entry : signed) {
+        if (entry instanceof SigningFolder.State state) {
+          approvals.approve(Permission.chain(state.record().chain()), Optional.empty());
+        }
+      }
+    }
+  }
+
+  private List<SigningFolder.Entry> movable(NodeConfig node, HomeLayout layout) {
+    if (SharedRecords.isMachine(layout)) {
+      throw OperatorError.usage(
+          layout.home()
+              + " belongs to a clustered validator, whose signing state is in the database. Run 'adn cluster migrate --back' first.");
+    }
+    if (HomeFiles.network(node) != network.id()) {
+      throw OperatorError.usage(
+          "--network",
+          network.id().label(),
+          HomeFiles.network(node) + ", which " + layout.home() + " runs");
+    }
+    SigningFolder folder = new SigningFolder(layout);
+    List<SigningFolder.Entry> entries =
+        Stream.concat(folder.entries().stream(), folder.lacking().stream()).toList();
+    for (SigningFolder.Entry entry : entries) {
+      if (entry instanceof SigningFolder.Damaged damaged) {
+        throw damaged.damage();
+      }
+    }
+    return entries;
+  }
+
+  private void report(SignerHome home) throws KeyFileException {
+    record Report(String home, NetworkId network, PublicKey linkKey, PublicKey validatorKey) {}
+    PublicKey link = home.linkKey().publicKey();
+    PublicKey validator = home.settings().identity();
+    print(
+        List.of(
+            "created a signer for " + network.id() + " in " + home.root(),
+            "link key       " + link.hex(),
+            "validator key  " + validator.hex(),
+            from.isPresent()
+                ? "Next, set adn.signer.link-key to the link key in the node's config/adn.conf, and run 'adn signer serve'."
+                : "Next, create the node with 'adn init --signer LINK_KEY --validator-key VALIDATOR_KEY'."),
+        new Report(home.root().toString(), network.id(), link, validator));
+  }
+}
