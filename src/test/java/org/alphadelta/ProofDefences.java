@@ -10,6 +10,37 @@ final class ProofDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "TRUST_CHANGE_CERTIFIED",
+              "ledger.FollowedChangesTest",
+              edit(
+                  "ledger.ChainTrust",
+                  ".or(() -> checkCertified(header, change.certificate(), committees.current()))",
+                  "")),
+          row(
+              "TRUST_CHANGE_OF_ONE_MEMBER",
+              "ledger.FollowedChangesTest",
+              edit("ledger.ChainTrust", "&& isOneStepTo(change.next())", "")),
+          row(
+              "TRUST_CHANGE_CONTRADICTED",
+              "ledger.FollowedChangesTest",
+              edit("ledger.ChainTrust", ".or(() -> checkAgainstChanges(header))", "")),
+          row(
+              "PIN_HISTORY",
+              "ledger.FollowedChangesTest",
+              edit("ledger.BlockPin", "history(chain, changes, height).equals(history)", "true")),
+          row(
+              "PIN_IN_BLOCK_SYNC",
+              "actor.chain.PinnedLedgerTest",
+              edit("actor.chain.ChainLedger", "pinned.checkBlock(header)", "Optional.empty()")),
+          row(
+              "SNAPSHOT_OUTDATED",
+              "actor.genesis.DishonestStatePeerTest#aLaterSnapshotOfTheFoundersGivesWayToThePeerThatShowsThatTheyLeft",
+              edit("actor.genesis.SnapshotSearch", "if (outdated)", "if (false)")),
+          row(
+              "SNAPSHOT_TWO_HISTORIES",
+              "actor.genesis.DishonestStatePeerTest#onlyAPinnedBlockDecidesBetweenTwoHistories",
+              edit("actor.genesis.ChangeSearch", "if (forked)", "if (false)")),
+          row(
               "TRUST_CHAIN",
               "ledger.ChainTrustTest",
               edit("ledger.ChainTrust", "header.chain().equals(chain)", "true")),

@@ -104,6 +104,7 @@ public final class FakeNode implements NodePort {
     fates = List.of();
     pruned = false;
     stalePeer = false;
+    ledger = Optional.empty();
     genesisAccepted = true;
     silent = false;
     refusal = Optional.empty();

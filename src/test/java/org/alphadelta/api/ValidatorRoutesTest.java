@@ -4,11 +4,17 @@ import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import org.alphadelta.actor.chain.ChainLedger;
 import org.alphadelta.api.http.HttpServer;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.governance.ChangeOutlook;
 import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +24,25 @@ class ValidatorRoutesTest {
   private static final SmallWorld world = servers.node.world;
   private static final String CHANGES = "/v1/admin/validators/changes";
   private static final String VOTE = CHANGES + "/" + world.change.id() + "/vote";
+
+  @Test
+  void servesTheChangesThatAStateProofNeeds() {
+    TestChains chains = ChangedUpgrade.CHAINS;
+    SimStore store = new SimStore();
+    chains.storeAlpha(store);
+    servers.node.ledger =
+        Optional.of(new ChainLedger.View(ChangedUpgrade.SOURCE.alpha(), chains.alpha, store, 0));
+    String account = TestChains.accountKey(ChainKind.ALPHA, v(1)).key();
+    JsonNode entry =
+        servers.getJson(
+            "/network/program/credits.alpha/mapping/account/" + account + "?proof=true");
+
+    assertThat(ProvenEntry.statedChanges(entry)).as("without the split").isEqualTo(5);
+    assertThat(ProvenEntry.changes(servers.getJson("/network/alpha/committee-changes?from=2"), ""))
+        .isEqualTo(store.changes().subList(2, 5));
+    assertThat(servers.getJson("/network/alpha/committee-changes?from=5").path("changes"))
+        .isEmpty();
+  }
 
   @Test
   void reportsTheNewCommitteeAndWhatWouldLapse() {

@@ -1,19 +1,26 @@
 package org.alphadelta.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
+import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hashes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.ledger.BlockPin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +38,25 @@ class PinFileTest {
     Pins pins = new Pins(NetworkId.TESTNET, 1, new TreeSet<>(List.of(ONE, TWO)));
 
     assertThat(PinFile.read(file(PinFile.text(pins)))).isEqualTo(pins);
+  }
+
+  @Test
+  void pinnedBlocksAreReadAndBothChainsNeedOne() throws Exception {
+    BlockPin plain = new BlockPin(7, Hashes.hash("a"), Hashes.hash("b"), Optional.empty());
+    BlockPin split = new BlockPin(9, plain.hash(), plain.history(), Optional.of(Hashes.hash("c")));
+    Map<ChainKind, BlockPin> both = Map.of(ChainKind.ALPHA, split, ChainKind.DELTA, plain);
+    Pins pins = new Pins(NetworkId.TESTNET, 1, new TreeSet<>(List.of(ONE)), both);
+    String text = PinFile.text(pins);
+
+    assertThat(PinFile.read(file(text))).isEqualTo(pins);
+    for (String wrong :
+        List.of(
+            PinFile.text(Records.with(pins, "blocks", Map.of(ChainKind.ALPHA, plain))),
+            text.replace("split", "splat"),
+            text.replace(" 7,", " -7,"),
+            text.replace(plain.history().hex(), "00"))) {
+      assertThatThrownBy(() -> PinFile.read(file(wrong))).isInstanceOf(ConfigException.class);
+    }
   }
 
   @ParameterizedTest

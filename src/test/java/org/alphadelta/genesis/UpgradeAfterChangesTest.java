@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
@@ -41,6 +42,8 @@ import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.RatifierState;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -58,6 +61,22 @@ class UpgradeAfterChangesTest {
 
   private static UpgradeVerdict verdict(UpgradeCertificate certificate) {
     return UpgradeCertificates.verify(certificate, Pairs.pins(SOURCE), VERIFIER);
+  }
+
+  @Test
+  void aPinnedBlockRefusesTheCertificateThatTheFounderSignsAlone() {
+    ChainTrust trust =
+        new ChainTrust(SOURCE.alpha().header().chain(), SOURCE.committee(), VERIFIER)
+            .follow(CHANGES)
+            .orThrow(why -> new IllegalStateException(why.sentence()));
+    Header last = CHANGES.getLast().header();
+    BlockPin pin = BlockPin.of(trust, last.height(), last.hash(), Optional.empty());
+    Pins pins = Records.with(Pairs.pins(SOURCE), "blocks", Map.of(ChainKind.ALPHA, pin));
+
+    assertThat(UpgradeCertificates.verify(ChangedUpgrade.CERTIFICATE, pins, VERIFIER))
+        .isNotInstanceOf(UpgradeVerdict.Refused.class);
+    assertThat(UpgradeCertificates.verify(ChangedUpgrade.FORGED, pins, VERIFIER))
+        .isInstanceOf(UpgradeVerdict.Refused.class);
   }
 
   @Test

@@ -59,6 +59,12 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
+  default int changeCount(long height) {
+    long beforeSplit = head().split().orElse(Long.MAX_VALUE) - 1;
+    return committees().successors().headMap(Math.min(height, beforeSplit), true).size();
+  }
+
+  @Override
   default CommitteeHistory committees() {
     return head().committees();
   }

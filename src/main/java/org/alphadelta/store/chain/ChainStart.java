@@ -8,6 +8,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
@@ -27,12 +28,9 @@ public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
     Optional<StateSnapshot> snapshot =
         files.begin(pair).map(both -> both.of(genesis.header().kind()));
     if (snapshot.isPresent()) {
-      List<StateTree> trees = load(snapshot.get().trees());
-      return store.begin(
-          genesis,
-          trees,
-          snapshot.get(),
-          files.changesUpTo(snapshot.get(), genesis.parameters().committee()));
+      List<CommitteeChange> changes =
+          files.changesUpTo(snapshot.get(), genesis.parameters().committee());
+      return store.begin(genesis, load(snapshot.get().trees()), snapshot.get(), changes);
     }
     if (genesis.parameters().stored().isPresent()) {
       List<Hash> roots =

@@ -33,8 +33,10 @@ import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
+import org.alphadelta.api.json.StateApi.ChangeProofsJson;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
@@ -49,6 +51,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
@@ -187,6 +190,28 @@ class ProofCommandTest {
             exitCode(
                 bare(forged.prove(APPROVED).orElseThrow()), signed, block(ACTIVATION), stayers))
         .isEqualTo(4);
+  }
+
+  @Test
+  void aProofAfterValidatorChangesNeedsAllTheirPagesInOrder() {
+    SignedHistory history =
+        new SignedHistory(CHAINS.alphaBlocks.getFirst().block(), PAIR.committee())
+            .to(2, 3, 4, 5)
+            .to(3, 4, 5);
+    ChainHead head = CHAINS.alphaHeads.get(1);
+    Hash hash = history.block(25).block().hash();
+    JsonNode entry =
+        json(
+            new StateApi.Version(head.chain(), 25, hash, head.state().root(), Optional.empty(), 2)
+                .entry(head.state().prove(ACCOUNT).orElseThrow(), true));
+    JsonNode block = json(BlockJson.of(history.block(25)));
+    JsonNode first = json(ChangeProofsJson.of(head.chain(), 0, history.changes().subList(0, 1)));
+    JsonNode second = json(ChangeProofsJson.of(head.chain(), 1, history.changes().subList(1, 2)));
+
+    assertThat(exitCode(entry, block, first, second, committee(25, history.committee()))).isZero();
+    assertThat(exitCode(entry, block, first)).isEqualTo(4);
+    assertThat(exitCode(entry, block, second, first)).isEqualTo(3);
+    assertThat(exitCode(entry, block, first, second, committee(25, PAIR.committee()))).isEqualTo(3);
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.chaos.sim.SimStore;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -22,11 +23,16 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
@@ -95,6 +101,31 @@ class ChainStartTest {
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
     accounts.parts().forEach(files()::remove);
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
+  }
+
+  @Test
+  void storesThatBeginFromASnapshotHaveAllValidatorChanges() {
+    TestChains chains = ChangedUpgrade.CHAINS;
+    SimStore executed = new SimStore();
+    chains.storeAlpha(executed);
+    ChainHead head = chains.alphaHeads.get((int) chains.alpha.height() - 1);
+    head.state().trees().forEach(tree -> files().write(tree, () -> {}));
+    StateSnapshot snapshot =
+        StateSnapshot.of(
+            executed.block(head.height()).orElseThrow(), head.state(), Optional.empty());
+    GenesisPair pair = ChangedUpgrade.SOURCE;
+    snapshots().beginWith(pair.id(), new PairSnapshot(snapshot, snapshot));
+
+    try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"))) {
+      ChainStart start = new ChainStart(store, snapshots());
+      assertThatThrownBy(() -> start.open(pair.id(), pair.alpha())).isInstanceOf(StoreDamage.class);
+      snapshots().changes().write(head.chain(), executed.changes());
+      ChainOrigin origin = start.open(pair.id(), pair.alpha());
+
+      assertThat(ChainHead.restore(origin, store).committees()).isEqualTo(head.committees());
+      assertThat(store.changes(3, 9)).hasSize(2).isEqualTo(executed.changes(3, 9));
+      assertThat(snapshots().changes().count(head.chain())).isEqualTo(5);
+    }
   }
 
   private static GenesisPair pair(StateOutline accounts) {
