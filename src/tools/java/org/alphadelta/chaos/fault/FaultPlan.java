@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.fault;
 
+import java.util.OptionalLong;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -118,7 +119,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
       opened(opened);
     } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {
       schedule.reached(node, step);
-    } else if (event instanceof Event.RunStarted started) {
+    } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) { effective.ifPresent(height -> schedule.scheduled(change, height)); } else if (event instanceof Event.RunStarted started) {
       roster = started.roster();
     }
   }

@@ -43,7 +43,8 @@ public final class RuleSchedule {
   private final Map<String, State> states = new HashMap<>();
   private final Map<String, Position> lastTriggers = new HashMap<>();
   private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
-  private boolean calm;
+  private final Map<Integer, Long> changeHeights = new HashMap<>();
+private boolean calm;
 
   public RuleSchedule(List<Rule> rules, Scheduler scheduler, Listener listener) {
     this.rules = List.copyOf(rules);
@@ -119,15 +120,19 @@ public final class RuleSchedule {
     if (height <= height(chain)) {
       return;
     }
-    heights.put(chain, height);
-    for (Rule rule : rules) {
+    heights.put(chain, height); follow(chain, height); }
+
+/** Reports the first Alpha height of the committee that a change of the scenario brings. */
+public void scheduled(int change, long effectiveHeight) { changeHeights.put(change, effectiveHeight); follow(ChainName.ALPHA, height(ChainName.ALPHA)); }
+
+private void follow(ChainName chain, long height) { for (Rule rule : rules) {
       if (rule.window().counted() != chain) {
         continue;
       }
       if (rule.at()
               .map(at -> at.round().isEmpty() && at.signs().isEmpty() && at.step().isEmpty())
               .orElse(true)
-          && height >= firstHeight(rule)) {
+          && height >= startHeight(rule)) {
         start(rule);
       }
       if (height > rule.window().heights().last()) {
@@ -153,7 +158,7 @@ public final class RuleSchedule {
     Trigger at = rule.at().orElseThrow();
     return at.signs().orElse(position.step()) == position.step()
         && position.round() >= at.round().orElse(0)
-        && position.height() >= firstHeight(rule)
+        && position.height() >= startHeight(rule)
         && position.compareTo(lastTriggers.getOrDefault(rule.id(), Position.NONE)) > 0
         && counts(rule, node);
   }
@@ -179,7 +184,15 @@ public final class RuleSchedule {
         rule.window().heights().first(), rule.at().map(at -> at.height().orElse(0)).orElse(0L));
   }
 
-  private static boolean counts(Rule rule, String node) {
+  /** Returns the height at which a rule starts. It is infinite until its change is scheduled. */
+private long startHeight(Rule rule) {
+  return rule.at().flatMap(Trigger::change).map(near -> {
+    Long effective = changeHeights.get(near.number());
+    return effective == null ? Long.MAX_VALUE : Math.max(firstHeight(rule), effective + near.offset());
+  }).orElseGet(() -> firstHeight(rule));
+}
+
+private static boolean counts(Rule rule, String node) {
     return rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.history;
 
+import java.util.stream.Stream;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.actor.UpgradeStep;
@@ -40,7 +41,8 @@ final class EventReader {
               referred(line), line.has("rule") ? Optional.of(line.text("rule")) : Optional.empty());
       case "rule-started" -> new Event.RuleStarted(line.text("rule"));
       case "rule-ended" -> new Event.RuleEnded(line.text("rule"));
-      case "overloaded" -> new Event.Overloaded(line.number("lag_millis"));
+      case "change-decided" -> new Event.ChangeDecided(line.smallNumber("change"), line.has("effective_height") ? OptionalLong.of(line.number("effective_height")) : OptionalLong.empty());
+case "overloaded" -> new Event.Overloaded(line.number("lag_millis"));
       case "calm-started" -> new Event.CalmStarted();
       case "client-answered" ->
           new Event.ClientAnswered(
@@ -111,7 +113,7 @@ final class EventReader {
     return new Roster.Node(
         node.text("name"),
         node.constant("part", Roster.Part.class),
-        PublicKey.ofHex(node.text("key")),
+        Stream.concat(Stream.of(node), node.objects("later_keys").stream()).map(one -> PublicKey.ofHex(one.text("key"))).toList(),
         node.flag("byzantine"));
   }
 

@@ -132,7 +132,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
         scenario
             .upgrade()
             .map(Scenario.Upgrade::activationHeight)
-            .orElse(Defaults.activation(network));
+            .orElse(Defaults.activation(network, scenario.changes()));
     return Stream.of(
             "--block-interval-ms",
             network.blockInterval().toMillis(),

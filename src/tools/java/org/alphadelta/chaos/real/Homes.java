@@ -129,7 +129,7 @@ record Homes(
   /** Everybody dials the members. Only a joiner also dials outsiders, and nobody dials a joiner. */
   private static boolean dials(Scenario scenario, String from, String to) {
     return switch (part(scenario, to)) {
-      case GOVERNOR, VALIDATOR -> !original(from).equals(original(to));
+      case GOVERNOR, VALIDATOR, NEWCOMER -> !original(from).equals(original(to));
       case OUTSIDER -> part(scenario, from) == Roster.Part.JOINER;
       case JOINER -> false;
     };

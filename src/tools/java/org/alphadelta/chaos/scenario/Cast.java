@@ -7,13 +7,13 @@ import java.util.Set;
 /**
  * The nodes and chains that the rules of a scenario may name.
  *
+ * @param network the network, with the newcomers among its validators
  * @param nodes the validators, joiners, outsiders and twins
  * @param joins whether the scenario has a joiner
  */
 record Cast(
     Scenario.Network network,
-    List<String> nodes,
-    Optional<Scenario.Upgrade> upgrade,
+    List<String> nodes, List<Change> changes, Optional<Scenario.Upgrade> upgrade,
     boolean joins) {
   /** Reads the name of a chain that exists in this scenario. */
   Optional<ChainName> chain(Field field) {
@@ -52,6 +52,9 @@ record Cast(
               .filter(text -> upgrade.isEmpty());
       case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
       case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
+case DELTA -> Optional.of("needs Delta. Set 'network.delta-starts-at'.").filter(text -> network.deltaGate().isEmpty());
+case OLD_KEY -> node.filter(name -> changes.stream().noneMatch(change -> change.retiresKeyOf(name)))
+  .map(name -> "needs a key that leaves. Add 'changes = [{ does = rotate, node = " + name + " }]'.");
     };
   }
 

@@ -46,7 +46,11 @@ public record CatalogEntry(
     UPGRADE,
     /** The acting node votes Yes on the upgrade, and so leaves the source chains. */
     YES_VOTE,
-    JOINER
+JOINER,
+/** Delta starts. Until then, the chain accepts no change of its committee. */
+DELTA,
+/** A change takes a key of the acting node out of the committee. */
+OLD_KEY
   }
 
   public CatalogEntry {

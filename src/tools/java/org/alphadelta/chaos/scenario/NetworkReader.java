@@ -90,7 +90,14 @@ final class NetworkReader {
     return List.copyOf(nodes.subList(before, nodes.size()));
   }
 
-  private void add(String name, Field where) {
+  /** Reads the name of a node that no other key has introduced. */
+Optional<String> newNode(Field name) {
+  Optional<String> text = name.text();
+  text.ifPresent(given -> add(given, name));
+  return text;
+}
+
+private void add(String name, Field where) {
     if (!NAME.matcher(name).matches() || name.endsWith(TWIN)) {
       where.refuse(
           "'"
@@ -105,7 +112,7 @@ final class NetworkReader {
     }
   }
 
-  Optional<Scenario.Upgrade> upgrade(Field upgrade, Scenario.Network network) {
+  Optional<Scenario.Upgrade> upgrade(Field upgrade, Scenario.Network network, List<Change> changes) {
     if (!upgrade.isGiven()) {
       return Optional.empty();
     }
@@ -113,7 +120,7 @@ final class NetworkReader {
     if (network.deltaGate().isEmpty()) {
       upgrade.refuse("A chain accepts upgrades only after Delta has started. Remove 'never'.");
     }
-    List<String> members = network.members();
+    List<String> members = network.after(changes).members();
     List<String> no = upgrade.get("no").someOf("validator", members);
     List<String> yes =
         upgrade.get("yes").isGiven()
@@ -128,15 +135,15 @@ final class NetworkReader {
     return Optional.of(
         new Scenario.Upgrade(
             upgrade.get("target").label("network", List.of(NetworkId.values())),
-            activation(upgrade.get("activation-height"), network),
+            activation(upgrade.get("activation-height"), network, changes),
             yes,
             no,
             gate(upgrade.get("delta-starts-at"))));
   }
 
-  private static long activation(Field field, Scenario.Network network) {
-    long height = field.number(1, Limits.HEIGHT).orElse(Defaults.activation(network));
-    long earliest = Defaults.earliestActivation(network);
+  private static long activation(Field field, Scenario.Network network, List<Change> changes) {
+    long height = field.number(1, Limits.HEIGHT).orElse(Defaults.activation(network, changes));
+    long earliest = Defaults.earliestActivation(network, changes);
     if (height < earliest) {
       field.refuse(
           "The validators cannot propose, approve and prepare an upgrade by height "
@@ -160,9 +167,7 @@ final class NetworkReader {
     ChainName chain = cast.chain(joiner.get("chain")).orElse(ChainName.ALPHA);
     long height =
         joiner.get("at").get("height").number(1, Limits.HEIGHT).orElse(Defaults.JOINER_HEIGHT);
-    Optional<String> text = name.text();
-    text.ifPresent(given -> add(given, name));
-    return text.map(given -> new Scenario.Joiner(given, chain, height));
+    return newNode(name).map(given -> new Scenario.Joiner(given, chain, height));
   }
 
   /** Adds the outsiders and twins that the {@code byzantine} block introduces. */

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.scenario;
 
+import org.alphadelta.governance.ChangeRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,7 +22,7 @@ final class RuleReader {
       List.of(
           "does", "at", "for", "heights", "rounds", "chain", "chance", "name", Rule.THROUGH_CALM);
   private static final List<String> TRIGGER_KEYS =
-      List.of("height", "round", "signs", "step", "by");
+      List.of("height", "round", "signs", "step", "by", "change", "offset");
   private static final List<SigningStep> SIGNATURES =
       List.of(SigningStep.PROPOSAL, SigningStep.PREVOTE, SigningStep.PRECOMMIT);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9/#._ -]{0,79}");
@@ -127,7 +128,7 @@ final class RuleReader {
     Optional<UpgradeStep> step = at.get("step").label("step", List.of(UpgradeStep.values()));
     Optional<String> by = at.get("by").oneOf("node", cast.nodes());
     if (at.keys().stream().allMatch("by"::equals)) {
-      at.refuse("'at' needs a height, a round, 'signs' or 'step'.");
+      at.refuse("'at' needs a height, a round, 'signs', 'step' or 'change'.");
     }
     if (step.isPresent() && cast.upgrade().isEmpty()) {
       at.get("step").refuse("'at.step' names a step of an upgrade. Add an 'upgrade {}' block.");
@@ -142,10 +143,27 @@ final class RuleReader {
         new Trigger(
             height.map(OptionalLong::of).orElse(OptionalLong.empty()),
             round.map(n -> OptionalInt.of(n.intValue())).orElse(OptionalInt.empty()),
-            signs,
-            step,
-            by));
+            signs, step, by, change(at, window))); }
+
+private Optional<Trigger.AtChange> change(Field at, Window window) {
+  Field change = at.get("change");
+  if (!change.isGiven()) {
+    if (at.get("offset").isGiven()) {
+      at.refuse("'at.offset' counts from a change. Add 'at.change = 1', or use 'at.height'.");
+    }
+    return Optional.empty();
   }
+  if (cast.changes().isEmpty()) {
+    change.refuse("'at.change' names a change of the committee. Add a 'changes' list.");
+    return Optional.empty();
+  }
+  if (at.get("height").isGiven() || at.get("step").isGiven() || window.counted() != ChainName.ALPHA) {
+    at.refuse("'at.change' gives an Alpha height. Remove 'at.height', 'at.step' or 'chain'.");
+  }
+  // The block that schedules a change is the first to show its height.
+  long offset = at.get("offset").number(1 - ChangeRules.DELAY_BLOCKS, Limits.HEIGHT).orElse(0L);
+  return change.number(1, cast.changes().size()).map(number -> new Trigger.AtChange(number.intValue(), offset));
+}
 
   private Arguments arguments(Field rule, CatalogEntry entry) {
     List<String> keys = new ArrayList<>();

@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.NetworkId;
  * @param transfersPerSecond the load that clients send to honest validators
  * @param rules the behaviours and faults. A node is Byzantine if it is the actor of a rule. An
  *     actor that is not a validator is an attacker from outside the committee.
+ * @param changes the changes of the source chains' committee, by height
  */
 public record Scenario(
     String name,
@@ -23,8 +24,7 @@ public record Scenario(
     long seed,
     Network network,
     int transfersPerSecond,
-    List<Rule> rules,
-    Optional<Upgrade> upgrade,
+    List<Rule> rules, List<Change> changes, Optional<Upgrade> upgrade,
     List<Joiner> joiners,
     Optional<Calm> calm,
     End end,
@@ -54,8 +54,25 @@ public record Scenario(
 
     /** Returns the whole committee, governors first. */
     public List<String> members() {
-      return Stream.concat(governors.stream(), validators.stream()).toList();
-    }
+      return Stream.concat(governors.stream(), validators.stream()).toList(); }
+
+public Network withCommittee(List<String> otherGovernors, List<String> otherValidators) {
+  return new Network(otherGovernors, otherValidators, clustered, blockInterval, minBlockInterval, deltaGate);
+}
+
+/** Returns the network with the committee that these changes lead to, in this order. */
+public Network after(List<Change> changes) {
+  Network network = this;
+  for (Change change : changes) { network = change.applyTo(network); }
+  return network;
+}
+
+/** Returns the network with the newcomers of these changes among its other validators. */
+public Network withNewcomers(List<Change> changes) {
+  Stream<String> newcomers = changes.stream().flatMap(change -> change.newcomer().stream());
+  return withCommittee(governors, Stream.concat(validators.stream(), newcomers).toList());
+}
+
   }
 
   /**
@@ -120,11 +137,21 @@ public record Scenario(
   }
 
   public Scenario {
-    rules = List.copyOf(rules);
+    rules = List.copyOf(rules); changes = List.copyOf(changes);
     joiners = List.copyOf(joiners);
   }
 
-  /** Returns the nodes that run a behaviour, in the order of their first rule. */
+  /** Returns the founders, followed by the nodes that a change may bring into the committee. */
+public List<String> validators() { return network.withNewcomers(changes).members(); }
+
+/** Returns whether an operator or a behaviour asks for a change of the committee. */
+public boolean changesCommittee() {
+  return !changes.isEmpty() || rules.stream().anyMatch(rule -> rule.does().equals(Rule.ROTATE_AGAIN));
+}
+
+
+
+/** Returns the nodes that run a behaviour, in the order of their first rule. */
   public List<String> byzantine() {
     return rules.stream().flatMap(rule -> rule.actor().stream()).distinct().toList();
   }
@@ -145,9 +172,7 @@ public record Scenario(
         other,
         network,
         transfersPerSecond,
-        rules,
-        upgrade,
-        joiners,
+        rules, changes, upgrade, joiners,
         calm,
         end,
         expect);
@@ -160,9 +185,7 @@ public record Scenario(
         seed,
         network,
         transfersPerSecond,
-        rules,
-        upgrade,
-        joiners,
+        rules, changes, upgrade, joiners,
         calm,
         end,
         expect);
@@ -170,6 +193,6 @@ public record Scenario(
 
   public Scenario withRules(List<Rule> other) {
     return new Scenario(
-        name, about, seed, network, transfersPerSecond, other, upgrade, joiners, calm, end, expect);
+        name, about, seed, network, transfersPerSecond, other, changes, upgrade, joiners, calm, end, expect);
   }
 }

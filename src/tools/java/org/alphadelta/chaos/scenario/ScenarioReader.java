@@ -23,9 +23,7 @@ public final class ScenarioReader {
           "network",
           "load",
           "byzantine",
-          "faults",
-          "upgrade",
-          "joiners",
+          "faults", "changes", "upgrade", "joiners",
           "calm",
           "end",
           "expect");
@@ -105,7 +103,7 @@ public final class ScenarioReader {
     ScenarioReader reader = new ScenarioReader(root, catalog, Set.of());
     Scenario scenario =
         reader.scenario(name, (nodes, network) -> nodes.running(network, actors, blockInterval));
-    for (String key : List.of("faults", "upgrade", "joiners")) {
+    for (String key : List.of("faults", "changes", "upgrade", "joiners")) {
       Field field = root.get(key);
       if (field.isGiven() && !(field.isList() && field.elements().isEmpty())) {
         field.refuse(
@@ -156,24 +154,28 @@ public final class ScenarioReader {
     checkTopLevel();
     NetworkReader nodes = new NetworkReader();
     Scenario.Network network = networks.apply(nodes, root.get("network"));
-    Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network);
+    List<Change> changes = new ChangeReader(nodes, network).readAll(root.get("changes"));
+Scenario.Network everyone = network.withNewcomers(changes);
+Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network, changes);
     Map<Scenario.Joiner, Field> joiners =
-        joiners(nodes, new Cast(network, List.of(), upgrade, true));
-    nodes.attackers(root.get("byzantine"), network);
-    Cast cast = new Cast(network, nodes.nodes(), upgrade, !joiners.isEmpty());
+        joiners(nodes, new Cast(everyone, List.of(), changes, upgrade, true));
+    nodes.attackers(root.get("byzantine"), everyone);
+    Cast cast = new Cast(everyone, nodes.nodes(), changes, upgrade, !joiners.isEmpty());
     rules.putAll(rules(cast));
     Defaults defaults =
-        new Defaults(network, List.copyOf(rules.keySet()), upgrade, List.copyOf(joiners.keySet()));
+        new Defaults(network, List.copyOf(rules.keySet()), changes, upgrade, List.copyOf(joiners.keySet()));
     Scenario.End end = end(defaults);
     joiners.forEach((joiner, field) -> checkStart(joiner.chain(), joiner.height(), field, end));
+if (!changes.isEmpty()) {
+  checkStart(ChainName.ALPHA, changes.getLast().height(), root.get("changes"), end);
+}
     return new Scenario(
         name,
         root.get("about").text().orElse(""),
         root.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE).orElse(Defaults.SEED),
         network,
         load(root.get("load")),
-        defaults.rules(),
-        upgrade,
+        defaults.rules(), changes, upgrade,
         defaults.joiners(),
         calm(root.get("calm"), defaults.calm(end)),
         end,

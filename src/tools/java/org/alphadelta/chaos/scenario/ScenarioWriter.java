@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.scenario;
 
+import org.alphadelta.core.chain.Role;
 import com.typesafe.config.ConfigUtil;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -67,9 +68,8 @@ public final class ScenarioWriter {
                 "load.transfers-per-second",
                 scenario.transfersPerSecond(),
                 rate -> rate);
-    scenario
-        .upgrade()
-        .ifPresent(upgrade -> file.written.add("upgrade " + upgrade(upgrade, scenario.network())));
+    file.unlessEmpty("changes", scenario.changes(), all -> changes(all, scenario.network()));
+scenario.upgrade().ifPresent(upgrade -> file.written.add("upgrade " + upgrade(upgrade, scenario)));
     file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
     for (String node : scenario.byzantine()) {
       file.add("byzantine." + word(node), rules(scenario.rulesOf(node)));
@@ -131,13 +131,27 @@ public final class ScenarioWriter {
     return names.equals(Defaults.names(before, names.size())) ? names.size() : words(names);
   }
 
-  private static Keys upgrade(Scenario.Upgrade upgrade, Scenario.Network network) {
-    List<String> others =
-        network.members().stream().filter(name -> !upgrade.no().contains(name)).toList();
+  private static String changes(List<Change> changes, Scenario.Network network) {
+  List<String> lines = new ArrayList<>();
+  for (Change change : changes) {
+    long standard = Defaults.changeHeight(network, changes.subList(0, lines.size()));
+    lines.add(new Keys().add("does", change.kind().label()).add("node", word(change.node()))
+      .optional("with", change.successor(), ScenarioWriter::word)
+      .unless(Role.GOVERNOR, "role", change.role(), Labeled::label)
+      .unless(standard, "at.height", change.height(), height -> height)
+      .unlessEmpty("yes", change.yes(), ScenarioWriter::words)
+      .unlessEmpty("no", change.no(), ScenarioWriter::words).toString());
+  }
+  return oneOnEachLine(lines);
+}
+
+private static Keys upgrade(Scenario.Upgrade upgrade, Scenario scenario) {
+Scenario.Network network = scenario.network();
+List<String> others = network.after(scenario.changes()).members().stream().filter(name -> !upgrade.no().contains(name)).toList();
     return new Keys()
         .optional("target", upgrade.target(), Labeled::label)
         .unless(
-            Defaults.activation(network), "activation-height", upgrade.activationHeight(), h -> h)
+            Defaults.activation(network, scenario.changes()), "activation-height", upgrade.activationHeight(), h -> h)
         .unless(others, "yes", upgrade.yes(), ScenarioWriter::words)
         .unlessEmpty("no", upgrade.no(), ScenarioWriter::words)
         .unless(Defaults.DELTA_GATE, "delta-starts-at", upgrade.deltaGate(), gate -> gate);
@@ -162,7 +176,9 @@ public final class ScenarioWriter {
               .count();
       lines.add(rule(rule, Rule.defaultId(rule.does(), rule.actor(), (int) ordinal)));
     }
-    return lines.size() == 1
+    return oneOnEachLine(lines); }
+
+private static String oneOnEachLine(List<String> lines) { return lines.size() == 1
         ? "[" + lines.getFirst() + "]"
         : lines.stream().collect(Collectors.joining("\n  ", "[\n  ", "\n]"));
   }
@@ -184,7 +200,7 @@ public final class ScenarioWriter {
   private static Keys trigger(Trigger at) {
     return new Keys()
         .unless(-1L, "height", at.height().orElse(-1), height -> height)
-        .unless(-1, "round", at.round().orElse(-1), round -> round)
+        .optional("change", at.change(), Trigger.AtChange::number).unless(0L, "offset", at.change().map(Trigger.AtChange::offset).orElse(0L), by -> by).unless(-1, "round", at.round().orElse(-1), round -> round)
         .optional("signs", at.signs(), Labeled::label)
         .optional("step", at.step(), Labeled::label)
         .optional("by", at.by(), ScenarioWriter::word);

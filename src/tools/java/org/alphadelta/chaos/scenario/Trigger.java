@@ -18,13 +18,27 @@ import org.alphadelta.consensus.message.SigningStep;
  * @param step holds when a node reaches this step of the upgrade
  * @param by the node whose signature or step counts. If it is empty, the rule's own node counts, or
  *     any node for a network fault.
+ * @param change takes the place of {@code height}, once the chain has scheduled that change
  */
 public record Trigger(
     OptionalLong height,
     OptionalInt round,
     Optional<SigningStep> signs,
     Optional<UpgradeStep> step,
-    Optional<String> by) {
+    Optional<String> by, Optional<AtChange> change) {
+/**
+ * An Alpha height near a change of the committee.
+ *
+ * @param number counts the scenario's changes from 1
+ * @param offset the distance from the first height of the new committee; it may be negative
+ */
+public record AtChange(int number, long offset) {}
+
+public Trigger(OptionalLong height, OptionalInt round, Optional<SigningStep> signs, Optional<UpgradeStep> step, Optional<String> by) {
+  this(height, round, signs, step, by, Optional.empty());
+}
+
+
   public static Trigger atHeight(long height) {
     return new Trigger(
         OptionalLong.of(height),
@@ -36,6 +50,6 @@ public record Trigger(
 
   /** Returns whether the rule starts again after it has ended. */
   public boolean repeats() {
-    return signs.isPresent() && height.isEmpty();
+    return signs.isPresent() && height.isEmpty() && change.isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.search;
 
+import org.alphadelta.chaos.scenario.Change;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,7 +14,7 @@ final class Draft {
   long seed;
   Scenario.Network network;
   int transfersPerSecond;
-  List<Rule> rules;
+  List<Rule> rules; List<Change> changes;
   Optional<Scenario.Upgrade> upgrade;
   List<Scenario.Joiner> joiners;
   Optional<Scenario.Calm> calm;
@@ -26,7 +27,7 @@ final class Draft {
     seed = original.seed();
     network = original.network();
     transfersPerSecond = original.transfersPerSecond();
-    rules = original.rules();
+    rules = original.rules(); changes = original.changes();
     upgrade = original.upgrade();
     joiners = original.joiners();
     calm = original.calm();
@@ -44,7 +45,7 @@ final class Draft {
         d.seed,
         d.network,
         d.transfersPerSecond,
-        d.rules,
+        d.rules, d.changes,
         d.upgrade,
         d.joiners,
         d.calm,

@@ -179,10 +179,7 @@ public final class ScenarioGenerator {
             Collections.max(List.of(BLOCK_INTERVAL, shape.minBlockInterval())),
             shape.minBlockInterval(),
             OptionalLong.empty()),
-        0,
-        List.of(),
-        Optional.empty(),
-        List.of(),
+        0, List.of(), List.of(), Optional.empty(), List.of(),
         Optional.empty(),
         new Scenario.End(shape.heights(), Defaults.HEIGHT_AFTER_UPGRADE, Storms.PATIENCE),
         Scenario.Expectations.NONE);

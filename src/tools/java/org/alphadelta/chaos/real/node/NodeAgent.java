@@ -92,6 +92,7 @@ public final class NodeAgent implements AutoCloseable {
             all.network(),
             all.transfersPerSecond(),
             all.rules(),
+            all.changes(),
             all.upgrade(),
             all.joiners(),
             all.calm(),
