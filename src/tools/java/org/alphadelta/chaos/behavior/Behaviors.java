@@ -52,8 +52,11 @@ public final class Behaviors {
         .and(BadSync::new);
   }
 
-  /**
-   * Finds the behaviours in users' jars or class directories.
+  /** Returns the attacks on changes of the committee. They run only in the simulator. */
+public static Behaviors changes() { return NONE.and(KeyAttacks.DepartedKey::new).and(KeyAttacks.BothKeys::new).and(KeyAttacks.RotateAgain::new); }
+
+/**
+ * Finds the behaviours in users' jars or class directories.
    *
    * @throws OperatorError if a class cannot be loaded or created, or two have the same name
    */

@@ -66,7 +66,7 @@ public final class Chain {
 
   private List<String> validators(boolean byzantine) {
     return context.roster().nodes().stream()
-        .filter(node -> node.byzantine() == byzantine && committee().contains(node.key()))
+        .filter(node -> node.byzantine() == byzantine && node.isIn(committee()))
         .map(Roster.Node::name)
         .toList();
   }
@@ -76,7 +76,10 @@ public final class Chain {
     return memory.forger();
   }
 
-  /** Returns the recent proposals, blocks and prevotes, including those from before the rule. */
+  /** Returns a signer for each key that this node has had or may get, oldest first. */
+public List<Forger> forgers() { return memory.forgers(); }
+
+/** Returns the recent proposals, blocks and prevotes, including those from before the rule. */
   public Sightings seen() {
     return memory.sightings();
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.behavior;
 
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
@@ -8,28 +9,33 @@ import org.alphadelta.core.chain.Committee;
 
 /** What a Byzantine node remembers about one chain. All of its rules share this memory. */
 final class ChainMemory {
-  private final Forger forger;
+  private final List<Forger> forgers;
   private final Sightings sightings = new Sightings();
   private final SelfFilter filter;
-  private final Optional<Committee> remaining;
-  private Committee committee;
+  private final List<Committee> expected;
+  private Forger forger;
+private Committee committee;
   private long height;
 
   /**
    * Creates an empty memory.
    *
-   * @param remaining the committee that continues the chain if the scenario's upgrade is approved
+   * @param forgers one for each key of the node, oldest first
+ * @param expected the committees to which the scenario's changes and upgrade lead
    */
-  ChainMemory(Forger forger, Committee committee, Optional<Committee> remaining) {
-    this.remaining = remaining;
-    this.forger = forger;
-    this.committee = committee;
-    this.filter = new SelfFilter(forger.key());
+  ChainMemory(List<Forger> forgers, Committee committee, List<Committee> expected) { this.expected = expected; this.forgers = forgers; this.forger = forgers.getFirst();
+    this.committee = committee; this.filter = new SelfFilter(forgers.stream().map(Forger::key).toList()); follow(committee);
   }
 
-  Forger forger() {
-    return forger;
-  }
+  /** Returns the forger of the key that the committee has named last. */
+Forger forger() { return forger; }
+
+List<Forger> forgers() { return forgers; }
+
+void follow(Committee next) {
+  committee = next;
+  forger = forgers.stream().filter(one -> next.contains(one.key())).findFirst().orElse(forger);
+}
 
   Sightings sightings() {
     return sightings;
@@ -53,11 +59,10 @@ final class ChainMemory {
 
   void saw(ConsensusMessage message, PublicKey sender) {
     sightings.add(message, sender, height);
-    if (remaining.isPresent() && message instanceof ProposalMessage m) {
+    if (!expected.isEmpty() && message instanceof ProposalMessage m) {
       sightings
           .block(m.height(), m.proposal().proposal().value())
-          .filter(block -> block.header().committee().equals(remaining.get().hash()))
-          .ifPresent(block -> committee = remaining.get());
+          .flatMap(block -> expected.stream().filter(one -> one.hash().equals(block.header().committee())).findFirst()).ifPresent(this::follow);
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.behavior;
 
+import org.alphadelta.ledger.ChainHead;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
@@ -31,7 +32,10 @@ public interface Host {
   /** Returns the genesis of a pair, or empty if the node does not know it yet. */
   Optional<GenesisPair> genesis(PairName pair);
 
-  /** Returns the durations of the consensus timers of a chain. */
+  /** Returns the node's own newest state of a chain. Only the simulator can show it. */
+default Optional<ChainHead> head(ChainName chain) { return Optional.empty(); }
+
+/** Returns the durations of the consensus timers of a chain. */
   Timeouts timeouts(ChainName chain);
 
   /** Returns the peers to which the node has an open connection for this pair. */

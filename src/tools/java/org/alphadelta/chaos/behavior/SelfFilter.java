@@ -29,14 +29,12 @@ import org.alphadelta.core.Signature;
 final class SelfFilter {
   private static final int MOST_SIGNATURES = 256;
 
-  private final PublicKey key;
+  private final List<PublicKey> keys;
 
   /** For each recent signature of the honest node, the peers from which it has been withheld. */
   private final BoundedMap<Signature, Set<String>> own = new BoundedMap<>(MOST_SIGNATURES);
 
-  SelfFilter(PublicKey key) {
-    this.key = key;
-  }
+  SelfFilter(List<PublicKey> keys) { this.keys = keys; }
 
   /** Notes whether a vote or proposal of the honest node has been withheld from a peer. */
   void sent(ConsensusMessage message, String peer, boolean withheld) {
@@ -59,14 +57,13 @@ final class SelfFilter {
 
   /** Removes the signatures of this key that the honest node has not made. */
   Optional<ConsensusMessage> incoming(ConsensusMessage message, int quorum) {
-    return without(key, signature -> own.get(signature).isEmpty(), quorum, message);
+    return without(keys, signature -> own.get(signature).isEmpty(), quorum, message);
   }
 
   /** Removes the signatures that have been withheld from a peer from an answer or a polka. */
   Optional<ConsensusMessage> outgoing(ConsensusMessage message, String peer, int quorum) {
     return message instanceof HeightAnswer || message instanceof PolkaMessage
-        ? without(
-            key,
+        ? without(keys,
             signature -> own.get(signature).filter(peers -> peers.contains(peer)).isPresent(),
             quorum,
             message)
@@ -76,7 +73,9 @@ final class SelfFilter {
   /** Removes the unwanted signatures of a key. A polka survives if it still has a quorum. */
   static Optional<ConsensusMessage> without(
       PublicKey key, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) {
-    Sieve sieve = new Sieve(key, unwanted, quorum);
+    return without(List.of(key), unwanted, quorum, message); }
+
+private static Optional<ConsensusMessage> without(List<PublicKey> keys, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) { Sieve sieve = new Sieve(keys, unwanted, quorum);
     return switch (message) {
       case VoteMessage m -> sieve.passes(m.vote()) ? Optional.of(m) : Optional.empty();
       case ProposalMessage m -> sieve.of(m.proposal()).map(p -> new ProposalMessage(p, m.body()));
@@ -94,9 +93,9 @@ final class SelfFilter {
     };
   }
 
-  private record Sieve(PublicKey key, Predicate<Signature> unwanted, int quorum) {
+  private record Sieve(List<PublicKey> keys, Predicate<Signature> unwanted, int quorum) {
     boolean passes(PublicKey signer, Signature signature) {
-      return !signer.equals(key) || !unwanted.test(signature);
+      return !keys.contains(signer) || !unwanted.test(signature);
     }
 
     boolean passes(SignedVote signed) {

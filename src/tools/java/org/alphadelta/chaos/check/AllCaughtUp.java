@@ -37,7 +37,7 @@ final class AllCaughtUp extends NamedProperty {
       run.chains()
           .forEach(
               chain ->
-                  run.honestNodes().forEach((node, key) -> note(node, key, chain, run, findings)));
+                  run.honestNodes().keySet().forEach(node -> note(node, chain, run, findings)));
     } else if (debts.isEmpty()) {
       return;
     }
@@ -55,15 +55,15 @@ final class AllCaughtUp extends NamedProperty {
     debts.removeIf(debt -> debt.isPaid() || run.isDamaged(debt.node()));
   }
 
-  private void note(String node, PublicKey key, ChainFacts chain, RunFacts run, Findings findings) {
+  private void note(String node, ChainFacts chain, RunFacts run, Findings findings) {
     boolean source = chain.name().pair() == PairName.SOURCE;
     boolean member =
-        chain.founders().contains(key) && (source || run.chain(ChainName.ALPHA).hasDeparted(key));
+        run.node(node).isIn(chain.lastBeforeSplit()) && (source || run.hasDeparted(node, run.chain(ChainName.ALPHA)));
     // A joiner may leave the source chains at any time to follow an upgrade.
     boolean follower = chain.isFollowedBy(node) && (!source || run.scenario().upgrade().isEmpty());
     if (member || follower) {
       findings.checked();
-      long last = chain.hasDeparted(key) ? chain.split().orElseThrow() : chain.height();
+      long last = run.hasDeparted(node, chain) ? chain.split().orElseThrow() : chain.height();
       debts.add(new Debt(node, chain, last));
     }
   }

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.check;
 
+import java.util.Set;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +32,11 @@ public final class ChainFacts {
   private final ChainReplay replay;
   private final Map<String, Long> stored = new HashMap<>();
   private final Map<Long, Long> firstStoredMillis = new HashMap<>();
-  private long frontier;
+  private final Set<PublicKey> laterKeys;
+private long frontier;
 
-  ChainFacts(ChainName name, Genesis genesis, SignatureVerifier verifier) {
+  /** {@code laterKeys} are the keys that a change may bring into the committee. */
+ChainFacts(ChainName name, Genesis genesis, SignatureVerifier verifier, Set<PublicKey> laterKeys) { this.laterKeys = laterKeys;
     this.name = name;
     this.genesis = genesis;
     this.id = genesis.header().chain();
@@ -77,15 +80,17 @@ public final class ChainFacts {
     return genesis.parameters().committee();
   }
 
-  /** Returns the last height of the founders, if an upgrade has changed the committee. */
+  /** Returns the committee that approved an upgrade, or the newest one if none is approved. */
+public Committee lastBeforeSplit() { return committee(split().orElse(height() + 1)); }
+
+/** Returns the last height before an upgrade changed the committee, if one has. */
   public OptionalLong split() {
     return replay.activation();
   }
 
   /** Returns whether an upgrade has removed a key from the committee. */
   public boolean hasDeparted(PublicKey key) {
-    return split().isPresent()
-        && founders().contains(key)
+    return split().isPresent() && lastBeforeSplit().contains(key)
         && !committee(height() + 1).contains(key);
   }
 
@@ -132,7 +137,7 @@ public final class ChainFacts {
     long height = message.position().height();
     if (shownBy.isPresent()) {
       frontier = Math.max(frontier, height);
-    } else if (height - HEIGHTS_AHEAD > frontier || !founders().contains(message.author())) {
+    } else if (height - HEIGHTS_AHEAD > frontier || !(founders().contains(message.author()) || laterKeys.contains(message.author()))) {
       return Optional.empty();
     }
     return votes.add(message, shownBy, entry);

@@ -95,7 +95,7 @@ public final class Checker implements Consumer<Entry> {
         new CreditsConserved(),
         new RightGenesis(),
         new OneDecisionPerProposal(),
-        new GovernanceRules(),
+        new GovernanceRules(), new CommitteeRules(),
         new DepartedKeysSilent(),
         new DeltaGated(),
         new SplitRules(),

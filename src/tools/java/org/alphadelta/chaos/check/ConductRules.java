@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.check;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,7 @@ final class ConductRules {
   private final ObservedVotes observed;
   private final Proposers proposers;
   private final boolean checksOrder;
+private final UnaryOperator<PublicKey> identities;
   private final Map<PublicKey, ValidatorHistory> histories = new HashMap<>();
 
   /**
@@ -57,14 +59,17 @@ final class ConductRules {
    * @param checksOrder whether each validator's signatures, blocks and starts are all seen, in
    *     their true order
    */
-  ConductRules(ObservedVotes observed, Proposers proposers, boolean checksOrder) {
+  ConductRules(ObservedVotes observed, Proposers proposers, boolean checksOrder) { this(observed, proposers, checksOrder, key -> key); }
+
+/** {@code identities} maps all keys of a validator to one, so that they share one history. */
+ConductRules(ObservedVotes observed, Proposers proposers, boolean checksOrder, UnaryOperator<PublicKey> identities) { this.identities = identities;
     this.observed = observed;
     this.proposers = proposers;
     this.checksOrder = checksOrder;
   }
 
   ValidatorHistory history(PublicKey key) {
-    return histories.computeIfAbsent(key, any -> new ValidatorHistory());
+    return histories.computeIfAbsent(identities.apply(key), any -> new ValidatorHistory());
   }
 
   /** Records that an honest node sent a message, and describes the message if it is improper. */
@@ -72,12 +77,12 @@ final class ConductRules {
     if (message instanceof ConsensusMessage.PolkaMessage m) {
       history(sender).shows(m.certificate().height(), m.certificate().round());
     } else if (message instanceof ConsensusMessage.ProposalMessage m
-        && m.proposal().proposal().proposer().equals(sender)
+        && identities.apply(m.proposal().proposal().proposer()).equals(sender)
         && m.proposal().proposal().validRound().isPresent()
         && m.proposal().polka().isEmpty()) {
       return Optional.of("a re-proposal that does not carry its polka"); // addition (a)
     } else if (message instanceof ConsensusMessage.VoteMessage m
-        && !m.vote().vote().validator().equals(sender)
+        && !identities.apply(m.vote().vote().validator()).equals(sender)
         && !observed.isValid(new OwnMessage.OfVote(m.vote()))) {
       return Optional.of("another validator's vote with an invalid signature"); // rule 13
     }

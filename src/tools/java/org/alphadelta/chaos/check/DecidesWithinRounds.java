@@ -77,9 +77,7 @@ final class DecidesWithinRounds extends NamedProperty {
 
   private boolean isHindered(ChainFacts chain, long height, RunFacts run) {
     Committee committee = chain.committee(height);
-    for (Map.Entry<String, PublicKey> member : run.honestNodes().entrySet()) {
-      String node = member.getKey();
-      if (committee.contains(member.getValue())
+    for (String node : run.honestNodes().keySet()) { if (run.node(node).isIn(committee)
           && !run.isDamaged(node)
           && (!open.contains(new Copy(node, chain.name()))
               // A real process needs much longer to catch up than its rounds take.

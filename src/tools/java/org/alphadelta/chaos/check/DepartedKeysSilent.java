@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.check;
 
+import org.alphadelta.core.chain.Committee;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -19,7 +20,7 @@ final class DepartedKeysSilent extends NamedProperty {
   DepartedKeysSilent() {
     super(
         "departed-keys-silent",
-        "An honest validator that has left a chain in an upgrade signs nothing above its last height there.");
+        "A key of an honest validator that has left a committee signs nothing above its last height there.");
   }
 
   @Override
@@ -30,17 +31,13 @@ final class DepartedKeysSilent extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.ChainLeft left && run.isHonest(left.node())) {
-      PublicKey key = run.roster().find(left.node()).orElseThrow().key();
-      depart(new Seat(left.chain(), key), left.lastHeight(), run, findings);
+      for (PublicKey key : run.node(left.node()).keys()) { depart(new Seat(left.chain(), key), left.lastHeight(), run, findings); }
     }
   }
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
-    ChainFacts chain = run.chain(block.chain());
-    if (chain.split().equals(OptionalLong.of(block.height()))) {
-      run.honestNodes().values().stream()
-          .filter(chain::hasDeparted)
+    Committee next = run.chain(block.chain()).committee(block.height() + 1); if (!next.equals(block.committee())) { block.committee().keys().stream().filter(key -> run.isHonest(key) && !next.contains(key))
           .forEach(key -> depart(new Seat(block.chain(), key), block.height(), run, findings));
     }
   }

@@ -23,7 +23,7 @@ final class EvidenceAgainst extends NamedProperty {
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.EvidenceRecorded recorded && run.isHonest(recorded.node())) {
       findings.checked();
-      accused.add(recorded.evidence().offender());
+      accused.add(run.identity(recorded.evidence().offender()));
     }
   }
 
@@ -39,7 +39,7 @@ final class EvidenceAgainst extends NamedProperty {
       boolean equivocated =
           run.chains().stream()
               .flatMap(chain -> chain.votes().equivocations().stream())
-              .anyMatch(one -> one.key().equals(key));
+              .anyMatch(one -> run.identity(one.key()).equals(key));
       if (!rules.isEmpty() && rules.stream().allMatch(rule -> run.fired(rule) == 0)) {
         findings.unknown(missing + ", whose behaviours never fired.", name);
       } else if (!run.isFinished()) {

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.check;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,10 +72,10 @@ final class FinalIsKept extends NamedProperty {
   }
 
   private void stopped(String node, RunFacts run) {
-    PublicKey key = run.roster().find(node).orElseThrow().key();
+    List<PublicKey> keys = run.node(node).keys();
     for (ChainFacts chain : run.chains()) {
       heightsAtStop.put(new Copy(node, chain.name()), chain.stored(node));
-      signedAtStop.put(new Copy(node, chain.name()), chain.votes().newest(key));
+      signedAtStop.put(new Copy(node, chain.name()), Collections.max(keys.stream().map(chain.votes()::newest).toList()));
     }
   }
 

@@ -31,8 +31,7 @@ final class GovernanceRules extends NamedProperty {
   /** One proposal, with what the blocks say about it. */
   private record Count(
       ProposalTerms terms,
-      long created,
-      Map<PublicKey, List<Ballot>> ballots,
+      long created, Committee voters, Map<PublicKey, List<Ballot>> ballots,
       Map<PublicKey, Boolean> reports) {
     boolean hasYes(PublicKey voter) {
       return ballots.getOrDefault(voter, List.of()).contains(Ballot.YES);
@@ -67,8 +66,7 @@ final class GovernanceRules extends NamedProperty {
       findings.checked();
       Count count = proposals.get(block.header().upgrade().get());
       if (count == null || !isApproved(count, block.committee())) {
-        wrong.accept("activates an upgrade without enough Yes votes and true readiness reports");
-      }
+        wrong.accept("activates an upgrade without enough Yes votes and true readiness reports"); } else if (!count.voters().equals(block.committee())) { wrong.accept("activates an upgrade that was proposed to an earlier committee"); }
     }
     for (SignedTransaction signed : block.certified().block().transactions()) {
       Transaction transaction = signed.transaction();
@@ -88,7 +86,7 @@ final class GovernanceRules extends NamedProperty {
     if (transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
       proposals.put(
           terms.id(transaction.chain(), sender, transaction.sequence()),
-          new Count(terms, block.height(), new HashMap<>(), new HashMap<>()));
+          new Count(terms, block.height(), block.committee(), new HashMap<>(), new HashMap<>()));
     } else if (transaction.payload() instanceof Payload.WithdrawProposal(Hash id)) {
       proposals.remove(id);
     } else if (transaction.payload() instanceof Payload.CastVote(Hash id, Ballot ballot)) {

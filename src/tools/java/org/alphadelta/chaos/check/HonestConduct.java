@@ -35,7 +35,7 @@ final class HonestConduct extends NamedProperty {
   private ConductRules of(ChainName chain, RunFacts run) {
     return rules.computeIfAbsent(
         chain,
-        any -> new ConductRules(run.chain(chain).votes(), Proposers.ROTATING, run.isSimulated()));
+        any -> new ConductRules(run.chain(chain).votes(), Proposers.ROTATING, run.isSimulated(), run::identity));
   }
 
   @Override
@@ -43,8 +43,12 @@ final class HonestConduct extends NamedProperty {
     switch (event) {
       case Event.MessageSent e -> sent(e.transmission(), run, findings);
       case Event.MessageDelivered e -> delivered(e.sent().transmission(), run);
-      case Event.BlockStored e when run.isHonest(e.node()) ->
-          of(e.chain(), run).history(key(e.node(), run)).stores(e.block().block().height());
+      case Event.BlockStored e when run.isHonest(e.node()) -> {
+ ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
+ history.stores(e.block().block().height());
+ Committee signing = run.chain(e.chain()).committee(e.block().block().height());
+ if (signing.size() == 1 && run.node(e.node()).isIn(signing)) { history.decidedAlone(); }
+}
       case Event.ChainOpened e when run.isHonest(e.node()) -> {
         ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
         history.starts(e.height(), e.lastSigned());
@@ -84,9 +88,8 @@ final class HonestConduct extends NamedProperty {
         && frame.message() instanceof ConsensusMessage.HeightAnswer answer
         && run.isSimulated()
         && run.isHonest(delivered.to())) {
-      of(ChainName.of(delivered.pair(), frame.chain()), run)
-          .history(key(delivered.to(), run))
-          .answered(key(delivered.from(), run), answer.height());
+      ValidatorHistory history = of(ChainName.of(delivered.pair(), frame.chain()), run).history(key(delivered.to(), run));
+run.node(delivered.from()).keys().forEach(key -> history.answered(key, answer.height()));
     }
   }
 
@@ -128,7 +131,7 @@ final class HonestConduct extends NamedProperty {
         && run.scenario().rules().stream()
             .filter(Rule::isFlood)
             .flatMap(rule -> rule.actor().stream())
-            .anyMatch(run.scenario().network().members()::contains);
+            .anyMatch(run.scenario().validators()::contains);
   }
 
   @Override

@@ -38,7 +38,8 @@ public final class RunFacts {
   private final Map<ChainName, ChainFacts> chains = new EnumMap<>(ChainName.class);
   private final Map<String, PublicKey> honest = new LinkedHashMap<>();
   private final Set<PublicKey> honestKeys = new HashSet<>();
-  private final Set<String> down = new HashSet<>();
+  private final Set<PublicKey> laterKeys = new HashSet<>();
+private final Set<String> down = new HashSet<>();
   private final Set<String> started = new HashSet<>();
   private final Set<String> starting = new HashSet<>();
   private final Set<String> damaged = new HashSet<>();
@@ -124,7 +125,7 @@ public final class RunFacts {
     return chain(ChainName.of(chain.pair(), ChainKind.ALPHA));
   }
 
-  /** Returns the names of the honest nodes, with their keys, in the order of the roster. */
+  /** Returns the names of the honest nodes, with their first keys, in the order of the roster. */
   public Map<String, PublicKey> honestNodes() {
     return Collections.unmodifiableMap(honest);
   }
@@ -141,7 +142,16 @@ public final class RunFacts {
     return roster.nameOf(key);
   }
 
-  public boolean isRunning(String node) {
+  /** Returns a node that the roster must have. */
+Roster.Node node(String name) { return roster.find(name).orElseThrow(); }
+
+/** Returns the first key of the node that has this key. An unknown key stands for itself. */
+PublicKey identity(PublicKey key) { return laterKeys.contains(key) ? roster.find(key).orElseThrow().key() : key; }
+
+/** Returns whether an upgrade has taken a node off a source chain. */
+boolean hasDeparted(String node, ChainFacts chain) { return node(node).keys().stream().anyMatch(chain::hasDeparted); }
+
+public boolean isRunning(String node) {
     return started.contains(node) && !down.contains(node);
   }
 
@@ -231,8 +241,8 @@ public final class RunFacts {
     for (Roster.Node node : roster.nodes()) {
       if (roster.nodes().stream().noneMatch(n -> n.byzantine() && n.key().equals(node.key()))) {
         honest.put(node.name(), node.key());
-        honestKeys.add(node.key());
-      }
+        honestKeys.addAll(node.keys()); }
+laterKeys.addAll(node.keys().subList(node.part() == Roster.Part.NEWCOMER ? 0 : 1, node.keys().size()));
     }
   }
 
@@ -240,7 +250,7 @@ public final class RunFacts {
     for (ChainKind kind : ChainKind.values()) {
       chains.computeIfAbsent(
           ChainName.of(created.pair(), kind),
-          name -> new ChainFacts(name, created.genesis().of(kind), verifier));
+          name -> new ChainFacts(name, created.genesis().of(kind), verifier, laterKeys));
     }
   }
 
@@ -310,7 +320,7 @@ public final class RunFacts {
   private void see(ChainName name, List<OwnMessage> signatures, Optional<String> node, News news) {
     ChainFacts chain = chain(name);
     for (OwnMessage signature : signatures) {
-      Optional<String> author = node.filter(by -> signature.author().equals(honest.get(by)));
+      Optional<String> author = node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()));
       chain.see(signature, author, entry).ifPresent(news.sightings()::add);
     }
   }

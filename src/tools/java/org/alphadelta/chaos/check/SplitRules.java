@@ -41,7 +41,8 @@ final class SplitRules extends NamedProperty {
   private final Map<Hash, Set<PublicKey>> yes = new HashMap<>();
   private final Set<Hash> passing = new HashSet<>();
   private final List<Suspicion> suspicions = new ArrayList<>();
-  private Optional<Committee> stayers = Optional.empty();
+  private Committee voters = Committee.EMPTY;
+private Optional<Committee> stayers = Optional.empty();
   private OptionalLong closing = OptionalLong.empty();
   private long alphaSeen;
   private long deltaSeen;
@@ -65,7 +66,7 @@ final class SplitRules extends NamedProperty {
         .map(block -> block.block().header().upgrade().isEmpty())
         .orElse(
             alpha.frontier() < activation(run)
-                && (run.isSimulated() || alpha.founders().size() > 1));
+                && (run.isSimulated() || alpha.lastBeforeSplit().size() > 1));
   }
 
   @Override
@@ -137,13 +138,12 @@ final class SplitRules extends NamedProperty {
                 block.height(),
                 "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
                 block.node());
-    Committee founders = run.chain(block.chain()).founders();
-    boolean split = block.chain() == ChainName.ALPHA || closing.isPresent();
-    Committee signing = split ? stayers.orElse(founders) : founders;
+    if (block.chain() == ChainName.ALPHA && stayers.isEmpty()) { voters = block.committee(); }
+boolean split = block.chain() == ChainName.ALPHA || closing.isPresent(); Committee signing = split ? stayers.orElse(voters) : voters;
     List<String> departed =
         block.certified().certificate().signatures().stream()
             .map(VoteSignature::validator)
-            .filter(key -> founders.contains(key) && !signing.contains(key))
+            .filter(key -> voters.contains(key) && !signing.contains(key))
             .map(run::nameOf)
             .sorted()
             .toList();
@@ -151,7 +151,7 @@ final class SplitRules extends NamedProperty {
       wrong.accept("is signed by " + Words.list(departed) + ", who had left");
     }
     if (block.chain() == ChainName.ALPHA) {
-      onAlpha(block, founders, activation(run), wrong);
+      onAlpha(block, activation(run), wrong);
     } else {
       onDelta(block, activation(run), wrong);
     }
@@ -159,7 +159,7 @@ final class SplitRules extends NamedProperty {
   }
 
   private void onAlpha(
-      FinalBlock block, Committee founders, long activation, Consumer<String> wrong) {
+      FinalBlock block, long activation, Consumer<String> wrong) {
     alphaSeen = block.height();
     for (SignedTransaction signed : block.certified().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.CastVote vote
@@ -173,12 +173,12 @@ final class SplitRules extends NamedProperty {
       if (block.height() != activation) {
         wrong.accept("activates an upgrade, but that is not the activation height");
       }
-      stayers = Optional.of(founders.without(yes.getOrDefault(upgrade.get(), Set.of())));
+      stayers = Optional.of(voters.without(yes.getOrDefault(upgrade.get(), Set.of())));
     }
-    if (!block.header().nextCommittee().equals(stayers.orElse(founders).hash())) {
+    if (stayers.isPresent() && !block.header().nextCommittee().equals(stayers.get().hash())) {
       wrong.accept(
           "names the wrong next committee; it should have "
-              + Words.count(stayers.orElse(founders).size(), "member"));
+              + Words.count(stayers.get().size(), "member"));
     }
   }
 
@@ -193,7 +193,9 @@ final class SplitRules extends NamedProperty {
       }
       closing = OptionalLong.of(block.height());
     }
-    anchored = block.anchor();
+    if (block.header().upgrade().isPresent() != closing.equals(OptionalLong.of(block.height()))) {
+ wrong.accept("must name the upgrade exactly if it is the closing block"); }
+anchored = block.anchor();
   }
 
   @Override
@@ -221,8 +223,7 @@ final class SplitRules extends NamedProperty {
     run.honestNodes()
         .forEach(
             (node, key) -> {
-              if (chain.founders().contains(key)
-                  && !stayers.orElseThrow().contains(key)
+              if (run.node(node).isIn(voters) && !run.node(node).isIn(stayers.orElseThrow())
                   && chain.stored(node) > last) {
                 findings.violation(
                     name,

@@ -78,7 +78,10 @@ final class ValidatorHistory {
     answers.add(new Answer(height, from));
   }
 
-  void stores(long height) {
+  /** Records that the validator has decided a height as the only member, with nobody to ask. */
+void decidedAlone() { exchanged = true; }
+
+void stores(long height) {
     stored = height;
   }
 

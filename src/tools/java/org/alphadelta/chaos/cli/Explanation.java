@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.cli;
 
+import org.alphadelta.chaos.scenario.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class Explanation {
       explanation.lines.add(scenario.about());
     }
     explanation.network(scenario.network());
-    scenario.upgrade().ifPresent(explanation::upgrade);
+    explanation.changes(scenario.changes()); scenario.upgrade().ifPresent(explanation::upgrade);
     scenario.joiners().forEach(explanation::joiner);
     explanation.attackers();
     scenario
@@ -70,7 +71,17 @@ final class Explanation {
     add("Clients send ", scenario.transfersPerSecond(), " transfers per second");
   }
 
-  private void upgrade(Scenario.Upgrade upgrade) {
+  private void changes(List<Change> changes) {
+  int number = 0;
+  for (Change change : changes) {
+    add("Change ", ++number, ", from height ", change.height(), ": ", change.describe());
+    if (!change.yes().isEmpty() || !change.no().isEmpty()) {
+      add("  Yes: ", change.yes().isEmpty() ? "the other governors" : change.yes(), ". No: ", change.no().isEmpty() ? "nobody" : change.no());
+    }
+  }
+}
+
+private void upgrade(Scenario.Upgrade upgrade) {
     add(upgrade.yes().getFirst(), " proposes an upgrade for height ", upgrade.activationHeight());
     add("Yes: ", upgrade.yes(), ". No: ", upgrade.no().isEmpty() ? "nobody" : upgrade.no());
   }
@@ -80,15 +91,13 @@ final class Explanation {
   }
 
   private void attackers() {
-    List<String> members = scenario.network().members();
-    List<String> inside = scenario.byzantine().stream().filter(members::contains).toList();
-    int tolerated = (members.size() - 1) / 3;
+    List<String> members = scenario.validators(); int founders = scenario.network().members().size(); List<String> inside = scenario.byzantine().stream().filter(members::contains).toList();
+    int tolerated = (founders - 1) / 3;
     if (!inside.isEmpty()) {
       add(
           "Byzantine validators: ",
           inside,
-          ". A committee of ",
-          members.size(),
+          ". A committee of ", founders,
           " tolerates ",
           tolerated);
     }
@@ -131,7 +140,8 @@ final class Explanation {
           .append(node + " signs a " + at.signs().map(step -> step.label()).orElse("message"));
     }
     at.height().ifPresent(height -> text.append(" from height " + height));
-    at.round().ifPresent(round -> text.append(" in round " + round + " or later"));
+    at.change().ifPresent(near -> text.append(" from the height of change " + near.number()).append(near.offset() == 0 ? "" : (near.offset() < 0 ? " minus " : " plus ") + Math.abs(near.offset())));
+at.round().ifPresent(round -> text.append(" in round " + round + " or later"));
     return text.toString().strip();
   }
 

@@ -59,7 +59,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
   @Option(
       names = "--heights",
       description =
-          "Heights to decide in each run (default ${DEFAULT-VALUE}). Ignored with --split.")
+          "Heights to decide in each run (default ${DEFAULT-VALUE}). Ignored with --split and --changes.")
   private int heights = 100;
 
   @Option(names = "--first-seed", description = "The first seed to run (default ${DEFAULT-VALUE}).")
@@ -76,6 +76,9 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
           "Simulate an upgrade: the Alpha and Delta chains reach its activation height, "
               + "and the validators that voted Yes leave to start the new chains.")
   private boolean split;
+
+@Option(names = "--changes", description = "Simulate changes of the committee: validators join, leave and rotate their keys, with crashes around each change. An upgrade follows in some seeds, and with --split in all.")
+private boolean changes;
 
   @Option(
       names = "--cluster",
@@ -112,10 +115,10 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
       throw OperatorError.usage(
           "--log needs --seed, because the events of several seeds would be mixed.");
     }
-    Campaign campaign =
-        new Campaign(
+    if (changes && cluster) { throw OperatorError.usage("--changes cannot be combined with --cluster. Leave one of them out."); }
+Campaign campaign = new Campaign(
             new ScenarioGenerator.Shape(
-                heights, split, cluster, Duration.ofMillis(minBlockInterval)));
+                heights, split, cluster, Duration.ofMillis(minBlockInterval), changes));
     long start = System.nanoTime();
     Campaign.Totals totals = run(campaign);
     double seconds = (System.nanoTime() - start) / 1e9;
@@ -157,7 +160,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
               + ShellLine.chaos(
                   List.of("simulate", "--seed", String.valueOf(failed.seed())), List.of())
               + (split ? " --split" : " --heights " + heights)
-              + (cluster ? " --cluster" : "")
+              + (changes ? " --changes" : "") + (cluster ? " --cluster" : "")
               + (minBlockInterval > 0 ? " --min-block-interval-ms " + minBlockInterval : ""));
     }
     err.flush();
@@ -168,7 +171,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
     return JsonNodeFactory.instance
         .objectNode()
         .put("seeds", t.runs().size())
-        .put("heights", split ? most : heights)
+        .put("heights", split || changes ? most : heights)
         .put("violations", t.sum(run -> run.violations().size()))
         .put("undecided", t.sum(run -> run.undecided().isEmpty() ? 0 : 1))
         .put("double_signatures", t.sum(SeedRun::doubleSignatures))
@@ -178,7 +181,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
         .put("events", t.sum(run -> run.tally().events()))
         .put("without_memo", t.sum(run -> run.uncachedHash().isPresent() ? 1 : 0))
         .put("splits", t.sum(run -> run.tally().upgraded() ? 1 : 0))
-        .put("old_disks", t.sum(run -> run.tally().oldDisks()))
+        .put("changes", t.sum(run -> run.tally().changes())).put("old_disks", t.sum(run -> run.tally().oldDisks()))
         .put("old_disks_refused", t.sum(run -> run.tally().oldDisksRefused()))
         .put("takeovers", t.sum(run -> run.tally().takeovers()));
   }
@@ -188,7 +191,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
         Locale.ROOT,
         "%s seeds, %s heights, %s events in %s s: %s violations, %s undecided, %s "
             + "double signatures\ntrace hash %s (%s seeds repeated without the cache), %s "
-            + "upgrades, %s restored backups (%s stopped their node), %s seat takeovers",
+            + "upgrades, %s validator changes, %s restored backups (%s stopped their node), %s seat takeovers",
         Stream.of(
                 "seeds",
                 "decided_heights",
@@ -199,8 +202,7 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
                 "double_signatures",
                 "trace_hash",
                 "without_memo",
-                "splits",
-                "old_disks",
+                "splits", "changes", "old_disks",
                 "old_disks_refused",
                 "takeovers")
             .map(key -> json.path(key).asText())

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.report;
 
+import org.alphadelta.core.chain.Header;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +50,13 @@ final class Timeline implements Consumer<Entry> {
   /** The times at which each rule acted, to a tenth of a second. */
   final Map<String, Set<Long>> firings = new HashMap<>();
 
-  Mode mode = Mode.SIM;
+  /** The effective height of each decided change, by its number. It is empty if the change failed. */
+final Map<Integer, OptionalLong> changes = new HashMap<>();
+
+/** The height of Delta's closing block, by that of the Alpha block that changes the committee. */
+final Map<Long, Long> closingBlocks = new HashMap<>();
+
+Mode mode = Mode.SIM;
   Roster roster = new Roster(List.of());
   OptionalLong calmMillis = OptionalLong.empty();
   long endMillis;
@@ -71,8 +78,11 @@ final class Timeline implements Consumer<Entry> {
         CommitCertificate commit = e.block().certificate();
         blocks.add(
             new Stored(now, e.node(), e.chain(), commit.height(), commit.round(), commit.value()));
+Header header = e.block().block().header();
+if (e.chain() == ChainName.DELTA && !header.committee().equals(header.nextCommittee())) { closingBlocks.putIfAbsent(header.anchor().orElseThrow().height(), header.height()); }
       }
-      case Event.RuleStarted e -> rules.add(new Period(e.rule(), now, Long.MAX_VALUE, ""));
+      case Event.ChangeDecided e -> changes.put(e.change(), e.effectiveHeight());
+case Event.RuleStarted e -> rules.add(new Period(e.rule(), now, Long.MAX_VALUE, ""));
       case Event.RuleEnded e -> close(rules, e.rule(), now);
       case Event.RuleFired e ->
           firings

@@ -53,9 +53,9 @@ record Cast(
       case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
       case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
 case DELTA -> Optional.of("needs Delta. Set 'network.delta-starts-at'.").filter(text -> network.deltaGate().isEmpty());
-case OLD_KEY -> node.filter(name -> changes.stream().noneMatch(change -> change.retiresKeyOf(name)))
+case OLD_KEY, ROTATION -> node.filter(name -> !Change.meet(need, changes, name))
   .map(name -> "needs a key that leaves. Add 'changes = [{ does = rotate, node = " + name + " }]'.");
-    };
+};
   }
 
   private static Optional<String> outside(Optional<String> node, String noun, List<String> group) {

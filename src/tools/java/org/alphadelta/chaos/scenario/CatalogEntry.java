@@ -50,7 +50,9 @@ JOINER,
 /** Delta starts. Until then, the chain accepts no change of its committee. */
 DELTA,
 /** A change takes a key of the acting node out of the committee. */
-OLD_KEY
+OLD_KEY,
+/** A change rotates the key of the acting node. */
+ROTATION
   }
 
   public CatalogEntry {

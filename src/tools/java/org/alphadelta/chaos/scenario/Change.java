@@ -46,8 +46,11 @@ public static int rotations(List<Change> changes, String node) {
 /** Returns the node that this change brings into the committee, if any. */
   public Optional<String> newcomer() { return kind == Kind.ADD ? Optional.of(node) : successor; }
 
-  /** Returns whether this change takes a node's current key out of the committee. */
-public boolean retiresKeyOf(String name) { return !kind.setsRole() && node.equals(name); }
+  /** Returns false if a node's behaviour needs a change of its key that is not among these. */
+public static boolean meet(CatalogEntry.Need need, List<Change> changes, String node) {
+  return need == CatalogEntry.Need.ROTATION ? rotations(changes, node) > 0
+     : need != CatalogEntry.Need.OLD_KEY || changes.stream().anyMatch(one -> !one.kind.setsRole() && one.node.equals(node));
+}
 
 /** Returns how a governor votes, or empty if it does not. */
   public Optional<Ballot> ballot(String governor) {

@@ -88,6 +88,13 @@ public static long upgradeBlocks(Scenario.Network network, List<Change> changes)
   return PROPOSAL_BLOCKS + VOTING_PERIOD + notice(network, changes);
 }
 
+/** Returns the first Alpha height that may hold the proposal of a scenario's upgrade. */
+public static long proposalHeight(Scenario scenario) {
+  long first = scenario.network().deltaGate().orElse(0) + 1;
+  return scenario.upgrade().filter(any -> scenario.changesCommittee())
+    .map(upgrade -> Math.max(first, upgrade.activationHeight() - upgradeBlocks(scenario.network(), scenario.changes()))).orElse(first);
+}
+
 /** Returns the height of a change that follows these. */
 public static long changeHeight(Scenario.Network network, List<Change> earlier) {
   return earlier.isEmpty() ? network.deltaGate().orElse(0) + 2 : earlier.getLast().height() + CHANGE_BLOCKS;

@@ -125,7 +125,7 @@ final class ConsensusStates implements Consumer<Entry> {
   /** Returns whether an honest node sends a signature of its own for the first time. */
   private boolean isNew(String node, PublicKey signer, Position position, Progress progress) {
     return position.compareTo(progress.lastSigned.getOrDefault(node, Position.NONE)) > 0
-        && roster.find(node).filter(n -> !n.byzantine() && n.key().equals(signer)).isPresent();
+        && roster.find(node).filter(n -> !n.byzantine() && n.keys().contains(signer)).isPresent();
   }
 
   private void signed(String node, Height height, Position position, Optional<Hash> value) {

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.search;
 
+import org.alphadelta.chaos.scenario.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,17 +47,27 @@ public final class ScenarioGenerator {
   /** A flood costs more than all other messages of a run, so it lasts only for these heights. */
   private static final Span FLOODED_HEIGHTS = new Span(1, 6);
 
-  private static final String EXPLORED = "explored";
-  private static final int HEIGHTS_AFTER_UPGRADE = 3;
+  /** The behaviours that matter most while members join, leave and rotate. */
+private static final List<String> CHANGE_ATTACKS = List.of("departed-key", "both-keys", Rule.ROTATE_AGAIN, "equivocate-votes");
+
+private static final Set<CatalogEntry.Need> NEEDS_OF_CHANGES = Set.of(CatalogEntry.Need.DELTA, CatalogEntry.Need.OLD_KEY, CatalogEntry.Need.ROTATION);
+
+private static final String EXPLORED = "explored";
+  static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
 
   /**
    * What all scenarios of a campaign have in common.
    *
-   * @param heights the heights to decide. With an upgrade, the seed chooses them.
+   * @param heights the heights to decide. With an upgrade or changes, the seed chooses them.
    * @param clustered whether each honest validator runs on several machines
-   */
-  public record Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval) {
+ * @param changes whether the committee changes. Some seeds then add an upgrade by themselves.
+ */ public record Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval, boolean changes) {
+public Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval) { this(heights, upgrade, clustered, minBlockInterval, false); }
+
+public static Shape changing() { return new Shape(1, false, false, Duration.ZERO, true); }
+
+
     public static Shape plain(int heights) {
       return new Shape(heights, false, false, Duration.ZERO);
     }
@@ -75,8 +86,7 @@ public final class ScenarioGenerator {
 
   /** Returns the scenario of one seed of a campaign. */
   public Scenario scenario(long seed, Shape shape) {
-    Dice dice = new Dice(seed);
-    int size =
+    Dice dice = new Dice(seed); if (shape.changes()) { return changing(seed, shape, dice); } int size =
         Math.floorMod(seed, TINY_EVERY) == 0
             ? 1 + Math.floorMod(seed / TINY_EVERY, 3)
             : SIZES.get(Math.floorMod(seed, SIZES.size()));
@@ -92,8 +102,23 @@ public final class ScenarioGenerator {
     return Storms.addTo(shape.clustered() ? clustered(hurried) : hurried, dice);
   }
 
-  /**
-   * Lets single validators lock, and then cuts their power or corrects the clocks. Nobody else has
+  /** Changes a small committee under attack, with storms throughout and crashes at each change. */
+private Scenario changing(long seed, Shape shape, Dice dice) {
+  int size = dice.oneIn(TINY_EVERY) ? dice.between(1, 3) : dice.among(SMALL_SIZES);
+  Scenario scenario = Changes.addTo(quiet("seed-" + seed, seed, size, shape), dice);
+  if (shape.upgrade() || dice.oneIn(3)) {
+    scenario = Changes.withUpgrade(scenario, dice);
+  }
+  Scenario faulty = dice.oneIn(3) ? withFaultyValidators(scenario, dice) : scenario;
+  for (String attack : dice.shuffled(CHANGE_ATTACKS)) {
+    Optional<CatalogEntry> kind = named(attack);
+    faulty = kind.isEmpty() ? faulty : withByzantine(faulty, kind.get(), dice, rule -> rule);
+  }
+  return Changes.withCrashes(Storms.addTo(shape.minBlockInterval().isZero() ? faulty : hurrying(faulty), dice), dice);
+}
+
+/**
+ * Lets single validators lock, and then cuts their power or corrects the clocks. Nobody else has
    * seen the polka, so the peers cannot make up for what the validator forgets.
    */
   private Scenario loneLocks(Scenario quiet, Dice dice) {
@@ -261,8 +286,7 @@ public final class ScenarioGenerator {
     return behaviours.stream()
         .filter(
             b -> scenario.upgrade().isPresent() || !b.needs().contains(CatalogEntry.Need.UPGRADE))
-        .filter(b -> !scenario.joiners().isEmpty() || !b.needs().contains(CatalogEntry.Need.JOINER))
-        .toList();
+        .filter(b -> !scenario.joiners().isEmpty() || !b.needs().contains(CatalogEntry.Need.JOINER)).filter(b -> !scenario.changes().isEmpty() || Collections.disjoint(b.needs(), NEEDS_OF_CHANGES)).toList();
   }
 
   static Rule behaviour(CatalogEntry kind, String node) {
@@ -285,7 +309,7 @@ public final class ScenarioGenerator {
     List<String> yes = scenario.upgrade().map(Scenario.Upgrade::yes).orElse(List.of());
     return (!kind.needs().contains(CatalogEntry.Need.GOVERNOR)
             || scenario.network().governors().contains(node))
-        && (!kind.needs().contains(CatalogEntry.Need.YES_VOTE) || yes.contains(node));
+        && (!kind.needs().contains(CatalogEntry.Need.YES_VOTE) || yes.contains(node)) && kind.needs().stream().allMatch(need -> Change.meet(need, scenario.changes(), node));
   }
 
   private static Scenario withFaulty(
@@ -327,6 +351,6 @@ public final class ScenarioGenerator {
   /** Returns the validators that are not faulty. */
   static List<String> honest(Scenario scenario) {
     Set<String> faulty = Tolerance.faulty(scenario.rules());
-    return scenario.network().members().stream().filter(node -> !faulty.contains(node)).toList();
+    return scenario.validators().stream().filter(node -> !faulty.contains(node)).toList();
   }
 }

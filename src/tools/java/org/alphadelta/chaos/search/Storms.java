@@ -70,10 +70,9 @@ final class Storms {
     List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), scenario, dice);
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
-    if (scenario.upgrade().isPresent()
-        && scenario.faults().stream().noneMatch(Tolerance::forgets)
+    if ((scenario.upgrade().isPresent() || !scenario.changes().isEmpty()) && scenario.faults().stream().noneMatch(Tolerance::forgets)
         && dice.oneIn(2)) {
-      // Delta starts late, often after Alpha has passed the activation height.
+      // Delta starts late, often after Alpha has passed several changes or the activation.
       total = dice.millis(1_000, 20_000);
       Window delta = new Window(Optional.of(ChainName.DELTA), Span.ALL, Span.ALL);
       Rule late = new RuleDraft(NetworkFault.DROP).in(delta).lasting(total).build();
@@ -101,7 +100,7 @@ final class Storms {
     while (first < scenario.end().height() - 1) {
       long last = first + dice.between(0, 3);
       windows.add(new Window(Optional.empty(), new Span(first, last), Span.ALL));
-      first = last + dice.between(2, 6) * Math.ceilDiv(scenario.end().height(), LONG_RUN);
+      first = last + dice.between(2, 6) * Math.ceilDiv(scenario.end().height(), scenario.changes().isEmpty() ? LONG_RUN : LONG_RUN / 4);
     }
     if (scenario.upgrade().isPresent()) {
       long activation = scenario.upgrade().get().activationHeight();
@@ -121,7 +120,7 @@ final class Storms {
     if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
       return scenario;
     }
-    Storm storm = new Storm(scenario.network(), honest, window, length, dice);
+    Storm storm = new Storm(scenario.network().withNewcomers(scenario.changes()), honest, window, length, dice);
     List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
     return rules.size() > Limits.RULES ? scenario : scenario.withRules(rules);
   }
@@ -142,7 +141,7 @@ final class Storms {
 
   /** Sets the calm period, and expects of it only what consensus promises. */
   static Scenario calmed(Scenario scenario, Scenario.Calm calm) {
-    int rounds = 2 * Tolerance.of(scenario.network().members().size()) + 2;
+    int rounds = 2 * Tolerance.of(scenario.validators().size()) + 2;
     Scenario.End end = scenario.end();
     Duration perHeight =
         PATIENCE_PER_HEIGHT

@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.search;
 
+import java.util.ArrayList;
+import org.alphadelta.chaos.scenario.Change;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,17 +25,29 @@ final class Tolerance {
     return Math.max(0, members - 1) / 3;
   }
 
-  /** Returns whether fewer than a third are faulty, also on each side of an upgrade. */
+  /** Returns whether fewer than a third are faulty in every committee, also after an upgrade. */
   static boolean holds(Scenario scenario) {
     Set<String> faulty = faulty(scenario.rules());
-    List<String> members = scenario.network().members();
+    List<String> members = scenario.network().after(scenario.changes()).members();
     List<String> leaving = scenario.upgrade().map(Scenario.Upgrade::yes).orElse(List.of());
     List<String> staying = members.stream().filter(node -> !leaving.contains(node)).toList();
-    return Stream.of(members, leaving, staying)
+    return Stream.concat(committees(scenario), Stream.of(members, leaving, staying))
         .allMatch(group -> group.stream().filter(faulty::contains).count() <= of(group.size()));
   }
 
-  /** Returns whether a fault can make its node forget signatures. */
+  /** Returns the committee before each change, and after it even if it overtakes its rivals. */
+private static Stream<List<String>> committees(Scenario scenario) {
+  List<Change> changes = scenario.changes();
+  List<Scenario.Network> networks = new ArrayList<>();
+  for (int i = 0; i < changes.size(); i++) {
+    Change change = changes.get(i);
+    networks.add(scenario.network().after(changes.subList(0, i)));
+    networks.add(change.applyTo(scenario.network().after(changes.stream().filter(one -> one.height() < change.height()).toList())));
+  }
+  return networks.stream().map(Scenario.Network::members);
+}
+
+/** Returns whether a fault can make its node forget signatures. */
   static boolean forgets(Rule rule) {
     return FORGETTING.contains(rule.does());
   }

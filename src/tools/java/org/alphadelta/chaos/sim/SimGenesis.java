@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import org.alphadelta.chaos.scenario.Defaults;
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -39,8 +40,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 
 /**
- * The keys and genesis blocks of a simulated network, created by the real genesis generator, and
- * the proposal and votes of its upgrade.
+ * The keys and genesis blocks of a simulated network, created by the real genesis generator, and the terms of its upgrade.
  */
 final class SimGenesis {
   /** The number of accounts from which clients send transfers. */
@@ -53,18 +53,15 @@ final class SimGenesis {
   /** The Delta gate of a network whose Delta never starts. */
   private static final long NEVER = ProposalRules.MAX_DELTA_MIN_ALPHA_BLOCKS;
 
-  /** A transaction that all proposers have, for the Alpha blocks at these heights. */
-  private record Planned(SignedTransaction transaction, Span heights) {}
-
   private final Scenario scenario;
   private final Map<String, KeyPair> keys = new HashMap<>();
   private final Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
   private final Map<ChainName, ChainOrigin> origins = new EnumMap<>(ChainName.class);
-  private final List<Planned> planned = new ArrayList<>();
+  
 
   SimGenesis(Scenario scenario) {
     this.scenario = scenario;
-    Committee founders = committee(scenario.network().members());
+    Committee founders = Roster.committee(scenario.network().members(), scenario.network().governors(), List.of());
     long gate = scenario.network().deltaGate().orElse(NEVER);
     add(PairName.SOURCE, pair(NETWORK, 0, founders, gate, Optional.empty()));
     scenario.upgrade().ifPresent(this::plan);
@@ -92,25 +89,13 @@ final class SimGenesis {
     return pair(PairName.TARGET).filter(pair -> pair.id().network() != NETWORK).isPresent();
   }
 
-  /** Returns the proposal and votes that are due in the block after {@code head}. */
-  List<SignedTransaction> due(ChainHead head) {
-    if (planned.isEmpty() || !head.chain().equals(origin(ChainName.ALPHA).chain())) {
-      return List.of();
-    }
-    return planned.stream()
-        .filter(one -> one.heights().contains(head.nextHeight()))
-        .map(Planned::transaction)
-        .filter(transaction -> SimPool.isOpen(transaction, head))
-        .toList();
-  }
-
   /** Returns the lowest activation height that leaves time to propose, vote and give notice. */
   static long earliestActivation(Scenario.Network network) {
     return network.deltaGate().orElse(NEVER) + 2 + FREEZE + network.members().size();
   }
 
   /** Divides the spare heights between the wait for a proposer and the voting period. */
-  private long votingPeriod() {
+  private long votingPeriod() { if (scenario.changesCommittee()) { return Defaults.VOTING_PERIOD; }
     long earliest = earliestActivation(scenario.network());
     return 1 + scenario.upgrade().map(up -> (up.activationHeight() - earliest) / 2).orElse(0L);
   }
@@ -122,35 +107,10 @@ final class SimGenesis {
         pair(
             target,
             target == NETWORK ? 1 : 0,
-            committee(upgrade.yes()),
+            Roster.committee(upgrade.yes(), scenario.network().after(scenario.changes()).governors(), scenario.changes()),
             upgrade.deltaGate(),
             Optional.of(source.genesis().hash()));
-    add(PairName.TARGET, next);
-    ProposalTerms terms = terms(next, upgrade.activationHeight());
-    String proposer = upgrade.yes().getFirst();
-    long first = source.genesis().deltaMinAlphaBlocks() + 1;
-    long votingEnds = upgrade.activationHeight() - source.parameters().notice();
-    plan(proposer, 0, new Payload.SubmitProposal(terms), first, votingEnds - votingPeriod());
-    Hash id = terms.id(source.chain(), key(proposer).publicKey(), 0);
-    Draws draws = new Draws(scenario.seed()).of("votes");
-    for (String voter : Iterables.concat(upgrade.yes(), upgrade.no())) {
-      Ballot ballot = upgrade.yes().contains(voter) ? Ballot.YES : Ballot.NO;
-      long from = first + draws.of(voter).below((int) Math.min(4, 1 + votingPeriod() / 4));
-      plan(
-          voter,
-          voter.equals(proposer) ? 1 : 0,
-          new Payload.CastVote(id, ballot),
-          from,
-          votingEnds);
-    }
-  }
-
-  private void plan(String sender, long sequence, Payload payload, long first, long last) {
-    KeyPair key = key(sender);
-    Transaction transaction =
-        new Transaction(origin(ChainName.ALPHA).chain(), key.publicKey(), sequence, payload);
-    planned.add(new Planned(SignedTransaction.sign(transaction, key), new Span(first, last)));
-  }
+    add(PairName.TARGET, next); }
 
   private void add(PairName name, GenesisPair pair) {
     pairs.put(name, pair);
@@ -159,18 +119,8 @@ final class SimGenesis {
     }
   }
 
-  private Committee committee(List<String> names) {
-    List<String> governors = scenario.network().governors();
-    return Committee.of(
-        names.stream()
-            .map(
-                n ->
-                    new Member(
-                        key(n).publicKey(), governors.contains(n) ? Role.GOVERNOR : Role.PUBLIC))
-            .toList());
-  }
-
-  private static ProposalTerms terms(GenesisPair next, long activation) {
+  /** Returns the terms of the scenario's upgrade, which it must have. */
+ProposalTerms terms() { GenesisPair next = pair(PairName.TARGET).orElseThrow(); long activation = scenario.upgrade().orElseThrow().activationHeight();
     return new ProposalTerms(
         NETWORK,
         next.id().network(),
@@ -207,13 +157,13 @@ final class SimGenesis {
   }
 
   private ChainParameters parameters(Committee members) {
-    long notice = FREEZE + members.size();
+    long notice = scenario.changesCommittee() ? Defaults.notice(scenario.network(), scenario.changes()) : FREEZE + members.size();
     return new ChainParameters(
         scenario.network().blockInterval().toMillis(),
         votingPeriod(),
         notice,
         FREEZE,
-        notice + 2 * votingPeriod() + 1,
+        notice + 2 * votingPeriod() + 1 + (scenario.changesCommittee() ? Defaults.VOTING_PERIOD : 0),
         1,
         1,
         scenario.network().minBlockInterval().toMillis(),

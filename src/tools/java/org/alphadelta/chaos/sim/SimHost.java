@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import org.alphadelta.ledger.ChainHead;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.behavior.Host;
@@ -40,8 +41,9 @@ record SimHost(World world, SimNode node) implements Host {
     return world.genesis.pair(pair);
   }
 
-  @Override
-  public Timeouts timeouts(ChainName chain) {
+  @Override public Optional<ChainHead> head(ChainName chain) { return node.chain(chain).map(SimChain::head); }
+
+@Override public Timeouts timeouts(ChainName chain) {
     return world.timeouts(chain);
   }
 

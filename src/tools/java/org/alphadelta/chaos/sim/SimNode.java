@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.sim;
 
+import org.alphadelta.crypto.ValidatorKeys;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -82,9 +83,15 @@ final class SimNode {
     return identity.name();
   }
 
-  PublicKey key() {
-    return identity.key();
-  }
+  /** Returns the node's first key. */
+PublicKey key() { return identity.key(); }
+
+Roster.Node identity() { return identity; }
+
+/** Returns all keys that the node may come to use. It holds them from the start. */
+ValidatorKeys keys() {
+  return new ValidatorKeys(Roster.keysOf(world.roster.nameOf(key()), world.scenario).stream().map(world.cache::signer).toList());
+}
 
   Signer signer() {
     return world.cache.signer(world.genesis.key(world.roster.nameOf(key())));
@@ -98,11 +105,11 @@ final class SimNode {
     return identity.part() == Roster.Part.JOINER;
   }
 
-  /** Returns whether the node is in the genesis committee of a pair. */
+  /** Returns whether the node is, was or may become a validator of a pair. */
   boolean isMember(PairName pair) {
     return pair == PairName.SOURCE
-        ? identity.isMember()
-        : world.genesis.pair(pair).filter(next -> next.committee().contains(key())).isPresent();
+        ? identity.isMember() || identity.part() == Roster.Part.NEWCOMER
+        : world.genesis.pair(pair).filter(next -> identity.isIn(next.committee())).isPresent();
   }
 
   /** Returns whether the node has refused to continue, so that only its operator could help. */

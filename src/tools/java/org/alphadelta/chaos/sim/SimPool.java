@@ -95,9 +95,9 @@ final class SimPool {
     }
   }
 
-  /** Returns the transactions for the next block, with the upgrade's proposal and votes first. */
+  /** Returns the transactions for the next block, with the operators' proposals and votes first. */
   List<SignedTransaction> candidates() {
-    List<SignedTransaction> candidates = new ArrayList<>(world.genesis.due(chain.head()));
+    List<SignedTransaction> candidates = new ArrayList<>(world.operators.due(chain.head()));
     candidates.addAll(pending.values());
     return candidates;
   }

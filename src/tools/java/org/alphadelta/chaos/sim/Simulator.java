@@ -113,17 +113,19 @@ public final class Simulator {
   /** Returns one sentence for each part of the scenario that the simulator cannot run. */
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
-    if (scenario.network().members().size() > MOST_VALIDATORS) {
+    if (scenario.validators().size() > MOST_VALIDATORS) {
       refusals.add("the simulator runs at most " + MOST_VALIDATORS + " validators");
     }
     scenario
         .upgrade()
-        .flatMap(upgrade -> refusal(scenario.network(), upgrade))
+        .flatMap(upgrade -> refusal(scenario.network().after(scenario.changes()), upgrade))
         .ifPresent(refusals::add);
     for (Rule rule : scenario.rules()) {
       refusal(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
     }
-    for (String name : scenario.byzantine()) {
+    if (scenario.changesCommittee() && scenario.validators().stream().anyMatch(name -> SimCluster.isClustered(scenario, name))) {
+ refusals.add("the simulator cannot change a committee that has a clustered validator"); }
+for (String name : scenario.byzantine()) {
       if (SimCluster.isClustered(scenario, name)) {
         refusals.add(name + " is Byzantine, so it cannot be a clustered validator");
       }

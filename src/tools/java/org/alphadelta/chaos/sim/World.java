@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.sim;
 
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.crypto.KeyPair;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -37,6 +39,7 @@ final class World {
   final Roster roster;
   final FaultPlan plan;
   final Links links;
+final SimOperators operators;
   private final Map<String, SimNode> nodes = new LinkedHashMap<>();
   private final Map<ChainName, List<Final>> finals = new EnumMap<>(ChainName.class);
 
@@ -50,27 +53,28 @@ final class World {
     this.engines = options.engines();
     this.draws = new Draws(scenario.seed()).of("simulator");
     this.genesis = new SimGenesis(scenario);
-    this.roster = roster(scenario, genesis);
+    this.roster = roster(scenario); this.operators = new SimOperators(this);
     this.plan = new FaultPlan(scenario, time, history, new SimFaults(this));
     this.links = new Links(this);
     history.timeBy(time);
     roster.nodes().forEach(node -> nodes.put(node.name(), new SimNode(this, node)));
   }
 
-  private static Roster roster(Scenario scenario, SimGenesis genesis) {
+  private static Roster roster(Scenario scenario) {
     Map<String, Roster.Part> parts = new LinkedHashMap<>();
     scenario.network().governors().forEach(name -> parts.put(name, Roster.Part.GOVERNOR));
     scenario.network().validators().forEach(name -> parts.put(name, Roster.Part.VALIDATOR));
-    scenario.joiners().forEach(joiner -> parts.put(joiner.name(), Roster.Part.JOINER));
+    scenario.validators().forEach(name -> parts.putIfAbsent(name, Roster.Part.NEWCOMER));
+scenario.joiners().forEach(joiner -> parts.put(joiner.name(), Roster.Part.JOINER));
     scenario.byzantine().forEach(name -> parts.putIfAbsent(name, Roster.Part.OUTSIDER));
     List<Roster.Node> all = new ArrayList<>();
     parts.forEach(
         (name, part) -> {
-          PublicKey key = genesis.key(name).publicKey();
-          all.add(new Roster.Node(name, part, key, scenario.byzantine().contains(name)));
+          List<PublicKey> keys = Roster.keysOf(name, scenario).stream().map(KeyPair::publicKey).toList();
+          all.add(new Roster.Node(name, part, keys, scenario.byzantine().contains(name)));
           if (scenario.rulesOf(name).stream()
               .anyMatch(rule -> rule.does().equals(Adversary.TWIN))) {
-            all.add(new Roster.Node(name + Adversary.TWIN_SUFFIX, part, key, true));
+            all.add(new Roster.Node(name + Adversary.TWIN_SUFFIX, part, keys, true));
           }
         });
     return new Roster(all);
@@ -103,10 +107,8 @@ final class World {
     return Timeouts.STANDARD.withBlockInterval(least, emptyBlockMillis(chain));
   }
 
-  /** Notes that a node has stored a block, and starts the joiners that wait for its height. */
-  void stored(ChainName chain, CertifiedBlock block, Committee next) {
-    if (block.block().height() == height(chain) + 1) {
-      finals(chain).add(new Final(block, next));
+  /** Notes that a node has stored a block, and prompts the operators and joiners that wait for it. */
+  void stored(ChainName chain, CertifiedBlock block, ChainHead head) { if (block.block().height() == height(chain) + 1) { finals(chain).add(new Final(block, head.committee())); if (chain == ChainName.ALPHA) { operators.advance(head); }
       admitJoiners(chain);
     }
   }
