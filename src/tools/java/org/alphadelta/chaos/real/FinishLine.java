@@ -1,5 +1,9 @@
 package org.alphadelta.chaos.real;
 
+import org.alphadelta.core.chain.Committee;
+import java.util.EnumSet;
+import java.util.HashMap;
+import org.alphadelta.core.chain.Header;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,20 +30,35 @@ final class FinishLine {
   private final RunContext run;
   private final Nodes nodes;
   private final Roster roster;
+private final Optional<ChangeOperators> changes;
   private final Set<YesVote> votes = new HashSet<>();
   private Optional<Hash> approved = Optional.empty();
 
   /** The Delta block that shows that Delta, too, decides again in the calm period. */
   private long deltaGoal;
 
-  FinishLine(RunContext run, Nodes nodes) {
+/** The last block of the source Alpha, if an upgrade has left it without validators. */
+private long concludedAt = Long.MAX_VALUE;
+
+/** For each later committee, the chains that have changed to it. */
+private final Map<Hash, Set<ChainName>> changed = new HashMap<>();
+
+  FinishLine(RunContext run, Nodes nodes, Optional<ChangeOperators> changes) { this.changes = changes;
     this.run = run;
     this.nodes = nodes;
     this.roster = run.homes().roster();
     run.subscribe(this::follow);
   }
 
-  private void follow(Event event) {
+  private void followCommittee(ChainName chain, Header header) {
+ if (header.nextCommittee().equals(Committee.EMPTY.hash()) && chain == ChainName.ALPHA) { concludedAt = header.height(); }
+ if (header.upgrade().isEmpty() && !header.committee().equals(header.nextCommittee())) {
+   changed.computeIfAbsent(header.nextCommittee(), first -> EnumSet.noneOf(ChainName.class)).add(chain);
+ }
+}
+
+private void follow(Event event) {
+if (event instanceof Event.BlockStored any && roster.isHonest(any.node())) { followCommittee(any.chain(), any.block().block().header()); }
     if (event instanceof Event.CalmStarted
         && run.scenario().upgrade().isEmpty()
         && run.scenario().rules().stream().noneMatch(Rule::outlastsCalm)) {
@@ -89,8 +108,7 @@ final class FinishLine {
       return false;
     }
     if (!moves(node.home().node())) {
-      return heights.getOrDefault(ChainName.ALPHA, -1L) >= end.height()
-          && heights.getOrDefault(ChainName.DELTA, 0L) >= deltaGoal;
+      return heights.getOrDefault(ChainName.ALPHA, -1L) >= Math.min(end.height(), concludedAt) && (approved.isPresent() || changes.stream().allMatch(all -> all.isComplete(heights))) && changed.values().stream().allMatch(chains -> chains.contains(ChainName.DELTA)) && heights.getOrDefault(ChainName.DELTA, 0L) >= deltaGoal;
     }
     return Stream.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA)
         .allMatch(chain -> heights.getOrDefault(chain, -1L) >= end.heightAfterUpgrade());

@@ -27,8 +27,7 @@ import org.alphadelta.harness.HomeSetup;
 
 /** Creates the genesis that a scenario describes, and the genesis of its upgrade. */
 record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
-  /** The last blocks before an activation, which accept no readiness. */
-  private static final long FREEZE = 2;
+  
 
   /** The blocks in which the proposal must be included, after the first that may hold it. */
   static final long INCLUSION_BLOCKS = 6;
@@ -48,7 +47,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
 
   /** Returns the number of blocks between the end of voting and the activation. */
   static long notice(Scenario scenario) {
-    return FREEZE + scenario.network().members().size();
+    return Defaults.notice(scenario.network(), scenario.changes());
   }
 
   /** Returns the keys of the clients' accounts. */
@@ -91,7 +90,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
       List<String> committee,
       long gate) {
     List<String> options = new ArrayList<>(parameters(gate));
-    options.addAll(members(generation.network(), committee));
+    options.addAll(members(pair, generation.network(), committee));
     for (KeyPair client : clients()) {
       options.addAll(account(generation.network(), client.publicKey()));
     }
@@ -107,8 +106,7 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
   }
 
   /** Members keep their roles. If that leaves a committee without a governor, all become one. */
-  private List<String> members(NetworkId network, List<String> committee) {
-    List<String> governors = scenario.network().governors();
+  private List<String> members(PairName pair, NetworkId network, List<String> committee) { List<String> governors = scenario.network().after(pair == PairName.SOURCE ? List.of() : scenario.changes()).governors();
     boolean governed = committee.stream().anyMatch(governors::contains);
     List<String> options = new ArrayList<>();
     for (NodeHome node : nodes) {
@@ -141,11 +139,10 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
             "--delta-min-alpha-blocks",
             gate,
             "--voting-period",
-            Math.max(1, activation - notice(scenario) - lastInclusion),
+            scenario.changesCommittee() ? Defaults.VOTING_PERIOD : Math.max(1, activation - notice(scenario) - lastInclusion),
             "--notice",
             notice(scenario),
-            "--freeze",
-            FREEZE,
+            "--freeze", Defaults.FREEZE,
             "--horizon",
             activation + NEVER,
             "--resubmission-pause",

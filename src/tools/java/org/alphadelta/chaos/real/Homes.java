@@ -46,7 +46,7 @@ record Homes(
   /** Returns the names of all nodes of a scenario: members, outsiders, twins and joiners. */
   static List<String> names(Scenario scenario) {
     return Stream.of(
-            scenario.network().members().stream(),
+            scenario.validators().stream(),
             scenario.byzantine().stream(),
             scenario.rules().stream()
                 .filter(rule -> rule.does().equals(Adversary.TWIN))
@@ -93,8 +93,8 @@ record Homes(
     if (scenario.network().validators().contains(original(name))) {
       return Roster.Part.VALIDATOR;
     }
-    return scenario.byzantine().contains(original(name))
-        ? Roster.Part.OUTSIDER
+    if (scenario.validators().contains(original(name))) { return Roster.Part.NEWCOMER; }
+return scenario.byzantine().contains(original(name)) ? Roster.Part.OUTSIDER
         : Roster.Part.JOINER;
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import org.alphadelta.chaos.scenario.Defaults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -131,8 +132,9 @@ final class Operators {
     };
   }
 
-  private long gate() {
-    return run.scenario().network().deltaGate().orElse(0);
+  /** Returns the last height before the proposal is due. */
+private long gate() {
+    return Defaults.proposalHeight(run.scenario()) - 1;
   }
 
   private boolean hasWaitedEnough(Step step, long height) {
@@ -187,7 +189,7 @@ final class Operators {
   }
 
   /** Returns a failed command's own error, without its arguments, warnings and JSON. */
-  private static String errorLine(String output) {
+  static String errorLine(String output) {
     int start = output.indexOf(ERROR_PREFIX);
     return output
         .substring(start < 0 ? 0 : start + ERROR_PREFIX.length())

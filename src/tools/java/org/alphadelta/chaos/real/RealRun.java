@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.real;
 
+import org.alphadelta.chaos.scenario.Change;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,7 +54,9 @@ public final class RealRun {
           "'network.clustered' runs only in the simulator. 'adn chaos cluster' tests a clustered"
               + " validator on real processes.");
     }
-    for (Rule rule : scenario.faults()) {
+    if (scenario.changes().stream().anyMatch(change -> change.kind() == Change.Kind.ROTATE)) {
+ refusals.add("A change that rotates a key runs only in the simulator. Use 'replace', or rehearse a rotation with 'adn testnet run --change-validators'."); }
+for (Rule rule : scenario.faults()) {
       if (Labeled.of(HostFault.class, rule.does())
           .filter(fault -> !fault.entry().runsOn().contains(Mode.REAL))
           .isPresent()) {

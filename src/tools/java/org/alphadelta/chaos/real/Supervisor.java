@@ -32,6 +32,7 @@ final class Supervisor implements AutoCloseable {
   private final Arrivals arrivals;
   private final FinishLine finishLine;
   private final Overload overload;
+private final Optional<ChangeOperators> changes;
 
   /**
    * The time in which the chain was held, a node was starting or the machine was overloaded. It
@@ -50,7 +51,8 @@ final class Supervisor implements AutoCloseable {
     this.traffic = new Traffic(run, plan, brake, nodes);
     this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
     this.overload = new Overload(run);
-    this.finishLine = new FinishLine(run, nodes);
+    this.changes = run.scenario().changes().isEmpty() ? Optional.empty() : Optional.of(new ChangeOperators(run, nodes, brake));
+this.finishLine = new FinishLine(run, nodes, changes);
     run.subscribe(new SlowStarters(run, brake, plan.schedule())::follow);
   }
 
@@ -86,7 +88,7 @@ final class Supervisor implements AutoCloseable {
       if (run.scenario().upgrade().isPresent()) {
         new Operators(run, nodes, brake, plan.schedule()).begin();
       }
-      traffic.begin();
+      changes.ifPresent(ChangeOperators::begin); traffic.begin();
       overload.measure();
       clients.begin();
       tick();

@@ -40,7 +40,10 @@ public record ScenarioSource(String name, String text) {
           "everything-at-once",
           "socket-attacks",
           "lying-to-a-joiner",
-          "rejected-upgrade",
+          "kills-around-changes",
+"turncoats",
+"key-thief",
+"rejected-upgrade",
           "crash-during-an-upgrade",
           "liar-during-an-upgrade");
 

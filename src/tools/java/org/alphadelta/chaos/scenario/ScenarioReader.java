@@ -140,7 +140,7 @@ public final class ScenarioReader {
     Field block =
         refusal.contains("cluster")
             ? root.get("network").get("clustered")
-            : root.get(ABOUT_UPGRADE.matcher(refusal).find() ? "upgrade" : "network");
+            : refusal.contains("rotates") ? root.get("changes") : root.get(ABOUT_UPGRADE.matcher(refusal).find() ? "upgrade" : "network");
     return rules.entrySet().stream()
         .filter(rule -> refusal.startsWith(rule.getKey().id() + ":"))
         .map(Map.Entry::getValue)

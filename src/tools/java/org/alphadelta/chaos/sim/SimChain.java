@@ -1,5 +1,9 @@
 package org.alphadelta.chaos.sim;
 
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.core.PublicKey;
+import java.util.SortedSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -104,13 +108,13 @@ final class SimChain {
   private void recordStored(CertifiedBlock block) {
     home.stored(head().height());
     world.record(new Event.BlockStored(node.name(), name, block));
-    world.stored(name, block, head().committee());
+    world.stored(name, block, head());
   }
 
   /** Begins to take part, once the chain is loaded. */
   void start() {
     world.admitJoiners(name);
-    long own = new OwnSignatures(Optional.of(node.key())).newest(ledger.store(), head().height());
+    long own = new OwnSignatures(node::holds).newest(ledger.store(), head().height());
     ledger
         .store()
         .block(own)
@@ -154,13 +158,13 @@ final class SimChain {
     boolean urgent =
         alpha.isPresent()
             && (head().height() == 0
-                || (alpha.get().head().split().isPresent() && head().split().isEmpty()));
+                || !alpha.get().head().committee().equals(head().committee()));
     return advancedAtMillis + (urgent ? 0 : world.emptyBlockMillis(name));
   }
 
   void connected(Links.End end) {
     sync.connected(end);
-    voter.ifPresent(v -> v.handle(new EngineInput.MeetPeer(SimVoter.identity(end))));
+    voter.ifPresent(v -> v.handle(new EngineInput.MeetPeer(v.identity(end))));
   }
 
   void disconnected(Links.End end) {
@@ -172,7 +176,7 @@ final class SimChain {
     switch (message) {
       case PeerMessage.ConsensusFrame frame -> {
         if (voter.isPresent() && from.peer.isMember(name.pair())) {
-          voter.get().handle(new EngineInput.Receive(SimVoter.identity(from), frame.message()));
+          voter.get().handle(new EngineInput.Receive(voter.get().identity(from), frame.message()));
         }
       }
       case PeerMessage.ChainStatus status -> sync.claimed(from, status.height());
@@ -256,16 +260,25 @@ final class SimChain {
     if (voter.isEmpty() || left) {
       return;
     }
-    ChainHead head = head();
-    if (!head.committees().departed().isEmpty()) {
-      voter.get().handle(new EngineInput.Membership(head.committees().departed(), new TreeSet<>()));
-    }
-    if (head.departed(node.key())) {
-      voter.get().handle(new EngineInput.StopAfter(head.split().orElseThrow()));
-    } else if (isGateOpen()) {
-      voter.get().handle(new EngineInput.StartHeight(head.nextHeight(), head.committee()));
-    }
+ChainHead head = head();
+reportMembership();
+if (node.identity().isIn(head.lastBeforeSplit()) && !node.identity().isIn(head.committee())) {
+  voter.get().handle(new EngineInput.StopAfter(head.split().orElseThrow()));
+} else if (isGateOpen() && !head.concluded()) {
+  voter.get().handle(new EngineInput.StartHeight(head.nextHeight(), head.committee()));
+}
+}
+
+/** Tells the engine which keys have left, and which may sign the next height. */
+private void reportMembership() {
+  ChainHead leading = alpha.orElse(this).head();
+  Optional<ChangeProposal> scheduled = leading.state().governance().changes().scheduled();
+  if (scheduled.isPresent() || leading.committees().lastChange() > 0) {
+    SortedSet<PublicKey> joining = new TreeSet<>(leading.committee().keys());
+    scheduled.flatMap(next -> next.change().incoming()).map(Application::key).ifPresent(joining::add);
+    voter.orElseThrow().handle(new EngineInput.Membership(head().committees().departed(), joining));
   }
+}
 
   void marked(long lastHeight) {
     left = true;

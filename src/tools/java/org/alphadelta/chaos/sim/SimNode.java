@@ -86,6 +86,8 @@ final class SimNode {
   /** Returns the node's first key. */
 PublicKey key() { return identity.key(); }
 
+boolean holds(PublicKey key) { return identity.keys().contains(key); }
+
 Roster.Node identity() { return identity; }
 
 /** Returns all keys that the node may come to use. It holds them from the start. */

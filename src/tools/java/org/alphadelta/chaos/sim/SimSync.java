@@ -32,7 +32,7 @@ final class SimSync {
     this.chain = chain;
     this.announcedMillis = world.time.now();
     this.sync =
-        new BlockSync<>(node.key()::equals, end -> !end.peer.isMember(end.pair), world.time.now());
+        new BlockSync<>(node::holds, end -> !end.peer.isMember(end.pair), world.time.now());
   }
 
   void connected(Links.End end) {

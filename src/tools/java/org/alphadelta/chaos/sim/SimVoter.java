@@ -53,12 +53,11 @@ final class SimVoter {
             storage,
             world.cache,
             world.cache::names,
-            Optional.of(ValidatorKeys.of(node.signer())));
+            Optional.of(node.keys()));
   }
 
-  static PeerIdentity identity(Links.End end) {
-    return new PeerIdentity(end.peer.name(), Optional.of(end.peer.key()));
-  }
+  /** Returns a peer with the key that it has in the committee of this height. */
+PeerIdentity identity(Links.End end) { return new PeerIdentity(end.peer.name(), Optional.of(end.peer.identity().keyIn(chain.head().committee()))); }
 
   /**
    * Shows the engine this validator's precommit in a certificate, so that it notices a signature
@@ -66,7 +65,7 @@ final class SimVoter {
    */
   void seeOwn(CommitCertificate certificate) {
     if (!node.isByzantine()) {
-      new OwnSignatures(Optional.of(node.key()))
+      new OwnSignatures(node::holds)
           .in(certificate)
           .forEach(vote -> handle(new EngineInput.SeeOwn(vote)));
     }
@@ -166,7 +165,7 @@ final class SimVoter {
 
   private void sendTo(List<PublicKey> members, PeerMessage frame) {
     for (SimNode peer : world.nodes()) {
-      if (members.contains(peer.key())) {
+      if (members.stream().anyMatch(peer::holds)) {
         node.send(pair, peer.name(), frame);
       }
     }
