@@ -13,7 +13,8 @@ import org.alphadelta.consensus.engine.EditedProduct;
 public enum BugHunt implements Function<long[], List<Object>> {
   /** Runs consecutive seeds of {@link #HEIGHTS} heights. */
   SIMULATE,
-  EXPLORE;
+/** Runs consecutive seeds of {@code simulate --changes}. */
+CHANGES, EXPLORE;
 
   public static final int HEIGHTS = 40;
 
@@ -62,10 +63,10 @@ public enum BugHunt implements Function<long[], List<Object>> {
       heights = explorer.progress().heights();
     }
     for (long seed = arguments[0];
-        this == SIMULATE && found.isEmpty() && heights < arguments[1];
+        this != EXPLORE && found.isEmpty() && heights < arguments[1];
         seed++) {
       ConsensusStates states = new ConsensusStates();
-      Scenario scenario = new Campaign(ScenarioGenerator.Shape.plain(HEIGHTS)).scenario(seed);
+      Scenario scenario = new Campaign(this == CHANGES ? ScenarioGenerator.Shape.changing() : ScenarioGenerator.Shape.plain(HEIGHTS)).scenario(seed);
       found = Failure.of(scenario, runner, states, property -> true, () -> false);
       heights += states.heights();
     }

@@ -152,8 +152,8 @@ final class CommitteeRules extends NamedProperty {
     }
   }
 
-  /** Approves the oldest proposal that earlier blocks have carried, and drops all others. */
-  private void approve(long height) {
+  /** Drops the proposals that were voted down. If one was carried, approves it and drops all. */
+  private void approve(long height) { int governors = current().keys(Role.GOVERNOR).size(); proposals.values().removeIf(asked -> !areEnough(governors - asked.count(Ballot.NO)));
     proposals.entrySet().stream()
         .filter(one -> one.getValue().confirmed && areEnough(one.getValue().count(Ballot.YES)))
         .min(Comparator.comparingLong((Map.Entry<Hash, Asked> one) -> one.getValue().created).thenComparing(Map.Entry::getKey))
@@ -261,7 +261,7 @@ final class CommitteeRules extends NamedProperty {
     }
     boolean withdraws = ballot == Ballot.NO && voter.equals(asked.sender);
     boolean second = asked.ballots.putIfAbsent(voter, ballot) != null;
-    if (withdraws || !areEnough(current().keys(Role.GOVERNOR).size() - asked.count(Ballot.NO))) {
+    if (withdraws) {
       proposals.remove(id);
     }
     return second && !withdraws ? Optional.of("a second vote on a change") : Optional.empty();
