@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.search;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -7,6 +8,7 @@ import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.history.Event;
 import java.util.List;
+import com.google.common.io.Resources;
 import java.util.stream.LongStream;
 import org.alphadelta.core.OperatorError;
 import java.util.OptionalLong;
@@ -77,4 +79,13 @@ class ChangesTest {
     assertThat(events).filteredOn(Event.ChangeDecided.class::isInstance)
         .containsExactly(new Event.ChangeDecided(1, OptionalLong.empty()), new Event.ChangeDecided(2, OptionalLong.of(deciding + 1)));
   }
+
+@Tag("campaign")
+@ParameterizedTest
+@ValueSource(strings = {"turncoats.conf", "key-thief.conf"})
+void theHonestValidatorsWithstand(String file) throws IOException {
+  String text = Resources.toString(Resources.getResource(ChangesTest.class, file), StandardCharsets.UTF_8);
+  Result result = ChaosCatalog.builtIn().simulator().run(read(text), entry -> {}, () -> false);
+  assertThat(result.verdict()).as(result.summary()).isEqualTo(Verdict.VALID);
+}
 }
