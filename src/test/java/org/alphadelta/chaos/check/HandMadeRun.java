@@ -327,7 +327,10 @@ public final class HandMadeRun {
             Duration.ofMillis(INTERVAL_MILLIS),
             Duration.ofMillis(INTERVAL_MILLIS),
             OptionalLong.of(GATE)),
-        0, rules, List.of(), Optional.of(
+        0,
+        rules,
+        List.of(),
+        Optional.of(
                 new Scenario.Upgrade(
                     Optional.empty(), ACTIVATION, NAMES.subList(0, 3), List.of(), GATE))
             .filter(any -> upgrade),

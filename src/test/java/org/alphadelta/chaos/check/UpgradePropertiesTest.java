@@ -33,7 +33,8 @@ class UpgradePropertiesTest {
   private static final String[] EVERYBODY = {"v1", "v2", "v3", "v4"};
 
   private final HandMadeRun run = new HandMadeRun(Mode.SIM, "v2");
-  private long deltaHeight; private long anchored;
+  private long deltaHeight;
+  private long anchored;
 
   UpgradePropertiesTest() {
     run.withUpgrade();
@@ -98,11 +99,15 @@ class UpgradePropertiesTest {
     assertThat(run.violatedAt(SPLIT)).containsExactly(2L);
   }
 
-  @Test void theClosingBlockNamesTheUpgrade() { split();
-run.store(DELTA, run.certify(DELTA, run.sketch(DELTA, 1, ACTIVATION), 0, EVERYBODY), "v4");
-assertThat(run.violatedAt(SPLIT)).containsExactly(1L); }
+  @Test
+  void theClosingBlockNamesTheUpgrade() {
+    split();
+    run.store(DELTA, run.certify(DELTA, run.sketch(DELTA, 1, ACTIVATION), 0, EVERYBODY), "v4");
+    assertThat(run.violatedAt(SPLIT)).containsExactly(1L);
+  }
 
-@Test void thereIsOneClosingBlock() {
+  @Test
+  void thereIsOneClosingBlock() {
     split();
     delta(ACTIVATION, EVERYBODY);
     delta(2, "v4");
@@ -198,8 +203,8 @@ assertThat(run.violatedAt(SPLIT)).containsExactly(1L); }
 
   private void delta(long anchor, String... signers) {
     Optional<Hash> closes = Optional.of(A).filter(any -> anchor == ACTIVATION && anchored < anchor);
-anchored = anchor;
-Block block = with(run.sketch(DELTA, ++deltaHeight, anchor), "upgrade", closes);
-run.store(DELTA, run.certify(DELTA, block, 0, signers), "v4");
+    anchored = anchor;
+    Block block = with(run.sketch(DELTA, ++deltaHeight, anchor), "upgrade", closes);
+    run.store(DELTA, run.certify(DELTA, block, 0, signers), "v4");
   }
 }

@@ -95,7 +95,9 @@ class HistoryFileTest {
             new Event.RuleFired("drop", "v1", "drops", Optional.of(ping)),
             new Event.RuleEnded("drop"),
             new Event.DefenceTested("half-open", "v1", true, "closed it"),
-            new Event.ChangeDecided(1, OptionalLong.of(18)), new Event.ChangeDecided(2, OptionalLong.empty()), new Event.CalmStarted(),
+            new Event.ChangeDecided(1, OptionalLong.of(18)),
+            new Event.ChangeDecided(2, OptionalLong.empty()),
+            new Event.CalmStarted(),
             new Event.Overloaded(700),
             new Event.ClientRequested(
                 1, "v1", ALPHA, run.transaction("v1", 0, new Payload.TransferPublic(key("j"), 1))),

@@ -13,8 +13,9 @@ import org.alphadelta.consensus.engine.EditedProduct;
 public enum BugHunt implements Function<long[], List<Object>> {
   /** Runs consecutive seeds of {@link #HEIGHTS} heights. */
   SIMULATE,
-/** Runs consecutive seeds of {@code simulate --changes}. */
-CHANGES, EXPLORE;
+  /** Runs consecutive seeds of {@code simulate --changes}. */
+  CHANGES,
+  EXPLORE;
 
   public static final int HEIGHTS = 40;
 
@@ -66,7 +67,12 @@ CHANGES, EXPLORE;
         this != EXPLORE && found.isEmpty() && heights < arguments[1];
         seed++) {
       ConsensusStates states = new ConsensusStates();
-      Scenario scenario = new Campaign(this == CHANGES ? ScenarioGenerator.Shape.changing() : ScenarioGenerator.Shape.plain(HEIGHTS)).scenario(seed);
+      Scenario scenario =
+          new Campaign(
+                  this == CHANGES
+                      ? ScenarioGenerator.Shape.changing()
+                      : ScenarioGenerator.Shape.plain(HEIGHTS))
+              .scenario(seed);
       found = Failure.of(scenario, runner, states, property -> true, () -> false);
       heights += states.heights();
     }

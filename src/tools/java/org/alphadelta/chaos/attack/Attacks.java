@@ -58,7 +58,8 @@ public final class Attacks {
             .and(EarlySwap::new)
             .and(ExtremeAnchor::new)
             .and(LateStop::new)
-            .and(LyingAlpha::new).and(Behaviors.changes());
+            .and(LyingAlpha::new)
+            .and(Behaviors.changes());
     for (FloodKind kind : FloodKind.values()) {
       Optional<FloodEntry> entry = FloodEntry.of(kind);
       all = entry.isPresent() ? all.and(() -> new Flood(kind, entry.get())) : all;

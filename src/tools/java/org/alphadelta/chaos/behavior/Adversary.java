@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.behavior;
 
-import org.alphadelta.chaos.scenario.Change;
-import java.util.stream.Stream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,10 +12,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -49,8 +49,8 @@ public final class Adversary implements Interceptor {
   private final Scenario scenario;
   private final RuleSchedule schedule;
   private final boolean secondCopy;
-private final boolean changing;
-private final String actor;
+  private final boolean changing;
+  private final String actor;
   private final List<Context> rules = new ArrayList<>();
   private final Set<Context> started = new HashSet<>();
   private final Map<ChainName, ChainMemory> memories = new EnumMap<>(ChainName.class);
@@ -68,7 +68,8 @@ private final String actor;
     this.schedule = schedule;
     String name = host.name();
     this.secondCopy = name.endsWith(TWIN_SUFFIX) && scenario.rulesOf(name).isEmpty();
-    this.changing = scenario.changesCommittee(); this.actor = secondCopy ? name.substring(0, name.length() - TWIN_SUFFIX.length()) : name;
+    this.changing = scenario.changesCommittee();
+    this.actor = secondCopy ? name.substring(0, name.length() - TWIN_SUFFIX.length()) : name;
     for (Rule rule : scenario.rulesOf(actor)) {
       rules.add(new Context(this, rule, behaviors.create(rule.does())));
     }
@@ -304,29 +305,46 @@ private final String actor;
     }
     Optional<ChainMemory> memory = Optional.ofNullable(memories.get(chain));
     memory.ifPresent(known -> known.reached(schedule.height(chain)));
-if (changing) {
- host.head(chain).filter(head -> !head.concluded()).ifPresent(head -> memory.ifPresent(known -> known.follow(head.committee())));
-}
+    if (changing) {
+      host.head(chain)
+          .filter(head -> !head.concluded())
+          .ifPresent(head -> memory.ifPresent(known -> known.follow(head.committee())));
+    }
     return memory;
   }
 
   private ChainMemory newMemory(ChainName chain, GenesisPair pair) {
-List<Forger> forgers = Stream.concat(Stream.of(host.signer()), Roster.keysOf(actor, scenario).stream().skip(1)).map(key -> new Forger(pair.id().chain(chain.kind()), key)).toList();
-return new ChainMemory(forgers, pair.committee(), chain.pair() == PairName.SOURCE ? laterCommittees(pair.committee()) : List.of());
-}
-
-/** Returns the committees that the scenario's changes and its upgrade give the source chains. */
-private List<Committee> laterCommittees(Committee founders) {
-  List<Committee> later = new ArrayList<>();
-  for (int count = 1; count <= scenario.changes().size(); count++) {
-    List<Change> done = scenario.changes().subList(0, count);
-    Scenario.Network network = scenario.network().after(done);
-    later.add(Roster.committee(network.members(), network.governors(), done));
+    List<Forger> forgers =
+        Stream.concat(Stream.of(host.signer()), Roster.keysOf(actor, scenario).stream().skip(1))
+            .map(key -> new Forger(pair.id().chain(chain.kind()), key))
+            .toList();
+    return new ChainMemory(
+        forgers,
+        pair.committee(),
+        chain.pair() == PairName.SOURCE ? laterCommittees(pair.committee()) : List.of());
   }
-  scenario.upgrade().map(upgrade -> upgrade.yes().stream().flatMap(node -> host.roster().find(node).stream()).flatMap(node -> node.keys().stream()).collect(Collectors.toSet()))
-      .map((later.isEmpty() ? founders : later.getLast())::without).filter(committee -> !committee.isEmpty()).ifPresent(later::add);
-  return later;
-}
+
+  /** Returns the committees that the scenario's changes and its upgrade give the source chains. */
+  private List<Committee> laterCommittees(Committee founders) {
+    List<Committee> later = new ArrayList<>();
+    for (int count = 1; count <= scenario.changes().size(); count++) {
+      List<Change> done = scenario.changes().subList(0, count);
+      Scenario.Network network = scenario.network().after(done);
+      later.add(Roster.committee(network.members(), network.governors(), done));
+    }
+    scenario
+        .upgrade()
+        .map(
+            upgrade ->
+                upgrade.yes().stream()
+                    .flatMap(node -> host.roster().find(node).stream())
+                    .flatMap(node -> node.keys().stream())
+                    .collect(Collectors.toSet()))
+        .map((later.isEmpty() ? founders : later.getLast())::without)
+        .filter(committee -> !committee.isEmpty())
+        .ifPresent(later::add);
+    return later;
+  }
 
   boolean mayAttack(Rule rule) {
     return !stopped && (!schedule.isCalm() || rule.outlastsCalm());

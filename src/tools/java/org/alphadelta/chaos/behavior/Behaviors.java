@@ -53,10 +53,14 @@ public final class Behaviors {
   }
 
   /** Returns the attacks on changes of the committee. They run only in the simulator. */
-public static Behaviors changes() { return NONE.and(KeyAttacks.DepartedKey::new).and(KeyAttacks.BothKeys::new).and(KeyAttacks.RotateAgain::new); }
+  public static Behaviors changes() {
+    return NONE.and(KeyAttacks.DepartedKey::new)
+        .and(KeyAttacks.BothKeys::new)
+        .and(KeyAttacks.RotateAgain::new);
+  }
 
-/**
- * Finds the behaviours in users' jars or class directories.
+  /**
+   * Finds the behaviours in users' jars or class directories.
    *
    * @throws OperatorError if a class cannot be loaded or created, or two have the same name
    */

@@ -77,9 +77,11 @@ public final class Chain {
   }
 
   /** Returns a signer for each key that this node has had or may get, oldest first. */
-public List<Forger> forgers() { return memory.forgers(); }
+  public List<Forger> forgers() {
+    return memory.forgers();
+  }
 
-/** Returns the recent proposals, blocks and prevotes, including those from before the rule. */
+  /** Returns the recent proposals, blocks and prevotes, including those from before the rule. */
   public Sightings seen() {
     return memory.sightings();
   }

@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.behavior;
 
 import java.util.List;
-import java.util.Optional;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.ConsensusMessage.ProposalMessage;
 import org.alphadelta.core.PublicKey;
@@ -14,28 +13,37 @@ final class ChainMemory {
   private final SelfFilter filter;
   private final List<Committee> expected;
   private Forger forger;
-private Committee committee;
+  private Committee committee;
   private long height;
 
   /**
    * Creates an empty memory.
    *
    * @param forgers one for each key of the node, oldest first
- * @param expected the committees to which the scenario's changes and upgrade lead
+   * @param expected the committees to which the scenario's changes and upgrade lead
    */
-  ChainMemory(List<Forger> forgers, Committee committee, List<Committee> expected) { this.expected = expected; this.forgers = forgers; this.forger = forgers.getFirst();
-    this.committee = committee; this.filter = new SelfFilter(forgers.stream().map(Forger::key).toList()); follow(committee);
+  ChainMemory(List<Forger> forgers, Committee committee, List<Committee> expected) {
+    this.expected = expected;
+    this.forgers = forgers;
+    this.forger = forgers.getFirst();
+    this.committee = committee;
+    this.filter = new SelfFilter(forgers.stream().map(Forger::key).toList());
+    follow(committee);
   }
 
   /** Returns the forger of the key that the committee has named last. */
-Forger forger() { return forger; }
+  Forger forger() {
+    return forger;
+  }
 
-List<Forger> forgers() { return forgers; }
+  List<Forger> forgers() {
+    return forgers;
+  }
 
-void follow(Committee next) {
-  committee = next;
-  forger = forgers.stream().filter(one -> next.contains(one.key())).findFirst().orElse(forger);
-}
+  void follow(Committee next) {
+    committee = next;
+    forger = forgers.stream().filter(one -> next.contains(one.key())).findFirst().orElse(forger);
+  }
 
   Sightings sightings() {
     return sightings;
@@ -62,7 +70,12 @@ void follow(Committee next) {
     if (!expected.isEmpty() && message instanceof ProposalMessage m) {
       sightings
           .block(m.height(), m.proposal().proposal().value())
-          .flatMap(block -> expected.stream().filter(one -> one.hash().equals(block.header().committee())).findFirst()).ifPresent(this::follow);
+          .flatMap(
+              block ->
+                  expected.stream()
+                      .filter(one -> one.hash().equals(block.header().committee()))
+                      .findFirst())
+          .ifPresent(this::follow);
     }
   }
 }

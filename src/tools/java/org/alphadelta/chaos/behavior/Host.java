@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.behavior;
 
-import org.alphadelta.ledger.ChainHead;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
@@ -12,6 +11,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.ChainHead;
 
 /**
  * What the simulator or a real process provides to the behaviours of one Byzantine node. All calls
@@ -33,9 +33,11 @@ public interface Host {
   Optional<GenesisPair> genesis(PairName pair);
 
   /** Returns the node's own newest state of a chain. Only the simulator can show it. */
-default Optional<ChainHead> head(ChainName chain) { return Optional.empty(); }
+  default Optional<ChainHead> head(ChainName chain) {
+    return Optional.empty();
+  }
 
-/** Returns the durations of the consensus timers of a chain. */
+  /** Returns the durations of the consensus timers of a chain. */
   Timeouts timeouts(ChainName chain);
 
   /** Returns the peers to which the node has an open connection for this pair. */

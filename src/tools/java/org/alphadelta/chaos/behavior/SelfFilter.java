@@ -34,7 +34,9 @@ final class SelfFilter {
   /** For each recent signature of the honest node, the peers from which it has been withheld. */
   private final BoundedMap<Signature, Set<String>> own = new BoundedMap<>(MOST_SIGNATURES);
 
-  SelfFilter(List<PublicKey> keys) { this.keys = keys; }
+  SelfFilter(List<PublicKey> keys) {
+    this.keys = keys;
+  }
 
   /** Notes whether a vote or proposal of the honest node has been withheld from a peer. */
   void sent(ConsensusMessage message, String peer, boolean withheld) {
@@ -63,7 +65,8 @@ final class SelfFilter {
   /** Removes the signatures that have been withheld from a peer from an answer or a polka. */
   Optional<ConsensusMessage> outgoing(ConsensusMessage message, String peer, int quorum) {
     return message instanceof HeightAnswer || message instanceof PolkaMessage
-        ? without(keys,
+        ? without(
+            keys,
             signature -> own.get(signature).filter(peers -> peers.contains(peer)).isPresent(),
             quorum,
             message)
@@ -73,9 +76,12 @@ final class SelfFilter {
   /** Removes the unwanted signatures of a key. A polka survives if it still has a quorum. */
   static Optional<ConsensusMessage> without(
       PublicKey key, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) {
-    return without(List.of(key), unwanted, quorum, message); }
+    return without(List.of(key), unwanted, quorum, message);
+  }
 
-private static Optional<ConsensusMessage> without(List<PublicKey> keys, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) { Sieve sieve = new Sieve(keys, unwanted, quorum);
+  private static Optional<ConsensusMessage> without(
+      List<PublicKey> keys, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) {
+    Sieve sieve = new Sieve(keys, unwanted, quorum);
     return switch (message) {
       case VoteMessage m -> sieve.passes(m.vote()) ? Optional.of(m) : Optional.empty();
       case ProposalMessage m -> sieve.of(m.proposal()).map(p -> new ProposalMessage(p, m.body()));

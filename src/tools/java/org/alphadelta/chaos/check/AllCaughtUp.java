@@ -6,7 +6,6 @@ import java.util.List;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.core.PublicKey;
 
 /**
  * The expectation {@code after-calm.all-caught-up}. A node has caught up when it has the blocks
@@ -58,7 +57,8 @@ final class AllCaughtUp extends NamedProperty {
   private void note(String node, ChainFacts chain, RunFacts run, Findings findings) {
     boolean source = chain.name().pair() == PairName.SOURCE;
     boolean member =
-        run.node(node).isIn(chain.lastBeforeSplit()) && (source || run.hasDeparted(node, run.chain(ChainName.ALPHA)));
+        run.node(node).isIn(chain.lastBeforeSplit())
+            && (source || run.hasDeparted(node, run.chain(ChainName.ALPHA)));
     // A joiner may leave the source chains at any time to follow an upgrade.
     boolean follower = chain.isFollowedBy(node) && (!source || run.scenario().upgrade().isEmpty());
     if (member || follower) {

@@ -1,10 +1,10 @@
 package org.alphadelta.chaos.check;
 
-import java.util.Set;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
@@ -33,10 +33,12 @@ public final class ChainFacts {
   private final Map<String, Long> stored = new HashMap<>();
   private final Map<Long, Long> firstStoredMillis = new HashMap<>();
   private final Set<PublicKey> laterKeys;
-private long frontier;
+  private long frontier;
 
   /** {@code laterKeys} are the keys that a change may bring into the committee. */
-ChainFacts(ChainName name, Genesis genesis, SignatureVerifier verifier, Set<PublicKey> laterKeys) { this.laterKeys = laterKeys;
+  ChainFacts(
+      ChainName name, Genesis genesis, SignatureVerifier verifier, Set<PublicKey> laterKeys) {
+    this.laterKeys = laterKeys;
     this.name = name;
     this.genesis = genesis;
     this.id = genesis.header().chain();
@@ -81,16 +83,19 @@ ChainFacts(ChainName name, Genesis genesis, SignatureVerifier verifier, Set<Publ
   }
 
   /** Returns the committee that approved an upgrade, or the newest one if none is approved. */
-public Committee lastBeforeSplit() { return committee(split().orElse(height() + 1)); }
+  public Committee lastBeforeSplit() {
+    return committee(split().orElse(height() + 1));
+  }
 
-/** Returns the last height before an upgrade changed the committee, if one has. */
+  /** Returns the last height before an upgrade changed the committee, if one has. */
   public OptionalLong split() {
     return replay.activation();
   }
 
   /** Returns whether an upgrade has removed a key from the committee. */
   public boolean hasDeparted(PublicKey key) {
-    return split().isPresent() && lastBeforeSplit().contains(key)
+    return split().isPresent()
+        && lastBeforeSplit().contains(key)
         && !committee(height() + 1).contains(key);
   }
 
@@ -137,7 +142,8 @@ public Committee lastBeforeSplit() { return committee(split().orElse(height() + 
     long height = message.position().height();
     if (shownBy.isPresent()) {
       frontier = Math.max(frontier, height);
-    } else if (height - HEIGHTS_AHEAD > frontier || !(founders().contains(message.author()) || laterKeys.contains(message.author()))) {
+    } else if (height - HEIGHTS_AHEAD > frontier
+        || !(founders().contains(message.author()) || laterKeys.contains(message.author()))) {
       return Optional.empty();
     }
     return votes.add(message, shownBy, entry);

@@ -1,32 +1,33 @@
 package org.alphadelta.chaos.check;
 
-import org.alphadelta.governance.Application;
 import java.util.ArrayList;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.core.chain.Committee;
 import java.util.Comparator;
-import java.util.function.Consumer;
-import org.alphadelta.core.Hash;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.alphadelta.core.chain.Member;
 import java.util.NavigableMap;
 import java.util.Optional;
-import org.alphadelta.chaos.scenario.PairName;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Role;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
-import java.util.TreeMap;
-import org.alphadelta.governance.ValidatorChange;
-import org.alphadelta.consensus.message.VoteSignature;
+
 /**
  * Works out the committee of every height of the source chains, from the genesis and the
  * transactions alone. It shares no rule with the node's governance code. From the activation of an
@@ -53,10 +54,13 @@ final class CommitteeRules extends NamedProperty {
       this.change = change;
       this.sender = sender;
       this.created = created;
-      this.confirmed = !(change instanceof ValidatorChange.Add || change instanceof ValidatorChange.Replace);
+      this.confirmed =
+          !(change instanceof ValidatorChange.Add || change instanceof ValidatorChange.Replace);
     }
 
-    long count(Ballot ballot) { return ballots.values().stream().filter(ballot::equals).count(); }
+    long count(Ballot ballot) {
+      return ballots.values().stream().filter(ballot::equals).count();
+    }
   }
 
   /** An approved proposal, and the last height of the committee that approved it. */
@@ -75,7 +79,8 @@ final class CommitteeRules extends NamedProperty {
   private long anchored;
 
   CommitteeRules() {
-    super("committee-rules",
+    super(
+        "committee-rules",
         "The committee changes one member at a time, ten blocks after 67 % of its own governors agreed or at a validator's own request. Delta follows with a closing block for each change, and only a height's own committee signs it.");
   }
 
@@ -85,7 +90,13 @@ final class CommitteeRules extends NamedProperty {
       return;
     }
     committees.putIfAbsent(0L, run.chain(ChainName.ALPHA).founders());
-    Consumer<String> wrong = what -> findings.violation(block.chain(), block.height(), "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".", block.node());
+    Consumer<String> wrong =
+        what ->
+            findings.violation(
+                block.chain(),
+                block.height(),
+                "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
+                block.node());
     long before = block.chain() == ChainName.ALPHA ? block.height() - 1 : anchored;
     if (before >= split) {
       return;
@@ -101,14 +112,28 @@ final class CommitteeRules extends NamedProperty {
     }
   }
 
-  private Committee after(long alphaHeight) { return committees.floorEntry(alphaHeight).getValue(); }
+  private Committee after(long alphaHeight) {
+    return committees.floorEntry(alphaHeight).getValue();
+  }
 
-  private Committee current() { return committees.lastEntry().getValue(); }
+  private Committee current() {
+    return committees.lastEntry().getValue();
+  }
 
-  private static void checkSigners(FinalBlock block, Committee committee, RunFacts run, Consumer<String> wrong) {
-    List<PublicKey> signers = block.certified().certificate().signatures().stream().map(VoteSignature::validator).toList();
-    signers.stream().filter(key -> !committee.contains(key)).forEach(key -> wrong.accept("counts a key of " + run.nameOf(key) + " that is not in its committee"));
-    if (!Thresholds.moreThanTwoThirds(signers.stream().filter(committee::contains).distinct().count(), committee)) {
+  private static void checkSigners(
+      FinalBlock block, Committee committee, RunFacts run, Consumer<String> wrong) {
+    List<PublicKey> signers =
+        block.certified().certificate().signatures().stream()
+            .map(VoteSignature::validator)
+            .toList();
+    signers.stream()
+        .filter(key -> !committee.contains(key))
+        .forEach(
+            key ->
+                wrong.accept(
+                    "counts a key of " + run.nameOf(key) + " that is not in its committee"));
+    if (!Thresholds.moreThanTwoThirds(
+        signers.stream().filter(committee::contains).distinct().count(), committee)) {
       wrong.accept("is signed by too few of its " + Words.count(committee.size(), "validator"));
     }
     if (!block.header().committee().equals(committee.hash())) {
@@ -119,8 +144,13 @@ final class CommitteeRules extends NamedProperty {
   private void onDelta(FinalBlock block, Consumer<String> wrong) {
     Long change = committees.higherKey(anchored);
     if (change != null && block.anchor() > change) {
-      wrong.accept("refers to height " + block.anchor() + ", without a closing block for the change at height " + change);
-    } else if (block.anchor() < split && !block.header().nextCommittee().equals(after(block.anchor()).hash())) {
+      wrong.accept(
+          "refers to height "
+              + block.anchor()
+              + ", without a closing block for the change at height "
+              + change);
+    } else if (block.anchor() < split
+        && !block.header().nextCommittee().equals(after(block.anchor()).hash())) {
       wrong.accept("names another next committee than the Alpha block that it refers to");
     }
     anchored = block.anchor();
@@ -138,29 +168,38 @@ final class CommitteeRules extends NamedProperty {
       if (applied(change).filter(next -> next.hash().equals(named)).isPresent()) {
         takeEffect(change, height);
       } else {
-        wrong.accept("does not make the change that the governors approved for height " + (height + 1));
+        wrong.accept(
+            "does not make the change that the governors approved for height " + (height + 1));
       }
     } else if (!named.equals(signing.hash())) {
       grantRequest(named, height, period, wrong);
     } else if (isRequestOverdue(height, period)) {
-      wrong.accept("still has not granted the request of " + run.nameOf(requests.getFirst().sender));
+      wrong.accept(
+          "still has not granted the request of " + run.nameOf(requests.getFirst().sender));
       requests.clear();
     }
     for (SignedTransaction signed : block.certified().block().transactions()) {
       Transaction transaction = signed.transaction();
-      offence(transaction, signing, height, period).ifPresent(what -> wrong.accept("holds " + what + " by " + run.nameOf(transaction.sender())));
+      offence(transaction, signing, height, period)
+          .ifPresent(
+              what -> wrong.accept("holds " + what + " by " + run.nameOf(transaction.sender())));
     }
   }
 
   /** Drops the proposals that were voted down. If one was carried, approves it and drops all. */
-  private void approve(long height) { int governors = current().keys(Role.GOVERNOR).size(); proposals.values().removeIf(asked -> !areEnough(governors - asked.count(Ballot.NO)));
+  private void approve(long height) {
+    int governors = current().keys(Role.GOVERNOR).size();
+    proposals.values().removeIf(asked -> !areEnough(governors - asked.count(Ballot.NO)));
     proposals.entrySet().stream()
         .filter(one -> one.getValue().confirmed && areEnough(one.getValue().count(Ballot.YES)))
-        .min(Comparator.comparingLong((Map.Entry<Hash, Asked> one) -> one.getValue().created).thenComparing(Map.Entry::getKey))
-        .ifPresent(passed -> {
-          due = Optional.of(new Due(passed.getValue().change, height + DELAY - 1));
-          proposals.clear();
-        });
+        .min(
+            Comparator.comparingLong((Map.Entry<Hash, Asked> one) -> one.getValue().created)
+                .thenComparing(Map.Entry::getKey))
+        .ifPresent(
+            passed -> {
+              due = Optional.of(new Due(passed.getValue().change, height + DELAY - 1));
+              proposals.clear();
+            });
   }
 
   private boolean areEnough(long votes) {
@@ -170,23 +209,34 @@ final class CommitteeRules extends NamedProperty {
   /** Finds the request that explains a change without votes. */
   private void grantRequest(Hash named, long height, long period, Consumer<String> wrong) {
     long approved = height + 1 - DELAY;
-    Optional<Asked> request = requests.stream().filter(one -> due.isEmpty() && one.created < approved)
-        .filter(one -> applied(one.change).filter(next -> next.hash().equals(named)).isPresent()).findFirst();
+    Optional<Asked> request =
+        requests.stream()
+            .filter(one -> due.isEmpty() && one.created < approved)
+            .filter(
+                one -> applied(one.change).filter(next -> next.hash().equals(named)).isPresent())
+            .findFirst();
     if (request.isEmpty()) {
       wrong.accept("changes the committee, although no change is due there");
       return;
     }
-    if (approved <= waitingSince(request.get()) + 2 * period && proposals.values().stream().anyMatch(open -> approved <= open.created + period)) {
+    if (approved <= waitingSince(request.get()) + 2 * period
+        && proposals.values().stream().anyMatch(open -> approved <= open.created + period)) {
       wrong.accept("grants a request that had to wait for an open proposal");
     }
     takeEffect(request.get().change, height);
   }
 
-  private long waitingSince(Asked request) { return Math.max(request.created, committees.lastKey() + 1); }
+  private long waitingSince(Asked request) {
+    return Math.max(request.created, committees.lastKey() + 1);
+  }
 
   /** Proposals may hold a request back for two voting periods, and an upgrade until it is due. */
   private boolean isRequestOverdue(long height, long period) {
-    return !requests.isEmpty() && height > DELAY + Math.max(lastActivation, waitingSince(requests.getFirst()) + Math.max(GAP, 2 * period));
+    return !requests.isEmpty()
+        && height
+            > DELAY
+                + Math.max(
+                    lastActivation, waitingSince(requests.getFirst()) + Math.max(GAP, 2 * period));
   }
 
   private void takeEffect(ValidatorChange change, long lastHeight) {
@@ -199,7 +249,8 @@ final class CommitteeRules extends NamedProperty {
     }
     committees.put(lastHeight, next);
     proposals.clear();
-    requests.removeIf(request -> !next.contains(request.sender) || applied(request.change).isEmpty());
+    requests.removeIf(
+        request -> !next.contains(request.sender) || applied(request.change).isEmpty());
   }
 
   /** Returns the committee after a change, or empty if that change is not possible. */
@@ -208,7 +259,8 @@ final class CommitteeRules extends NamedProperty {
     current().members().forEach(member -> roles.put(member.key(), member.role()));
     Optional<PublicKey> member = change.member().map(this::newest);
     Optional<PublicKey> incoming = change.incoming().map(Application::key);
-    if (member.filter(key -> !roles.containsKey(key)).isPresent() || incoming.filter(key -> roles.containsKey(key) || retired.contains(key)).isPresent()) {
+    if (member.filter(key -> !roles.containsKey(key)).isPresent()
+        || incoming.filter(key -> roles.containsKey(key) || retired.contains(key)).isPresent()) {
       return Optional.empty();
     }
     Optional<Role> had = member.map(roles::remove);
@@ -220,7 +272,12 @@ final class CommitteeRules extends NamedProperty {
       case ValidatorChange.Remove remove -> {}
       case ValidatorChange.Leave leave -> {}
     }
-    return Optional.of(Committee.of(roles.entrySet().stream().map(one -> new Member(one.getKey(), one.getValue())).toList())).filter(any -> roles.containsValue(Role.GOVERNOR));
+    return Optional.of(
+            Committee.of(
+                roles.entrySet().stream()
+                    .map(one -> new Member(one.getKey(), one.getValue()))
+                    .toList()))
+        .filter(any -> roles.containsValue(Role.GOVERNOR));
   }
 
   private PublicKey newest(PublicKey key) {
@@ -229,7 +286,8 @@ final class CommitteeRules extends NamedProperty {
   }
 
   /** Records a transaction, and returns what is wrong with it. */
-  private Optional<String> offence(Transaction transaction, Committee signing, long height, long period) {
+  private Optional<String> offence(
+      Transaction transaction, Committee signing, long height, long period) {
     PublicKey sender = transaction.sender();
     boolean governs = signing.keys(Role.GOVERNOR).contains(sender);
     if (transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
@@ -238,15 +296,23 @@ final class CommitteeRules extends NamedProperty {
       Asked asked = new Asked(change, sender, height);
       if (change instanceof ValidatorChange.Rotate || change instanceof ValidatorChange.Leave) {
         requests.add(asked);
-        return signing.contains(sender) && change.member().equals(Optional.of(sender)) ? Optional.empty() : Optional.of("a request for another key");
+        return signing.contains(sender) && change.member().equals(Optional.of(sender))
+            ? Optional.empty()
+            : Optional.of("a request for another key");
       }
       proposals.put(change.id(transaction.chain(), sender, transaction.sequence()), asked);
-      return governs && due.isEmpty() && committees.lastKey() < height ? Optional.empty() : Optional.of("a proposal that its committee may not decide");
+      return governs && due.isEmpty() && committees.lastKey() < height
+          ? Optional.empty()
+          : Optional.of("a proposal that its committee may not decide");
     } else if (transaction.payload() instanceof Payload.VoteOnChange(Hash id, Ballot ballot)) {
-      return governs ? vote(id, sender, ballot, height - period) : Optional.of("a vote without a governor's role");
+      return governs
+          ? vote(id, sender, ballot, height - period)
+          : Optional.of("a vote without a governor's role");
     } else if (transaction.payload() instanceof Payload.ConfirmSync confirmation) {
       Asked asked = proposals.get(confirmation.change());
-      if (asked == null || height > asked.created + period || !asked.change.incoming().map(Application::key).equals(Optional.of(sender))) {
+      if (asked == null
+          || height > asked.created + period
+          || !asked.change.incoming().map(Application::key).equals(Optional.of(sender))) {
         return Optional.of("a confirmation that no open change awaits");
       }
       asked.confirmed = true;

@@ -1,11 +1,11 @@
 package org.alphadelta.chaos.check;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
@@ -50,7 +50,7 @@ final class ConductRules {
   private final ObservedVotes observed;
   private final Proposers proposers;
   private final boolean checksOrder;
-private final UnaryOperator<PublicKey> identities;
+  private final UnaryOperator<PublicKey> identities;
   private final Map<PublicKey, ValidatorHistory> histories = new HashMap<>();
 
   /**
@@ -59,10 +59,17 @@ private final UnaryOperator<PublicKey> identities;
    * @param checksOrder whether each validator's signatures, blocks and starts are all seen, in
    *     their true order
    */
-  ConductRules(ObservedVotes observed, Proposers proposers, boolean checksOrder) { this(observed, proposers, checksOrder, key -> key); }
+  ConductRules(ObservedVotes observed, Proposers proposers, boolean checksOrder) {
+    this(observed, proposers, checksOrder, key -> key);
+  }
 
-/** {@code identities} maps all keys of a validator to one, so that they share one history. */
-ConductRules(ObservedVotes observed, Proposers proposers, boolean checksOrder, UnaryOperator<PublicKey> identities) { this.identities = identities;
+  /** {@code identities} maps all keys of a validator to one, so that they share one history. */
+  ConductRules(
+      ObservedVotes observed,
+      Proposers proposers,
+      boolean checksOrder,
+      UnaryOperator<PublicKey> identities) {
+    this.identities = identities;
     this.observed = observed;
     this.proposers = proposers;
     this.checksOrder = checksOrder;

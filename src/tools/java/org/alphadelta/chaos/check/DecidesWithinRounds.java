@@ -8,7 +8,6 @@ import java.util.Set;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.Position;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 
@@ -77,7 +76,8 @@ final class DecidesWithinRounds extends NamedProperty {
 
   private boolean isHindered(ChainFacts chain, long height, RunFacts run) {
     Committee committee = chain.committee(height);
-    for (String node : run.honestNodes().keySet()) { if (run.node(node).isIn(committee)
+    for (String node : run.honestNodes().keySet()) {
+      if (run.node(node).isIn(committee)
           && !run.isDamaged(node)
           && (!open.contains(new Copy(node, chain.name()))
               // A real process needs much longer to catch up than its rounds take.

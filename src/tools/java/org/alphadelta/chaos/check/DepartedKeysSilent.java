@@ -1,12 +1,11 @@
 package org.alphadelta.chaos.check;
 
-import org.alphadelta.core.chain.Committee;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
 
 /**
  * Checks the signatures of honest validators against the last height at which they may sign. That
@@ -31,13 +30,18 @@ final class DepartedKeysSilent extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.ChainLeft left && run.isHonest(left.node())) {
-      for (PublicKey key : run.node(left.node()).keys()) { depart(new Seat(left.chain(), key), left.lastHeight(), run, findings); }
+      for (PublicKey key : run.node(left.node()).keys()) {
+        depart(new Seat(left.chain(), key), left.lastHeight(), run, findings);
+      }
     }
   }
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, Findings findings) {
-    Committee next = run.chain(block.chain()).committee(block.height() + 1); if (!next.equals(block.committee())) { block.committee().keys().stream().filter(key -> run.isHonest(key) && !next.contains(key))
+    Committee next = run.chain(block.chain()).committee(block.height() + 1);
+    if (!next.equals(block.committee())) {
+      block.committee().keys().stream()
+          .filter(key -> run.isHonest(key) && !next.contains(key))
           .forEach(key -> depart(new Seat(block.chain(), key), block.height(), run, findings));
     }
   }

@@ -1,7 +1,7 @@
 package org.alphadelta.chaos.check;
 
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,9 @@ final class FinalIsKept extends NamedProperty {
     List<PublicKey> keys = run.node(node).keys();
     for (ChainFacts chain : run.chains()) {
       heightsAtStop.put(new Copy(node, chain.name()), chain.stored(node));
-      signedAtStop.put(new Copy(node, chain.name()), Collections.max(keys.stream().map(chain.votes()::newest).toList()));
+      signedAtStop.put(
+          new Copy(node, chain.name()),
+          Collections.max(keys.stream().map(chain.votes()::newest).toList()));
     }
   }
 

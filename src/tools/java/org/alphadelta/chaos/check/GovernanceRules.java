@@ -31,7 +31,9 @@ final class GovernanceRules extends NamedProperty {
   /** One proposal, with what the blocks say about it. */
   private record Count(
       ProposalTerms terms,
-      long created, Committee voters, Map<PublicKey, List<Ballot>> ballots,
+      long created,
+      Committee voters,
+      Map<PublicKey, List<Ballot>> ballots,
       Map<PublicKey, Boolean> reports) {
     boolean hasYes(PublicKey voter) {
       return ballots.getOrDefault(voter, List.of()).contains(Ballot.YES);
@@ -66,7 +68,10 @@ final class GovernanceRules extends NamedProperty {
       findings.checked();
       Count count = proposals.get(block.header().upgrade().get());
       if (count == null || !isApproved(count, block.committee())) {
-        wrong.accept("activates an upgrade without enough Yes votes and true readiness reports"); } else if (!count.voters().equals(block.committee())) { wrong.accept("activates an upgrade that was proposed to an earlier committee"); }
+        wrong.accept("activates an upgrade without enough Yes votes and true readiness reports");
+      } else if (!count.voters().equals(block.committee())) {
+        wrong.accept("activates an upgrade that was proposed to an earlier committee");
+      }
     }
     for (SignedTransaction signed : block.certified().block().transactions()) {
       Transaction transaction = signed.transaction();

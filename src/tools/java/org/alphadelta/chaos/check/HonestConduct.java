@@ -35,7 +35,9 @@ final class HonestConduct extends NamedProperty {
   private ConductRules of(ChainName chain, RunFacts run) {
     return rules.computeIfAbsent(
         chain,
-        any -> new ConductRules(run.chain(chain).votes(), Proposers.ROTATING, run.isSimulated(), run::identity));
+        any ->
+            new ConductRules(
+                run.chain(chain).votes(), Proposers.ROTATING, run.isSimulated(), run::identity));
   }
 
   @Override
@@ -44,11 +46,13 @@ final class HonestConduct extends NamedProperty {
       case Event.MessageSent e -> sent(e.transmission(), run, findings);
       case Event.MessageDelivered e -> delivered(e.sent().transmission(), run);
       case Event.BlockStored e when run.isHonest(e.node()) -> {
- ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
- history.stores(e.block().block().height());
- Committee signing = run.chain(e.chain()).committee(e.block().block().height());
- if (signing.size() == 1 && run.node(e.node()).isIn(signing)) { history.decidedAlone(); }
-}
+        ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
+        history.stores(e.block().block().height());
+        Committee signing = run.chain(e.chain()).committee(e.block().block().height());
+        if (signing.size() == 1 && run.node(e.node()).isIn(signing)) {
+          history.decidedAlone();
+        }
+      }
       case Event.ChainOpened e when run.isHonest(e.node()) -> {
         ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
         history.starts(e.height(), e.lastSigned());
@@ -88,8 +92,9 @@ final class HonestConduct extends NamedProperty {
         && frame.message() instanceof ConsensusMessage.HeightAnswer answer
         && run.isSimulated()
         && run.isHonest(delivered.to())) {
-      ValidatorHistory history = of(ChainName.of(delivered.pair(), frame.chain()), run).history(key(delivered.to(), run));
-run.node(delivered.from()).keys().forEach(key -> history.answered(key, answer.height()));
+      ValidatorHistory history =
+          of(ChainName.of(delivered.pair(), frame.chain()), run).history(key(delivered.to(), run));
+      run.node(delivered.from()).keys().forEach(key -> history.answered(key, answer.height()));
     }
   }
 

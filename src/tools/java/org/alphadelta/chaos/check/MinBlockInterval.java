@@ -71,7 +71,9 @@ final class MinBlockInterval extends NamedProperty {
    */
   private static boolean isUndisturbed(ChainFacts chain, long height, RunFacts run) {
     return (chain.name() == ChainName.NEW_ALPHA || height <= SplitRules.activation(run))
-        && chain.founders().size() > 1 && chain.committee(height - 1).size() > 1 && run.isSound(chain.committee(height))
+        && chain.founders().size() > 1
+        && chain.committee(height - 1).size() > 1
+        && run.isSound(chain.committee(height))
         && run.scenario().faults().stream().noneMatch(fault -> fault.does().equals("clock-jump"));
   }
 

@@ -1,24 +1,24 @@
 package org.alphadelta.chaos.check;
 
-import org.alphadelta.chaos.scenario.ChainName;
 import java.util.HashMap;
-import java.util.Map;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.chaos.history.Roster;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.core.PublicKey;
 
 /** Reports conflicting signatures of an honest key, wherever they appear. */
 final class NoDoubleSignature extends NamedProperty {
   private record Height(ChainName chain, long height, String node) {}
 
-/** The key with which each validator that has several has signed a height. */
-private final Map<Height, PublicKey> keys = new HashMap<>();
+  /** The key with which each validator that has several has signed a height. */
+  private final Map<Height, PublicKey> keys = new HashMap<>();
 
-NoDoubleSignature() {
+  NoDoubleSignature() {
     super(
         "no-double-signature",
         "No honest validator signs two different messages for one step, or one height with two keys, not even after a restart.");
@@ -35,7 +35,8 @@ NoDoubleSignature() {
     if (!run.isHonest(message.author())) {
       return;
     }
-    findings.checked(); checkKey(sighting, run, findings);
+    findings.checked();
+    checkKey(sighting, run, findings);
     if (sighting.conflictsWith().isPresent()) {
       String node = run.nameOf(message.author());
       findings.violation(
@@ -54,11 +55,21 @@ NoDoubleSignature() {
     }
   }
 
-private void checkKey(Sighting sighting, RunFacts run, Findings findings) {
-  PublicKey key = sighting.message().author();
-  Roster.Node node = run.roster().find(key).orElseThrow();
-  if (node.keys().size() > 1 && !keys.computeIfAbsent(new Height(sighting.chain(), sighting.height(), node.name()), first -> key).equals(key)) {
-    findings.violation(sighting.chain(), sighting.height(), node.name() + " signed " + Words.at(sighting.chain(), sighting.height()) + " with two keys.", node.name());
+  private void checkKey(Sighting sighting, RunFacts run, Findings findings) {
+    PublicKey key = sighting.message().author();
+    Roster.Node node = run.roster().find(key).orElseThrow();
+    if (node.keys().size() > 1
+        && !keys.computeIfAbsent(
+                new Height(sighting.chain(), sighting.height(), node.name()), first -> key)
+            .equals(key)) {
+      findings.violation(
+          sighting.chain(),
+          sighting.height(),
+          node.name()
+              + " signed "
+              + Words.at(sighting.chain(), sighting.height())
+              + " with two keys.",
+          node.name());
+    }
   }
-}
 }

@@ -145,19 +145,22 @@ final class Progress extends NamedProperty {
               }
               boolean moves =
                   run.has(ChainName.NEW_ALPHA)
-                      && (run.hasDeparted(node, alpha) ? run.node(node).isIn(run.chain(ChainName.NEW_ALPHA).founders())
+                      && (run.hasDeparted(node, alpha)
+                          ? run.node(node).isIn(run.chain(ChainName.NEW_ALPHA).founders())
                           : run.chain(ChainName.NEW_ALPHA).isFollowedBy(node));
-              ChainFacts delta = run.chain(ChainName.DELTA); if (run.hasDeparted(node, alpha)) {
+              ChainFacts delta = run.chain(ChainName.DELTA);
+              if (run.hasDeparted(node, alpha)) {
                 duties.add(new Duty(node, alpha, alpha.split().orElseThrow()));
                 if (delta.genesis().header().deltaMinAlphaBlocks() <= alpha.split().orElseThrow()) {
                   duties.add(new Duty(node, delta, delta.split().orElse(Long.MAX_VALUE)));
                 }
               } else if (!moves && (alpha.founders().contains(key) || alpha.isFollowedBy(node))) {
                 duties.add(new Duty(node, alpha, end.height()));
-long next = delta.stored(node) + 1;
-if (alpha.split().isEmpty() && !delta.committee(next).equals(alpha.committee(alpha.stored(node) + 1))) {
- duties.add(new Duty(node, delta, next)); // Delta has yet to follow a change.
-}
+                long next = delta.stored(node) + 1;
+                if (alpha.split().isEmpty()
+                    && !delta.committee(next).equals(alpha.committee(alpha.stored(node) + 1))) {
+                  duties.add(new Duty(node, delta, next)); // Delta has yet to follow a change.
+                }
               }
               if (moves) {
                 duties.add(

@@ -1,18 +1,18 @@
 package org.alphadelta.chaos.check;
 
-import org.alphadelta.chaos.scenario.Change;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.List;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Rule;
 
 /** A rule that never acted has tested nothing. */
 final class RulesFired extends NamedProperty {
   private final Map<Integer, Long> effectiveHeights = new HashMap<>();
-private long heightAtCalm;
+  private long heightAtCalm;
 
   RulesFired() {
     super(
@@ -23,7 +23,10 @@ private long heightAtCalm;
   @Override
   public void onEvent(Event event, RunFacts run, Findings findings) {
     if (event instanceof Event.CalmStarted && run.has(ChainName.ALPHA)) {
-      heightAtCalm = run.chain(ChainName.ALPHA).height() + 1; } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) { effectiveHeights.put(change, effective.orElse(0)); }
+      heightAtCalm = run.chain(ChainName.ALPHA).height() + 1;
+    } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) {
+      effectiveHeights.put(change, effective.orElse(0));
+    }
   }
 
   /** Returns whether the calm period began by the clock, before the heights of all these rules. */
@@ -43,7 +46,8 @@ private long heightAtCalm;
 
   @Override
   public void atEnd(RunFacts run, Findings findings) {
-    checkChanges(run, findings); run.scenario().rules().forEach(rule -> findings.checked());
+    checkChanges(run, findings);
+    run.scenario().rules().forEach(rule -> findings.checked());
     List<Rule> idle = run.scenario().rules().stream().filter(rule -> run.fired(rule) == 0).toList();
     for (Rule rule : idle) {
       long first = firstHeight(rule);
@@ -82,14 +86,20 @@ private long heightAtCalm;
     }
   }
 
-private void checkChanges(RunFacts run, Findings findings) {
-  List<Change> changes = run.scenario().changes();
-  for (int i = 0; i < changes.size(); i++) {
-    findings.checked();
-    if (effectiveHeights.getOrDefault(i + 1, Long.MAX_VALUE) > run.chain(ChainName.ALPHA).height()) {
-      findings.unknown("The run ended before change " + (i + 1) + " (" + changes.get(i).describe() + ") had failed or taken effect; raise end.height, or move a later upgrade.");
-      return;
+  private void checkChanges(RunFacts run, Findings findings) {
+    List<Change> changes = run.scenario().changes();
+    for (int i = 0; i < changes.size(); i++) {
+      findings.checked();
+      if (effectiveHeights.getOrDefault(i + 1, Long.MAX_VALUE)
+          > run.chain(ChainName.ALPHA).height()) {
+        findings.unknown(
+            "The run ended before change "
+                + (i + 1)
+                + " ("
+                + changes.get(i).describe()
+                + ") had failed or taken effect; raise end.height, or move a later upgrade.");
+        return;
+      }
     }
   }
-}
 }

@@ -39,7 +39,7 @@ public final class RunFacts {
   private final Map<String, PublicKey> honest = new LinkedHashMap<>();
   private final Set<PublicKey> honestKeys = new HashSet<>();
   private final Set<PublicKey> laterKeys = new HashSet<>();
-private final Set<String> down = new HashSet<>();
+  private final Set<String> down = new HashSet<>();
   private final Set<String> started = new HashSet<>();
   private final Set<String> starting = new HashSet<>();
   private final Set<String> damaged = new HashSet<>();
@@ -143,15 +143,21 @@ private final Set<String> down = new HashSet<>();
   }
 
   /** Returns a node that the roster must have. */
-Roster.Node node(String name) { return roster.find(name).orElseThrow(); }
+  Roster.Node node(String name) {
+    return roster.find(name).orElseThrow();
+  }
 
-/** Returns the first key of the node that has this key. An unknown key stands for itself. */
-PublicKey identity(PublicKey key) { return laterKeys.contains(key) ? roster.find(key).orElseThrow().key() : key; }
+  /** Returns the first key of the node that has this key. An unknown key stands for itself. */
+  PublicKey identity(PublicKey key) {
+    return laterKeys.contains(key) ? roster.find(key).orElseThrow().key() : key;
+  }
 
-/** Returns whether an upgrade has taken a node off a source chain. */
-boolean hasDeparted(String node, ChainFacts chain) { return node(node).keys().stream().anyMatch(chain::hasDeparted); }
+  /** Returns whether an upgrade has taken a node off a source chain. */
+  boolean hasDeparted(String node, ChainFacts chain) {
+    return node(node).keys().stream().anyMatch(chain::hasDeparted);
+  }
 
-public boolean isRunning(String node) {
+  public boolean isRunning(String node) {
     return started.contains(node) && !down.contains(node);
   }
 
@@ -241,8 +247,10 @@ public boolean isRunning(String node) {
     for (Roster.Node node : roster.nodes()) {
       if (roster.nodes().stream().noneMatch(n -> n.byzantine() && n.key().equals(node.key()))) {
         honest.put(node.name(), node.key());
-        honestKeys.addAll(node.keys()); }
-laterKeys.addAll(node.keys().subList(node.part() == Roster.Part.NEWCOMER ? 0 : 1, node.keys().size()));
+        honestKeys.addAll(node.keys());
+      }
+      laterKeys.addAll(
+          node.keys().subList(node.part() == Roster.Part.NEWCOMER ? 0 : 1, node.keys().size()));
     }
   }
 
@@ -320,7 +328,8 @@ laterKeys.addAll(node.keys().subList(node.part() == Roster.Part.NEWCOMER ? 0 : 1
   private void see(ChainName name, List<OwnMessage> signatures, Optional<String> node, News news) {
     ChainFacts chain = chain(name);
     for (OwnMessage signature : signatures) {
-      Optional<String> author = node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()));
+      Optional<String> author =
+          node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()));
       chain.see(signature, author, entry).ifPresent(news.sightings()::add);
     }
   }

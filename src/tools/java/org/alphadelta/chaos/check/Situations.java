@@ -1,10 +1,10 @@
 package org.alphadelta.chaos.check;
 
-import org.alphadelta.chaos.scenario.ChainName;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
+import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
@@ -87,9 +87,21 @@ final class Situations {
             "genesis-accepted",
             "An honest joiner accepts a genesis.",
             (event, run) -> event instanceof Event.GenesisAccepted e && run.isHonest(e.node())),
-        event("committee-changed", "An honest node stores the Delta block that closes a change of the committee.",
- (event, run) -> event instanceof Event.BlockStored e && run.isHonest(e.node()) && e.chain() == ChainName.DELTA && e.block().block().header().upgrade().isEmpty() && !e.block().block().header().committee().equals(e.block().block().header().nextCommittee())),
-event("upgrade-approved",
+        event(
+            "committee-changed",
+            "An honest node stores the Delta block that closes a change of the committee.",
+            (event, run) ->
+                event instanceof Event.BlockStored e
+                    && run.isHonest(e.node())
+                    && e.chain() == ChainName.DELTA
+                    && e.block().block().header().upgrade().isEmpty()
+                    && !e.block()
+                        .block()
+                        .header()
+                        .committee()
+                        .equals(e.block().block().header().nextCommittee())),
+        event(
+            "upgrade-approved",
             "An honest node stores the block that activates an upgrade.",
             (event, run) ->
                 event instanceof Event.BlockStored e

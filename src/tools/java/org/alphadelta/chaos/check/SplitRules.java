@@ -42,7 +42,7 @@ final class SplitRules extends NamedProperty {
   private final Set<Hash> passing = new HashSet<>();
   private final List<Suspicion> suspicions = new ArrayList<>();
   private Committee voters = Committee.EMPTY;
-private Optional<Committee> stayers = Optional.empty();
+  private Optional<Committee> stayers = Optional.empty();
   private OptionalLong closing = OptionalLong.empty();
   private long alphaSeen;
   private long deltaSeen;
@@ -138,8 +138,11 @@ private Optional<Committee> stayers = Optional.empty();
                 block.height(),
                 "The block at " + Words.at(block.chain(), block.height()) + " " + what + ".",
                 block.node());
-    if (block.chain() == ChainName.ALPHA && stayers.isEmpty()) { voters = block.committee(); }
-boolean split = block.chain() == ChainName.ALPHA || closing.isPresent(); Committee signing = split ? stayers.orElse(voters) : voters;
+    if (block.chain() == ChainName.ALPHA && stayers.isEmpty()) {
+      voters = block.committee();
+    }
+    boolean split = block.chain() == ChainName.ALPHA || closing.isPresent();
+    Committee signing = split ? stayers.orElse(voters) : voters;
     List<String> departed =
         block.certified().certificate().signatures().stream()
             .map(VoteSignature::validator)
@@ -158,8 +161,7 @@ boolean split = block.chain() == ChainName.ALPHA || closing.isPresent(); Committ
     suspicions.removeIf(suspicion -> settle(suspicion, run, findings));
   }
 
-  private void onAlpha(
-      FinalBlock block, long activation, Consumer<String> wrong) {
+  private void onAlpha(FinalBlock block, long activation, Consumer<String> wrong) {
     alphaSeen = block.height();
     for (SignedTransaction signed : block.certified().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.CastVote vote
@@ -194,8 +196,9 @@ boolean split = block.chain() == ChainName.ALPHA || closing.isPresent(); Committ
       closing = OptionalLong.of(block.height());
     }
     if (block.header().upgrade().isPresent() != closing.equals(OptionalLong.of(block.height()))) {
- wrong.accept("must name the upgrade exactly if it is the closing block"); }
-anchored = block.anchor();
+      wrong.accept("must name the upgrade exactly if it is the closing block");
+    }
+    anchored = block.anchor();
   }
 
   @Override
@@ -223,7 +226,8 @@ anchored = block.anchor();
     run.honestNodes()
         .forEach(
             (node, key) -> {
-              if (run.node(node).isIn(voters) && !run.node(node).isIn(stayers.orElseThrow())
+              if (run.node(node).isIn(voters)
+                  && !run.node(node).isIn(stayers.orElseThrow())
                   && chain.stored(node) > last) {
                 findings.violation(
                     name,

@@ -79,9 +79,11 @@ final class ValidatorHistory {
   }
 
   /** Records that the validator has decided a height as the only member, with nobody to ask. */
-void decidedAlone() { exchanged = true; }
+  void decidedAlone() {
+    exchanged = true;
+  }
 
-void stores(long height) {
+  void stores(long height) {
     stored = height;
   }
 

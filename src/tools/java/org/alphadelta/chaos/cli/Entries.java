@@ -72,8 +72,12 @@ final class Entries {
     if (entry.needs().contains(Need.UPGRADE)) {
       lines.add("upgrade {}");
     }
-    if (entry.needs().contains(Need.OLD_KEY) || entry.needs().contains(Need.ROTATION) || entry.name().equals("committee-changed")) { lines.add("changes = [{ does = rotate, node = v4 }]"); }
-if (entry.needs().contains(Need.JOINER)) {
+    if (entry.needs().contains(Need.OLD_KEY)
+        || entry.needs().contains(Need.ROTATION)
+        || entry.name().equals("committee-changed")) {
+      lines.add("changes = [{ does = rotate, node = v4 }]");
+    }
+    if (entry.needs().contains(Need.JOINER)) {
       lines.add("joiners = [j1]");
     }
     StringBuilder rule = new StringBuilder("[{ does = " + entry.name());

@@ -1,11 +1,11 @@
 package org.alphadelta.chaos.cli;
 
-import org.alphadelta.chaos.scenario.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -29,7 +29,8 @@ final class Explanation {
       explanation.lines.add(scenario.about());
     }
     explanation.network(scenario.network());
-    explanation.changes(scenario.changes()); scenario.upgrade().ifPresent(explanation::upgrade);
+    explanation.changes(scenario.changes());
+    scenario.upgrade().ifPresent(explanation::upgrade);
     scenario.joiners().forEach(explanation::joiner);
     explanation.attackers();
     scenario
@@ -72,16 +73,20 @@ final class Explanation {
   }
 
   private void changes(List<Change> changes) {
-  int number = 0;
-  for (Change change : changes) {
-    add("Change ", ++number, ", from height ", change.height(), ": ", change.describe());
-    if (!change.yes().isEmpty() || !change.no().isEmpty()) {
-      add("  Yes: ", change.yes().isEmpty() ? "the other governors" : change.yes(), ". No: ", change.no().isEmpty() ? "nobody" : change.no());
+    int number = 0;
+    for (Change change : changes) {
+      add("Change ", ++number, ", from height ", change.height(), ": ", change.describe());
+      if (!change.yes().isEmpty() || !change.no().isEmpty()) {
+        add(
+            "  Yes: ",
+            change.yes().isEmpty() ? "the other governors" : change.yes(),
+            ". No: ",
+            change.no().isEmpty() ? "nobody" : change.no());
+      }
     }
   }
-}
 
-private void upgrade(Scenario.Upgrade upgrade) {
+  private void upgrade(Scenario.Upgrade upgrade) {
     add(upgrade.yes().getFirst(), " proposes an upgrade for height ", upgrade.activationHeight());
     add("Yes: ", upgrade.yes(), ". No: ", upgrade.no().isEmpty() ? "nobody" : upgrade.no());
   }
@@ -91,13 +96,16 @@ private void upgrade(Scenario.Upgrade upgrade) {
   }
 
   private void attackers() {
-    List<String> members = scenario.validators(); int founders = scenario.network().members().size(); List<String> inside = scenario.byzantine().stream().filter(members::contains).toList();
+    List<String> members = scenario.validators();
+    int founders = scenario.network().members().size();
+    List<String> inside = scenario.byzantine().stream().filter(members::contains).toList();
     int tolerated = (founders - 1) / 3;
     if (!inside.isEmpty()) {
       add(
           "Byzantine validators: ",
           inside,
-          ". A committee of ", founders,
+          ". A committee of ",
+          founders,
           " tolerates ",
           tolerated);
     }
@@ -140,8 +148,16 @@ private void upgrade(Scenario.Upgrade upgrade) {
           .append(node + " signs a " + at.signs().map(step -> step.label()).orElse("message"));
     }
     at.height().ifPresent(height -> text.append(" from height " + height));
-    at.change().ifPresent(near -> text.append(" from the height of change " + near.number()).append(near.offset() == 0 ? "" : (near.offset() < 0 ? " minus " : " plus ") + Math.abs(near.offset())));
-at.round().ifPresent(round -> text.append(" in round " + round + " or later"));
+    at.change()
+        .ifPresent(
+            near ->
+                text.append(" from the height of change " + near.number())
+                    .append(
+                        near.offset() == 0
+                            ? ""
+                            : (near.offset() < 0 ? " minus " : " plus ")
+                                + Math.abs(near.offset())));
+    at.round().ifPresent(round -> text.append(" in round " + round + " or later"));
     return text.toString().strip();
   }
 

@@ -77,8 +77,11 @@ public final class SimulateCommand extends HelpOptions implements Callable<Integ
               + "and the validators that voted Yes leave to start the new chains.")
   private boolean split;
 
-@Option(names = "--changes", description = "Simulate changes of the committee: validators join, leave and rotate their keys, with crashes around each change. An upgrade follows in some seeds, and with --split in all.")
-private boolean changes;
+  @Option(
+      names = "--changes",
+      description =
+          "Simulate changes of the committee: validators join, leave and rotate their keys, with crashes around each change. An upgrade follows in some seeds, and with --split in all.")
+  private boolean changes;
 
   @Option(
       names = "--cluster",
@@ -115,8 +118,12 @@ private boolean changes;
       throw OperatorError.usage(
           "--log needs --seed, because the events of several seeds would be mixed.");
     }
-    if (changes && cluster) { throw OperatorError.usage("--changes cannot be combined with --cluster. Leave one of them out."); }
-Campaign campaign = new Campaign(
+    if (changes && cluster) {
+      throw OperatorError.usage(
+          "--changes cannot be combined with --cluster. Leave one of them out.");
+    }
+    Campaign campaign =
+        new Campaign(
             new ScenarioGenerator.Shape(
                 heights, split, cluster, Duration.ofMillis(minBlockInterval), changes));
     long start = System.nanoTime();
@@ -160,7 +167,8 @@ Campaign campaign = new Campaign(
               + ShellLine.chaos(
                   List.of("simulate", "--seed", String.valueOf(failed.seed())), List.of())
               + (split ? " --split" : " --heights " + heights)
-              + (changes ? " --changes" : "") + (cluster ? " --cluster" : "")
+              + (changes ? " --changes" : "")
+              + (cluster ? " --cluster" : "")
               + (minBlockInterval > 0 ? " --min-block-interval-ms " + minBlockInterval : ""));
     }
     err.flush();
@@ -181,7 +189,8 @@ Campaign campaign = new Campaign(
         .put("events", t.sum(run -> run.tally().events()))
         .put("without_memo", t.sum(run -> run.uncachedHash().isPresent() ? 1 : 0))
         .put("splits", t.sum(run -> run.tally().upgraded() ? 1 : 0))
-        .put("changes", t.sum(run -> run.tally().changes())).put("old_disks", t.sum(run -> run.tally().oldDisks()))
+        .put("changes", t.sum(run -> run.tally().changes()))
+        .put("old_disks", t.sum(run -> run.tally().oldDisks()))
         .put("old_disks_refused", t.sum(run -> run.tally().oldDisksRefused()))
         .put("takeovers", t.sum(run -> run.tally().takeovers()));
   }
@@ -202,7 +211,9 @@ Campaign campaign = new Campaign(
                 "double_signatures",
                 "trace_hash",
                 "without_memo",
-                "splits", "changes", "old_disks",
+                "splits",
+                "changes",
+                "old_disks",
                 "old_disks_refused",
                 "takeovers")
             .map(key -> json.path(key).asText())

@@ -1,36 +1,37 @@
 package org.alphadelta.chaos.fault;
 
-import org.alphadelta.governance.Application;
 import java.util.ArrayList;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.governance.ChangeProposal;
-import org.alphadelta.governance.ChangeRules;
 import java.util.Comparator;
-import org.alphadelta.chaos.history.Event;
-import org.alphadelta.governance.GovernanceContext;
-import org.alphadelta.governance.GovernanceOutcome;
-import org.alphadelta.core.Hash;
 import java.util.HashMap;
-import org.alphadelta.chaos.history.History;
-import org.alphadelta.crypto.KeyPair;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.chaos.history.Roster;
-import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeProposal;
+import org.alphadelta.governance.ChangeRules;
+import org.alphadelta.governance.GovernanceContext;
+import org.alphadelta.governance.GovernanceOutcome;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Payload;
+
 /**
- * Says what the operators must do next for the changes of a scenario. It follows Alpha's blocks, and
- * records when the chain has decided a change. Both engines carry out its steps.
+ * Says what the operators must do next for the changes of a scenario. It follows Alpha's blocks,
+ * and records when the chain has decided a change. Both engines carry out its steps.
  *
  * <p>The operators propose a change again if it lapses, or if it expires although it could pass.
  */
@@ -45,7 +46,10 @@ public final class ChangePlan {
     Optional<Hash> proposal = Optional.empty();
     boolean decided;
 
-    Task(int number, Change change) { this.number = number; this.change = change; }
+    Task(int number, Change change) {
+      this.number = number;
+      this.change = change;
+    }
   }
 
   private final Roster roster;
@@ -66,10 +70,14 @@ public final class ChangePlan {
     }
   }
 
-  public ChainHead head() { return head; }
+  public ChainHead head() {
+    return head;
+  }
 
   /** Returns the steps that are due in the block after {@link #head}. */
-  public List<Step> steps() { return steps; }
+  public List<Step> steps() {
+    return steps;
+  }
 
   /** Returns whether all changes below a height are decided. */
   public boolean isDecidedBelow(long height) {
@@ -88,16 +96,33 @@ public final class ChangePlan {
     changes().changedSince(before).forEach(this::follow);
     List<Step> due = new ArrayList<>();
     for (Task task : tasks) {
-      if (!task.decided && head.nextHeight() >= task.change.height() && isDecidedBelow(task.change.height())) {
-        task.proposal.flatMap(changes()::get).ifPresentOrElse(open -> due.addAll(support(task.change, open)), () -> propose(task, due));
+      if (!task.decided
+          && head.nextHeight() >= task.change.height()
+          && isDecidedBelow(task.change.height())) {
+        task.proposal
+            .flatMap(changes()::get)
+            .ifPresentOrElse(
+                open -> due.addAll(support(task.change, open)), () -> propose(task, due));
       }
     }
     steps = List.copyOf(due);
   }
 
   private void follow(ChangeProposal proposal) {
-    Optional<Task> owner = tasks.stream().filter(task -> task.proposal.equals(Optional.of(proposal.id()))).findFirst()
-        .or(() -> tasks.stream().filter(task -> !task.decided && task.proposal.isEmpty() && proposal.createdAtHeight() == head.height() && matches(task.change, proposal)).findFirst());
+    Optional<Task> owner =
+        tasks.stream()
+            .filter(task -> task.proposal.equals(Optional.of(proposal.id())))
+            .findFirst()
+            .or(
+                () ->
+                    tasks.stream()
+                        .filter(
+                            task ->
+                                !task.decided
+                                    && task.proposal.isEmpty()
+                                    && proposal.createdAtHeight() == head.height()
+                                    && matches(task.change, proposal))
+                        .findFirst());
     owner.filter(task -> !task.decided).ifPresent(task -> follow(task, proposal));
   }
 
@@ -105,7 +130,8 @@ public final class ChangePlan {
     task.proposal = Optional.of(proposal.id());
     switch (proposal.status()) {
       case OPEN -> {}
-      case SCHEDULED, EFFECTIVE -> decide(task, OptionalLong.of(proposal.effectiveHeight().orElseThrow()));
+      case SCHEDULED, EFFECTIVE ->
+          decide(task, OptionalLong.of(proposal.effectiveHeight().orElseThrow()));
       case REJECTED, WITHDRAWN -> decide(task, OptionalLong.empty());
       case LAPSED -> task.proposal = Optional.empty();
       case EXPIRED -> {
@@ -120,7 +146,9 @@ public final class ChangePlan {
   private boolean matches(Change change, ChangeProposal proposal) {
     ValidatorChange asked = proposal.change();
     PublicKey subject = asked.member().orElseGet(() -> asked.incoming().orElseThrow().key());
-    return proposal.createdAtHeight() >= change.height() && asked.kind().equals(change.kind().label()) && roster.nameOf(subject).equals(change.node());
+    return proposal.createdAtHeight() >= change.height()
+        && asked.kind().equals(change.kind().label())
+        && roster.nameOf(subject).equals(change.node());
   }
 
   private void decide(Task task, OptionalLong effectiveHeight) {
@@ -132,20 +160,36 @@ public final class ChangePlan {
   private void propose(Task task, List<Step> due) {
     Change change = task.change;
     Optional<ValidatorChange> asked = onChain(change);
-    if (asked.isEmpty() || ChangeRules.check(asked.get(), head.committee(), changes()).isPresent()) {
+    if (asked.isEmpty()
+        || ChangeRules.check(asked.get(), head.committee(), changes()).isPresent()) {
       if (changes().scheduled().isEmpty()) {
         decide(task, OptionalLong.empty());
       }
       return;
     }
-    List<String> proposers = change.kind().isRequest() ? List.of(change.node())
-        : governors().stream().filter(name -> change.ballot(name).equals(Optional.of(Ballot.YES))).toList();
+    List<String> proposers =
+        change.kind().isRequest()
+            ? List.of(change.node())
+            : governors().stream()
+                .filter(name -> change.ballot(name).equals(Optional.of(Ballot.YES)))
+                .toList();
     GovernanceContext context = head.next(Optional.empty()).governance();
     proposers.stream()
-        .filter(name -> due.stream().noneMatch(step -> step.node().equals(name) && step.payload() instanceof Payload.ProposeChange))
+        .filter(
+            name ->
+                due.stream()
+                    .noneMatch(
+                        step ->
+                            step.node().equals(name)
+                                && step.payload() instanceof Payload.ProposeChange))
         .map(name -> new Step(name, keyOf(name), new Payload.ProposeChange(asked.get())))
-        .filter(step -> ChangeRules.propose(context, head.state().governance(), step.key().publicKey(), 0, asked.get()) instanceof GovernanceOutcome.Accepted)
-        .findFirst().ifPresent(due::add);
+        .filter(
+            step ->
+                ChangeRules.propose(
+                        context, head.state().governance(), step.key().publicKey(), 0, asked.get())
+                    instanceof GovernanceOutcome.Accepted)
+        .findFirst()
+        .ifPresent(due::add);
   }
 
   /** Returns a change in the chain's terms, or empty if its node has no key left to rotate to. */
@@ -153,11 +197,22 @@ public final class ChangePlan {
     List<PublicKey> own = node(change.node()).keys();
     PublicKey key = keyOf(change.node()).publicKey();
     return switch (change.kind()) {
-      case ADD -> Optional.of(new ValidatorChange.Add(application(key, Optional.empty()), change.role()));
+      case ADD ->
+          Optional.of(new ValidatorChange.Add(application(key, Optional.empty()), change.role()));
       case REMOVE -> Optional.of(new ValidatorChange.Remove(key));
-      case REPLACE -> change.successor().map(name -> new ValidatorChange.Replace(key, application(node(name).key(), Optional.empty())));
+      case REPLACE ->
+          change
+              .successor()
+              .map(
+                  name ->
+                      new ValidatorChange.Replace(
+                          key, application(node(name).key(), Optional.empty())));
       case ROLE -> Optional.of(new ValidatorChange.SetRole(key, change.role()));
-      case ROTATE -> own.stream().skip(own.indexOf(key) + 1L).findFirst().map(next -> new ValidatorChange.Rotate(key, application(next, Optional.of(key))));
+      case ROTATE ->
+          own.stream()
+              .skip(own.indexOf(key) + 1L)
+              .findFirst()
+              .map(next -> new ValidatorChange.Rotate(key, application(next, Optional.of(key))));
       case LEAVE -> Optional.of(new ValidatorChange.Leave(key));
     };
   }
@@ -171,25 +226,40 @@ public final class ChangePlan {
     List<Step> due = new ArrayList<>();
     for (String name : change.kind().isRequest() ? List.<String>of() : governors()) {
       KeyPair key = keyOf(name);
-      change.ballot(name).filter(ballot -> open.vote(key.publicKey()).isEmpty())
-          .ifPresent(ballot -> due.add(new Step(name, key, new Payload.VoteOnChange(open.id(), ballot))));
+      change
+          .ballot(name)
+          .filter(ballot -> open.vote(key.publicKey()).isEmpty())
+          .ifPresent(
+              ballot -> due.add(new Step(name, key, new Payload.VoteOnChange(open.id(), ballot))));
     }
     if (open.awaitsConfirmation() && !open.challenges().isEmpty()) {
       String name = change.newcomer().orElseThrow();
-      due.add(new Step(name, keyOf(name), new Payload.ConfirmSync(open.id(), open.challenges().getLast())));
+      due.add(
+          new Step(
+              name, keyOf(name), new Payload.ConfirmSync(open.id(), open.challenges().getLast())));
     }
     return due;
   }
 
   /** Returns the names of the governors, the honest ones first. */
   private List<String> governors() {
-    return head.committee().keys(Role.GOVERNOR).stream().map(roster::nameOf)
-        .sorted(Comparator.comparing((String name) -> !roster.isHonest(name)).thenComparing(name -> name)).toList();
+    return head.committee().keys(Role.GOVERNOR).stream()
+        .map(roster::nameOf)
+        .sorted(
+            Comparator.comparing((String name) -> !roster.isHonest(name))
+                .thenComparing(name -> name))
+        .toList();
   }
 
-  private ValidatorChanges changes() { return head.state().governance().changes(); }
+  private ValidatorChanges changes() {
+    return head.state().governance().changes();
+  }
 
-  private Roster.Node node(String name) { return roster.find(name).orElseThrow(); }
+  private Roster.Node node(String name) {
+    return roster.find(name).orElseThrow();
+  }
 
-  private KeyPair pair(PublicKey key) { return Objects.requireNonNull(keys.get(key)); }
+  private KeyPair pair(PublicKey key) {
+    return Objects.requireNonNull(keys.get(key));
+  }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.fault;
 
-import java.util.OptionalLong;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -119,7 +119,9 @@ public final class FaultPlan implements RuleSchedule.Listener {
       opened(opened);
     } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {
       schedule.reached(node, step);
-    } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) { effective.ifPresent(height -> schedule.scheduled(change, height)); } else if (event instanceof Event.RunStarted started) {
+    } else if (event instanceof Event.ChangeDecided(int change, OptionalLong effective)) {
+      effective.ifPresent(height -> schedule.scheduled(change, height));
+    } else if (event instanceof Event.RunStarted started) {
       roster = started.roster();
     }
   }

@@ -44,7 +44,7 @@ public final class RuleSchedule {
   private final Map<String, Position> lastTriggers = new HashMap<>();
   private final Map<ChainName, Long> heights = new EnumMap<>(ChainName.class);
   private final Map<Integer, Long> changeHeights = new HashMap<>();
-private boolean calm;
+  private boolean calm;
 
   public RuleSchedule(List<Rule> rules, Scheduler scheduler, Listener listener) {
     this.rules = List.copyOf(rules);
@@ -120,12 +120,18 @@ private boolean calm;
     if (height <= height(chain)) {
       return;
     }
-    heights.put(chain, height); follow(chain, height); }
+    heights.put(chain, height);
+    follow(chain, height);
+  }
 
-/** Reports the first Alpha height of the committee that a change of the scenario brings. */
-public void scheduled(int change, long effectiveHeight) { changeHeights.put(change, effectiveHeight); follow(ChainName.ALPHA, height(ChainName.ALPHA)); }
+  /** Reports the first Alpha height of the committee that a change of the scenario brings. */
+  public void scheduled(int change, long effectiveHeight) {
+    changeHeights.put(change, effectiveHeight);
+    follow(ChainName.ALPHA, height(ChainName.ALPHA));
+  }
 
-private void follow(ChainName chain, long height) { for (Rule rule : rules) {
+  private void follow(ChainName chain, long height) {
+    for (Rule rule : rules) {
       if (rule.window().counted() != chain) {
         continue;
       }
@@ -185,14 +191,20 @@ private void follow(ChainName chain, long height) { for (Rule rule : rules) {
   }
 
   /** Returns the height at which a rule starts. It is infinite until its change is scheduled. */
-private long startHeight(Rule rule) {
-  return rule.at().flatMap(Trigger::change).map(near -> {
-    Long effective = changeHeights.get(near.number());
-    return effective == null ? Long.MAX_VALUE : Math.max(firstHeight(rule), effective + near.offset());
-  }).orElseGet(() -> firstHeight(rule));
-}
+  private long startHeight(Rule rule) {
+    return rule.at()
+        .flatMap(Trigger::change)
+        .map(
+            near -> {
+              Long effective = changeHeights.get(near.number());
+              return effective == null
+                  ? Long.MAX_VALUE
+                  : Math.max(firstHeight(rule), effective + near.offset());
+            })
+        .orElseGet(() -> firstHeight(rule));
+  }
 
-private static boolean counts(Rule rule, String node) {
+  private static boolean counts(Rule rule, String node) {
     return rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
   }
 

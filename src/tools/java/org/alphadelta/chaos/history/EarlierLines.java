@@ -31,18 +31,31 @@ final class EarlierLines {
     roster = nodes;
   }
 
-  /** Returns a key's name, such as "v1" or, for its second key, "v1/2". An unknown key is in hexadecimal. */
+  /**
+   * Returns a key's name, such as "v1" or, for its second key, "v1/2". An unknown key is in
+   * hexadecimal.
+   */
   String name(PublicKey key) {
     for (Roster.Node node : roster.nodes()) {
-      int index = node.keys().indexOf(key); if (index >= 0) { return index == 0 ? node.name() : node.name() + "/" + (index + 1); }
+      int index = node.keys().indexOf(key);
+      if (index >= 0) {
+        return index == 0 ? node.name() : node.name() + "/" + (index + 1);
+      }
     }
     return key.hex();
   }
 
   PublicKey key(String name) {
-    return roster.find(name).map(Roster.Node::key)
- .or(() -> roster.nodes().stream().flatMap(node -> node.keys().stream()).filter(key -> name(key).equals(name)).findFirst())
- .orElseGet(() -> PublicKey.ofHex(name));
+    return roster
+        .find(name)
+        .map(Roster.Node::key)
+        .or(
+            () ->
+                roster.nodes().stream()
+                    .flatMap(node -> node.keys().stream())
+                    .filter(key -> name(key).equals(name))
+                    .findFirst())
+        .orElseGet(() -> PublicKey.ofHex(name));
   }
 
   void remember(Event.MessageSent sent) {

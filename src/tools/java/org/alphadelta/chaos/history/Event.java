@@ -84,14 +84,15 @@ public sealed interface Event {
   record ProposalDecided(String node, Hash proposal, boolean approved) implements Event {}
 
   /**
- * The chain has decided one of the scenario's changes.
- *
- * @param change counts the scenario's changes from 1
- * @param effectiveHeight the first Alpha height of the new committee, or empty if the change has failed for good
- */
-record ChangeDecided(int change, OptionalLong effectiveHeight) implements Event {}
+   * The chain has decided one of the scenario's changes.
+   *
+   * @param change counts the scenario's changes from 1
+   * @param effectiveHeight the first Alpha height of the new committee, or empty if the change has
+   *     failed for good
+   */
+  record ChangeDecided(int change, OptionalLong effectiveHeight) implements Event {}
 
-record UpgradeStepReached(String node, UpgradeStep step) implements Event {}
+  record UpgradeStepReached(String node, UpgradeStep step) implements Event {}
 
   /** A behaviour or fault has been switched on. */
   record RuleStarted(String rule) implements Event {}

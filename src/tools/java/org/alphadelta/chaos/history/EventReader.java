@@ -1,8 +1,8 @@
 package org.alphadelta.chaos.history;
 
-import java.util.stream.Stream;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
@@ -41,8 +41,13 @@ final class EventReader {
               referred(line), line.has("rule") ? Optional.of(line.text("rule")) : Optional.empty());
       case "rule-started" -> new Event.RuleStarted(line.text("rule"));
       case "rule-ended" -> new Event.RuleEnded(line.text("rule"));
-      case "change-decided" -> new Event.ChangeDecided(line.smallNumber("change"), line.has("effective_height") ? OptionalLong.of(line.number("effective_height")) : OptionalLong.empty());
-case "overloaded" -> new Event.Overloaded(line.number("lag_millis"));
+      case "change-decided" ->
+          new Event.ChangeDecided(
+              line.smallNumber("change"),
+              line.has("effective_height")
+                  ? OptionalLong.of(line.number("effective_height"))
+                  : OptionalLong.empty());
+      case "overloaded" -> new Event.Overloaded(line.number("lag_millis"));
       case "calm-started" -> new Event.CalmStarted();
       case "client-answered" ->
           new Event.ClientAnswered(
@@ -113,7 +118,9 @@ case "overloaded" -> new Event.Overloaded(line.number("lag_millis"));
     return new Roster.Node(
         node.text("name"),
         node.constant("part", Roster.Part.class),
-        Stream.concat(Stream.of(node), node.objects("later_keys").stream()).map(one -> PublicKey.ofHex(one.text("key"))).toList(),
+        Stream.concat(Stream.of(node), node.objects("later_keys").stream())
+            .map(one -> PublicKey.ofHex(one.text("key")))
+            .toList(),
         node.flag("byzantine"));
   }
 

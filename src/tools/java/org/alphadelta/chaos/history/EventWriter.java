@@ -64,9 +64,11 @@ final class EventWriter {
           named(line, "proposal-decided", e.node())
               .put("proposal", e.proposal())
               .put("approved", e.approved());
-      case Event.ChangeDecided e -> { named(line, "change-decided").put("change", e.change());
- e.effectiveHeight().ifPresent(height -> line.put("effective_height", height)); }
-case Event.UpgradeStepReached e ->
+      case Event.ChangeDecided e -> {
+        named(line, "change-decided").put("change", e.change());
+        e.effectiveHeight().ifPresent(height -> line.put("effective_height", height));
+      }
+      case Event.UpgradeStepReached e ->
           named(line, "upgrade-step-reached", e.node()).put("step", e.step());
       case Event.RuleStarted e -> named(line, "rule-started").put("rule", e.rule());
       case Event.RuleEnded e -> named(line, "rule-ended").put("rule", e.rule());
@@ -114,12 +116,15 @@ case Event.UpgradeStepReached e ->
     earlier.remember(started.roster());
     line.put("mode", started.mode());
     for (Roster.Node node : started.roster().nodes()) {
-      Line written = line.addObject("nodes")
-          .put("name", node.name())
-          .put("part", node.part())
-          .put("key", node.key().hex())
-          .put("byzantine", node.byzantine());
-node.keys().stream().skip(1).forEach(key -> written.addObject("later_keys").put("key", key.hex()));
+      Line written =
+          line.addObject("nodes")
+              .put("name", node.name())
+              .put("part", node.part())
+              .put("key", node.key().hex())
+              .put("byzantine", node.byzantine());
+      node.keys().stream()
+          .skip(1)
+          .forEach(key -> written.addObject("later_keys").put("key", key.hex()));
     }
   }
 

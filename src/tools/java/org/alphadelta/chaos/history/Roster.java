@@ -1,33 +1,34 @@
 package org.alphadelta.chaos.history;
 
-import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.core.chain.Committee;
-import java.util.stream.IntStream;
-import org.alphadelta.core.chain.Member;
-import org.alphadelta.core.chain.Role;
-import org.alphadelta.chaos.scenario.Rule;
-import org.alphadelta.chaos.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 
 /** The nodes of a run, with their keys. */
 public record Roster(List<Node> nodes) {
   /** The keys to which a node can rotate by the behaviour {@value Rule#ROTATE_AGAIN}. */
-private static final int SPARE_KEYS = 16;
+  private static final int SPARE_KEYS = 16;
 
-/** What a node is to the source chains. */
+  /** What a node is to the source chains. */
   public enum Part implements Labeled {
     GOVERNOR,
     /** A validator that is not a governor. */
     VALIDATOR,
-/** A node that a change may bring into the committee. */
-NEWCOMER, JOINER,
+    /** A node that a change may bring into the committee. */
+    NEWCOMER,
+    JOINER,
     /** An attacker from outside the committee. */
     OUTSIDER
   }
@@ -35,26 +36,39 @@ NEWCOMER, JOINER,
   /**
    * One node.
    *
-   * @param keys its validator keys, in the order of its rotations. Two nodes have the same keys only if one is the other's twin.
+   * @param keys its validator keys, in the order of its rotations. Two nodes have the same keys
+   *     only if one is the other's twin.
    */
   public record Node(String name, Part part, List<PublicKey> keys, boolean byzantine) {
-public Node { keys = List.copyOf(keys); }
+    public Node {
+      keys = List.copyOf(keys);
+    }
 
-public Node(String name, Part part, PublicKey key, boolean byzantine) { this(name, part, List.of(key), byzantine); }
+    public Node(String name, Part part, PublicKey key, boolean byzantine) {
+      this(name, part, List.of(key), byzantine);
+    }
 
-/** Returns its first key, which is its identity. */
-public PublicKey key() { return keys.getFirst(); }
+    /** Returns its first key, which is its identity. */
+    public PublicKey key() {
+      return keys.getFirst();
+    }
 
-/** Returns its key in a committee, or its first key if it has none there. */
-public PublicKey keyIn(Committee committee) {
-  for (PublicKey key : keys) { if (committee.contains(key)) { return key; } }
-  return key();
-}
+    /** Returns its key in a committee, or its first key if it has none there. */
+    public PublicKey keyIn(Committee committee) {
+      for (PublicKey key : keys) {
+        if (committee.contains(key)) {
+          return key;
+        }
+      }
+      return key();
+    }
 
-public boolean isIn(Committee committee) { return committee.contains(keyIn(committee)); }
+    public boolean isIn(Committee committee) {
+      return committee.contains(keyIn(committee));
+    }
 
-/** Returns whether it is in the genesis committee. */
-public boolean isMember() {
+    /** Returns whether it is in the genesis committee. */
+    public boolean isMember() {
       return part == Part.GOVERNOR || part == Part.VALIDATOR;
     }
   }
@@ -72,28 +86,44 @@ public boolean isMember() {
   }
 
   /** Returns a node's keys after a number of rotations. */
-public static KeyPair keysOf(String name, int rotations) {
-  return keysOf(rotations == 0 ? name : name + " key " + rotations);
-}
+  public static KeyPair keysOf(String name, int rotations) {
+    return keysOf(rotations == 0 ? name : name + " key " + rotations);
+  }
 
-/** Returns all keys that a node of a scenario may come to use, oldest first. */
-public static List<KeyPair> keysOf(String name, Scenario scenario) {
-  boolean restless = scenario.rulesOf(name).stream().anyMatch(rule -> rule.does().equals(Rule.ROTATE_AGAIN));
-  return IntStream.rangeClosed(0, Change.rotations(scenario.changes(), name) + (restless ? SPARE_KEYS : 0)).mapToObj(rotations -> keysOf(name, rotations)).toList();
-}
+  /** Returns all keys that a node of a scenario may come to use, oldest first. */
+  public static List<KeyPair> keysOf(String name, Scenario scenario) {
+    boolean restless =
+        scenario.rulesOf(name).stream().anyMatch(rule -> rule.does().equals(Rule.ROTATE_AGAIN));
+    return IntStream.rangeClosed(
+            0, Change.rotations(scenario.changes(), name) + (restless ? SPARE_KEYS : 0))
+        .mapToObj(rotations -> keysOf(name, rotations))
+        .toList();
+  }
 
-/** Returns the committee of some validators after the rotations that these changes ask for. */
-public static Committee committee(List<String> members, List<String> governors, List<Change> changes) {
-  return Committee.of(members.stream().map(name -> new Member(keysOf(name, Change.rotations(changes, name)).publicKey(), governors.contains(name) ? Role.GOVERNOR : Role.PUBLIC)).toList());
-}
+  /** Returns the committee of some validators after the rotations that these changes ask for. */
+  public static Committee committee(
+      List<String> members, List<String> governors, List<Change> changes) {
+    return Committee.of(
+        members.stream()
+            .map(
+                name ->
+                    new Member(
+                        keysOf(name, Change.rotations(changes, name)).publicKey(),
+                        governors.contains(name) ? Role.GOVERNOR : Role.PUBLIC))
+            .toList());
+  }
 
-/** Returns the first node with this key. */
-public Optional<Node> find(PublicKey key) {
-  for (Node node : nodes) { if (node.keys().contains(key)) { return Optional.of(node); } }
-  return Optional.empty();
-}
+  /** Returns the first node with this key. */
+  public Optional<Node> find(PublicKey key) {
+    for (Node node : nodes) {
+      if (node.keys().contains(key)) {
+        return Optional.of(node);
+      }
+    }
+    return Optional.empty();
+  }
 
-public Optional<Node> find(String name) {
+  public Optional<Node> find(String name) {
     for (Node node : nodes) {
       if (node.name().equals(name)) {
         return Optional.of(node);

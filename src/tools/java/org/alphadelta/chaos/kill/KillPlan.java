@@ -123,7 +123,10 @@ public record KillPlan(int kills, int validators, long seed, long blockIntervalM
         new Scenario.Network(
             names, List.of(), List.of(), interval, interval, OptionalLong.of(Defaults.DELTA_GATE)),
         TRANSFERS_PER_SECOND,
-        rules, List.of(), Optional.empty(), List.of(),
+        rules,
+        List.of(),
+        Optional.empty(),
+        List.of(),
         Optional.of(new Scenario.Calm(calmHeight, time)),
         new Scenario.End(calmHeight + BLOCKS_TO_RETURN, 0, time.multipliedBy(2)),
         Scenario.Expectations.NONE);

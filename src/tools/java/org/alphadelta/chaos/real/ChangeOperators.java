@@ -1,33 +1,34 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.core.chain.Address;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.governance.Application;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.chaos.fault.ChangePlan;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.chaos.history.Event;
 import java.nio.file.Files;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.core.Hash;
+import java.nio.file.Path;
 import java.util.HashSet;
-import org.alphadelta.ledger.Ledger;
-import org.alphadelta.ledger.LedgerStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.alphadelta.chaos.scenario.PairName;
-import java.nio.file.Path;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.harness.ProposedUpgrade;
-import org.alphadelta.core.PublicKey;
 import java.util.Set;
-import org.alphadelta.chaos.sim.SimStore;
-import org.alphadelta.ledger.StoredAlphaView;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.ChangePlan;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.PairName;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.StoredAlphaView;
+
 /**
  * Carries out the {@link ChangePlan} with the commands that operators use, which call the admin
  * port. The chain is held while a command runs, so that a slow machine misses no voting period.
@@ -52,23 +53,29 @@ final class ChangeOperators {
     this.run = run;
     this.nodes = nodes;
     this.brake = brake;
-    ChainOrigin alpha = GenesisGenerator.origin(Objects.requireNonNull(run.homes().pairs().get(PairName.SOURCE)).alpha());
+    ChainOrigin alpha =
+        GenesisGenerator.origin(
+            Objects.requireNonNull(run.homes().pairs().get(PairName.SOURCE)).alpha());
     this.plan = new ChangePlan(run.scenario(), run.homes().roster(), alpha, run.history());
     this.unusedByAlpha = new StoredAlphaView(alpha, new SimStore());
     run.subscribe(this::follow);
   }
 
   private void follow(Event event) {
-    if (event instanceof Event.BlockStored stored && stored.chain() == ChainName.ALPHA
+    if (event instanceof Event.BlockStored stored
+        && stored.chain() == ChainName.ALPHA
         && stored.block().block().height() == plan.head().nextHeight()
-        && Ledger.apply(plan.head(), stored.block(), unusedByAlpha, Ed25519.verifier()) instanceof LedgerStep.Applied applied) {
+        && Ledger.apply(plan.head(), stored.block(), unusedByAlpha, Ed25519.verifier())
+            instanceof LedgerStep.Applied applied) {
       plan.advance(applied.head());
     }
   }
 
   /** Returns whether every change is decided, and is in force at these heights of a node. */
   boolean isComplete(Map<ChainName, Long> heights) {
-    return plan.isDecidedBelow(Long.MAX_VALUE) && heights.getOrDefault(ChainName.ALPHA, 0L) >= plan.head().state().governance().changes().lastEffectiveHeight();
+    return plan.isDecidedBelow(Long.MAX_VALUE)
+        && heights.getOrDefault(ChainName.ALPHA, 0L)
+            >= plan.head().state().governance().changes().lastEffectiveHeight();
   }
 
   /** Acts now, and again and again until all changes are decided. */
@@ -77,7 +84,11 @@ final class ChangeOperators {
     for (ChangePlan.Step step : plan.steps()) {
       NodeProcess node = nodes.get(step.node());
       boolean byOperator = !(step.payload() instanceof Payload.ConfirmSync);
-      if (byOperator && node.isUp() && !node.isFrozen() && !accepted.contains(step) && busy.add(step.node())) {
+      if (byOperator
+          && node.isUp()
+          && !node.isFrozen()
+          && !accepted.contains(step)
+          && busy.add(step.node())) {
         run.loop().inBackground("operator of " + step.node(), () -> work(step));
       }
     }
@@ -95,11 +106,13 @@ final class ChangeOperators {
     try {
       List<Object> command = command(step.payload());
       adn(step.node(), command);
-      run.loop().execute(() -> {
-        busy.remove(step.node());
-        accepted.add(step);
-        run.say(step.node() + " runs adn validator " + command.getFirst());
-      });
+      run.loop()
+          .execute(
+              () -> {
+                busy.remove(step.node());
+                accepted.add(step);
+                run.say(step.node() + " runs adn validator " + command.getFirst());
+              });
     } catch (IllegalStateException refused) {
       run.loop().execute(() -> refused(step.node(), String.valueOf(refused.getMessage())));
     }
@@ -119,10 +132,14 @@ final class ChangeOperators {
       return List.of("vote", id.hex(), ballot.label(), "--force", "--yes");
     }
     return switch (((Payload.ProposeChange) payload).change()) {
-      case ValidatorChange.Add add -> List.of("propose", "add", apply(add.application()), "--role", add.role().label());
-      case ValidatorChange.Remove remove -> List.of("propose", "remove", address(remove.validator()));
-      case ValidatorChange.Replace replace -> List.of("propose", "replace", address(replace.validator()), apply(replace.application()));
-      case ValidatorChange.SetRole set -> List.of("propose", "role", address(set.validator()), set.role().label());
+      case ValidatorChange.Add add ->
+          List.of("propose", "add", apply(add.application()), "--role", add.role().label());
+      case ValidatorChange.Remove remove ->
+          List.of("propose", "remove", address(remove.validator()));
+      case ValidatorChange.Replace replace ->
+          List.of("propose", "replace", address(replace.validator()), apply(replace.application()));
+      case ValidatorChange.SetRole set ->
+          List.of("propose", "role", address(set.validator()), set.role().label());
       case ValidatorChange.Rotate rotate -> List.of("rotate-key", "--yes");
       case ValidatorChange.Leave leave -> List.of("leave", "--force", "--yes");
     };
@@ -143,6 +160,12 @@ final class ChangeOperators {
   }
 
   private void adn(String node, List<Object> command) {
-    ProposedUpgrade.adn(Stream.of(List.of("validator"), command, List.of("--home", run.homes().node(node).member().home())).flatMap(List::stream).toArray());
+    ProposedUpgrade.adn(
+        Stream.of(
+                List.of("validator"),
+                command,
+                List.of("--home", run.homes().node(node).member().home()))
+            .flatMap(List::stream)
+            .toArray());
   }
 }

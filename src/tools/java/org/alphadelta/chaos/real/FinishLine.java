@@ -1,9 +1,7 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.core.chain.Committee;
 import java.util.EnumSet;
 import java.util.HashMap;
-import org.alphadelta.core.chain.Header;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +16,8 @@ import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.Payload;
@@ -30,20 +30,21 @@ final class FinishLine {
   private final RunContext run;
   private final Nodes nodes;
   private final Roster roster;
-private final Optional<ChangeOperators> changes;
+  private final Optional<ChangeOperators> changes;
   private final Set<YesVote> votes = new HashSet<>();
   private Optional<Hash> approved = Optional.empty();
 
   /** The Delta block that shows that Delta, too, decides again in the calm period. */
   private long deltaGoal;
 
-/** The last block of the source Alpha, if an upgrade has left it without validators. */
-private long concludedAt = Long.MAX_VALUE;
+  /** The last block of the source Alpha, if an upgrade has left it without validators. */
+  private long concludedAt = Long.MAX_VALUE;
 
-/** For each later committee, the chains that have changed to it. */
-private final Map<Hash, Set<ChainName>> changed = new HashMap<>();
+  /** For each later committee, the chains that have changed to it. */
+  private final Map<Hash, Set<ChainName>> changed = new HashMap<>();
 
-  FinishLine(RunContext run, Nodes nodes, Optional<ChangeOperators> changes) { this.changes = changes;
+  FinishLine(RunContext run, Nodes nodes, Optional<ChangeOperators> changes) {
+    this.changes = changes;
     this.run = run;
     this.nodes = nodes;
     this.roster = run.homes().roster();
@@ -51,14 +52,20 @@ private final Map<Hash, Set<ChainName>> changed = new HashMap<>();
   }
 
   private void followCommittee(ChainName chain, Header header) {
- if (header.nextCommittee().equals(Committee.EMPTY.hash()) && chain == ChainName.ALPHA) { concludedAt = header.height(); }
- if (header.upgrade().isEmpty() && !header.committee().equals(header.nextCommittee())) {
-   changed.computeIfAbsent(header.nextCommittee(), first -> EnumSet.noneOf(ChainName.class)).add(chain);
- }
-}
+    if (header.nextCommittee().equals(Committee.EMPTY.hash()) && chain == ChainName.ALPHA) {
+      concludedAt = header.height();
+    }
+    if (header.upgrade().isEmpty() && !header.committee().equals(header.nextCommittee())) {
+      changed
+          .computeIfAbsent(header.nextCommittee(), first -> EnumSet.noneOf(ChainName.class))
+          .add(chain);
+    }
+  }
 
-private void follow(Event event) {
-if (event instanceof Event.BlockStored any && roster.isHonest(any.node())) { followCommittee(any.chain(), any.block().block().header()); }
+  private void follow(Event event) {
+    if (event instanceof Event.BlockStored any && roster.isHonest(any.node())) {
+      followCommittee(any.chain(), any.block().block().header());
+    }
     if (event instanceof Event.CalmStarted
         && run.scenario().upgrade().isEmpty()
         && run.scenario().rules().stream().noneMatch(Rule::outlastsCalm)) {
@@ -108,7 +115,10 @@ if (event instanceof Event.BlockStored any && roster.isHonest(any.node())) { fol
       return false;
     }
     if (!moves(node.home().node())) {
-      return heights.getOrDefault(ChainName.ALPHA, -1L) >= Math.min(end.height(), concludedAt) && (approved.isPresent() || changes.stream().allMatch(all -> all.isComplete(heights))) && changed.values().stream().allMatch(chains -> chains.contains(ChainName.DELTA)) && heights.getOrDefault(ChainName.DELTA, 0L) >= deltaGoal;
+      return heights.getOrDefault(ChainName.ALPHA, -1L) >= Math.min(end.height(), concludedAt)
+          && (approved.isPresent() || changes.stream().allMatch(all -> all.isComplete(heights)))
+          && changed.values().stream().allMatch(chains -> chains.contains(ChainName.DELTA))
+          && heights.getOrDefault(ChainName.DELTA, 0L) >= deltaGoal;
     }
     return Stream.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA)
         .allMatch(chain -> heights.getOrDefault(chain, -1L) >= end.heightAfterUpgrade());

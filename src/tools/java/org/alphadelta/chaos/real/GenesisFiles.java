@@ -27,7 +27,6 @@ import org.alphadelta.harness.HomeSetup;
 
 /** Creates the genesis that a scenario describes, and the genesis of its upgrade. */
 record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
-  
 
   /** The blocks in which the proposal must be included, after the first that may hold it. */
   static final long INCLUSION_BLOCKS = 6;
@@ -106,7 +105,12 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
   }
 
   /** Members keep their roles. If that leaves a committee without a governor, all become one. */
-  private List<String> members(PairName pair, NetworkId network, List<String> committee) { List<String> governors = scenario.network().after(pair == PairName.SOURCE ? List.of() : scenario.changes()).governors();
+  private List<String> members(PairName pair, NetworkId network, List<String> committee) {
+    List<String> governors =
+        scenario
+            .network()
+            .after(pair == PairName.SOURCE ? List.of() : scenario.changes())
+            .governors();
     boolean governed = committee.stream().anyMatch(governors::contains);
     List<String> options = new ArrayList<>();
     for (NodeHome node : nodes) {
@@ -139,10 +143,13 @@ record GenesisFiles(Scenario scenario, Path directory, List<NodeHome> nodes) {
             "--delta-min-alpha-blocks",
             gate,
             "--voting-period",
-            scenario.changesCommittee() ? Defaults.VOTING_PERIOD : Math.max(1, activation - notice(scenario) - lastInclusion),
+            scenario.changesCommittee()
+                ? Defaults.VOTING_PERIOD
+                : Math.max(1, activation - notice(scenario) - lastInclusion),
             "--notice",
             notice(scenario),
-            "--freeze", Defaults.FREEZE,
+            "--freeze",
+            Defaults.FREEZE,
             "--horizon",
             activation + NEVER,
             "--resubmission-pause",

@@ -93,8 +93,11 @@ record Homes(
     if (scenario.network().validators().contains(original(name))) {
       return Roster.Part.VALIDATOR;
     }
-    if (scenario.validators().contains(original(name))) { return Roster.Part.NEWCOMER; }
-return scenario.byzantine().contains(original(name)) ? Roster.Part.OUTSIDER
+    if (scenario.validators().contains(original(name))) {
+      return Roster.Part.NEWCOMER;
+    }
+    return scenario.byzantine().contains(original(name))
+        ? Roster.Part.OUTSIDER
         : Roster.Part.JOINER;
   }
 

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.chaos.scenario.Defaults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Hash;
@@ -133,7 +133,7 @@ final class Operators {
   }
 
   /** Returns the last height before the proposal is due. */
-private long gate() {
+  private long gate() {
     return Defaults.proposalHeight(run.scenario()) - 1;
   }
 

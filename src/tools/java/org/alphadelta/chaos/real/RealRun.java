@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.real;
 
-import org.alphadelta.chaos.scenario.Change;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.History;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -55,8 +55,10 @@ public final class RealRun {
               + " validator on real processes.");
     }
     if (scenario.changes().stream().anyMatch(change -> change.kind() == Change.Kind.ROTATE)) {
- refusals.add("A change that rotates a key runs only in the simulator. Use 'replace', or rehearse a rotation with 'adn testnet run --change-validators'."); }
-for (Rule rule : scenario.faults()) {
+      refusals.add(
+          "A change that rotates a key runs only in the simulator. Use 'replace', or rehearse a rotation with 'adn testnet run --change-validators'.");
+    }
+    for (Rule rule : scenario.faults()) {
       if (Labeled.of(HostFault.class, rule.does())
           .filter(fault -> !fault.entry().runsOn().contains(Mode.REAL))
           .isPresent()) {

@@ -32,7 +32,7 @@ final class Supervisor implements AutoCloseable {
   private final Arrivals arrivals;
   private final FinishLine finishLine;
   private final Overload overload;
-private final Optional<ChangeOperators> changes;
+  private final Optional<ChangeOperators> changes;
 
   /**
    * The time in which the chain was held, a node was starting or the machine was overloaded. It
@@ -51,8 +51,11 @@ private final Optional<ChangeOperators> changes;
     this.traffic = new Traffic(run, plan, brake, nodes);
     this.arrivals = new Arrivals(run, nodes, brake, plan.schedule());
     this.overload = new Overload(run);
-    this.changes = run.scenario().changes().isEmpty() ? Optional.empty() : Optional.of(new ChangeOperators(run, nodes, brake));
-this.finishLine = new FinishLine(run, nodes, changes);
+    this.changes =
+        run.scenario().changes().isEmpty()
+            ? Optional.empty()
+            : Optional.of(new ChangeOperators(run, nodes, brake));
+    this.finishLine = new FinishLine(run, nodes, changes);
     run.subscribe(new SlowStarters(run, brake, plan.schedule())::follow);
   }
 
@@ -88,7 +91,8 @@ this.finishLine = new FinishLine(run, nodes, changes);
       if (run.scenario().upgrade().isPresent()) {
         new Operators(run, nodes, brake, plan.schedule()).begin();
       }
-      changes.ifPresent(ChangeOperators::begin); traffic.begin();
+      changes.ifPresent(ChangeOperators::begin);
+      traffic.begin();
       overload.measure();
       clients.begin();
       tick();

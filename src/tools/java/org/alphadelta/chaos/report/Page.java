@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.report;
 
-import org.alphadelta.chaos.scenario.Change;
-import java.util.OptionalLong;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,10 +7,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -211,8 +211,11 @@ final class Page {
             violation.stream()
                 .mapToLong(finding -> timeline.millisOf(finding.entry()))
                 .findFirst());
-    if (!scenario.changes().isEmpty()) { changes(); }
-if (scenario.upgrade().isPresent()) { main.add("h2").text("The upgrade at height " + scenario.upgrade().get().activationHeight());
+    if (!scenario.changes().isEmpty()) {
+      changes();
+    }
+    if (scenario.upgrade().isPresent()) {
+      main.add("h2").text("The upgrade at height " + scenario.upgrade().get().activationHeight());
       UpgradeChart.draw(main.add("figure"), timeline);
     }
   }
@@ -243,22 +246,22 @@ if (scenario.upgrade().isPresent()) { main.add("h2").text("The upgrade at height
   }
 
   private void changes() {
-  main.add("h2").text("The changes of the committee");
-  Element rows = table("Change", "Proposed from", "First Alpha height", "Closing block on Delta");
-  int number = 0;
-  for (Change change : scenario.changes()) {
-    OptionalLong effective = timeline.changes.getOrDefault(++number, OptionalLong.empty());
-    String failure = timeline.changes.containsKey(number) ? "failed" : "not decided";
-    Long closing = timeline.closingBlocks.get(effective.orElse(0) - 1);
-    Element row = rows.add("tr");
-    row.add("th").text(number + ". " + change.describe());
-    row.add("td").text(String.valueOf(change.height()));
-    row.add("td").text(effective.isPresent() ? String.valueOf(effective.getAsLong()) : failure);
-    row.add("td").text(closing == null ? "none" : String.valueOf(closing));
+    main.add("h2").text("The changes of the committee");
+    Element rows = table("Change", "Proposed from", "First Alpha height", "Closing block on Delta");
+    int number = 0;
+    for (Change change : scenario.changes()) {
+      OptionalLong effective = timeline.changes.getOrDefault(++number, OptionalLong.empty());
+      String failure = timeline.changes.containsKey(number) ? "failed" : "not decided";
+      Long closing = timeline.closingBlocks.get(effective.orElse(0) - 1);
+      Element row = rows.add("tr");
+      row.add("th").text(number + ". " + change.describe());
+      row.add("td").text(String.valueOf(change.height()));
+      row.add("td").text(effective.isPresent() ? String.valueOf(effective.getAsLong()) : failure);
+      row.add("td").text(closing == null ? "none" : String.valueOf(closing));
+    }
   }
-}
 
-private void properties() {
+  private void properties() {
     main.add("h2").text("What was checked");
     Element rows = table("Property", "What must hold", "Verdict", "Checked");
     for (Result.PropertyResult property : result.properties()) {

@@ -41,8 +41,7 @@ public record ScenarioSource(String name, String text) {
           "socket-attacks",
           "lying-to-a-joiner",
           "kills-around-changes",
-
-"rejected-upgrade",
+          "rejected-upgrade",
           "crash-during-an-upgrade",
           "liar-during-an-upgrade");
 

@@ -13,7 +13,9 @@ import java.util.Set;
  */
 record Cast(
     Scenario.Network network,
-    List<String> nodes, List<Change> changes, Optional<Scenario.Upgrade> upgrade,
+    List<String> nodes,
+    List<Change> changes,
+    Optional<Scenario.Upgrade> upgrade,
     boolean joins) {
   /** Reads the name of a chain that exists in this scenario. */
   Optional<ChainName> chain(Field field) {
@@ -52,10 +54,17 @@ record Cast(
               .filter(text -> upgrade.isEmpty());
       case YES_VOTE -> upgrade.flatMap(planned -> outside(node, "Yes voter", planned.yes()));
       case JOINER -> Optional.of("needs a joiner. Add 'joiners = [j1]'.").filter(text -> !joins);
-case DELTA -> Optional.of("needs Delta. Set 'network.delta-starts-at'.").filter(text -> network.deltaGate().isEmpty());
-case OLD_KEY, ROTATION -> node.filter(name -> !Change.meet(need, changes, name))
-  .map(name -> "needs a key that leaves. Add 'changes = [{ does = rotate, node = " + name + " }]'.");
-};
+      case DELTA ->
+          Optional.of("needs Delta. Set 'network.delta-starts-at'.")
+              .filter(text -> network.deltaGate().isEmpty());
+      case OLD_KEY, ROTATION ->
+          node.filter(name -> !Change.meet(need, changes, name))
+              .map(
+                  name ->
+                      "needs a key that leaves. Add 'changes = [{ does = rotate, node = "
+                          + name
+                          + " }]'.");
+    };
   }
 
   private static Optional<String> outside(Optional<String> node, String noun, List<String> group) {

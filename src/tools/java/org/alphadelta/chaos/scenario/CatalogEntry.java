@@ -46,13 +46,13 @@ public record CatalogEntry(
     UPGRADE,
     /** The acting node votes Yes on the upgrade, and so leaves the source chains. */
     YES_VOTE,
-JOINER,
-/** Delta starts. Until then, the chain accepts no change of its committee. */
-DELTA,
-/** A change takes a key of the acting node out of the committee. */
-OLD_KEY,
-/** A change rotates the key of the acting node. */
-ROTATION
+    JOINER,
+    /** Delta starts. Until then, the chain accepts no change of its committee. */
+    DELTA,
+    /** A change takes a key of the acting node out of the committee. */
+    OLD_KEY,
+    /** A change rotates the key of the acting node. */
+    ROTATION
   }
 
   public CatalogEntry {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.chain.Role;
+
 /** Reads the list {@code changes}, and checks each change against the committee before it. */
 final class ChangeReader {
   private final NetworkReader nodes;
@@ -26,7 +27,11 @@ final class ChangeReader {
     for (Field element : list.elements()) {
       Field field = element.named("");
       if (field.get("does").isGiven() && field.get("node").isGiven()) {
-        field.get("does").label("change", List.of(Change.Kind.values())).flatMap(kind -> read(kind, field)).ifPresent(changes::add);
+        field
+            .get("does")
+            .label("change", List.of(Change.Kind.values()))
+            .flatMap(kind -> read(kind, field))
+            .ifPresent(changes::add);
       } else {
         field.refuse("A change needs 'does' and 'node', as in { does = add, node = v5 }.");
       }
@@ -37,16 +42,23 @@ final class ChangeReader {
   private Optional<Change> read(Change.Kind kind, Field field) {
     field.block(keys(kind));
     Scenario.Network before = founders.after(changes);
-    Optional<String> node = kind == Change.Kind.ADD ? nodes.newNode(field.get("node")) : field.get("node").oneOf("validator", before.members());
+    Optional<String> node =
+        kind == Change.Kind.ADD
+            ? nodes.newNode(field.get("node"))
+            : field.get("node").oneOf("validator", before.members());
     Optional<String> successor = kind == Change.Kind.REPLACE ? successor(field) : Optional.empty();
     if (node.isEmpty() || (kind == Change.Kind.REPLACE && successor.isEmpty())) {
       return Optional.empty();
     }
-    Change change = new Change(kind, node.get(), successor,
-        field.get("role").label("role", List.of(Role.values())).orElse(Role.GOVERNOR),
-        height(field.get("at").block(List.of("height")).get("height")),
-        field.get("yes").someOf("governor", before.governors()),
-        field.get("no").someOf("governor", before.governors()));
+    Change change =
+        new Change(
+            kind,
+            node.get(),
+            successor,
+            field.get("role").label("role", List.of(Role.values())).orElse(Role.GOVERNOR),
+            height(field.get("at").block(List.of("height")).get("height")),
+            field.get("yes").someOf("governor", before.governors()),
+            field.get("no").someOf("governor", before.governors()));
     problem(change, field, before).ifPresent(field::refuse);
     return Optional.of(change);
   }
@@ -69,24 +81,36 @@ final class ChangeReader {
 
   private long height(Field field) {
     long height = field.number(1, Limits.HEIGHT).orElse(Defaults.changeHeight(founders, changes));
-    long earliest = changes.isEmpty() ? founders.deltaGate().orElse(0) + 1 : changes.getLast().height();
+    long earliest =
+        changes.isEmpty() ? founders.deltaGate().orElse(0) + 1 : changes.getLast().height();
     if (height < earliest) {
-      field.refuse((changes.isEmpty() ? "A chain accepts changes only after Delta has started." : "List the changes in the order of their heights.")
-          + " The earliest height for this change is " + earliest + ".");
+      field.refuse(
+          (changes.isEmpty()
+                  ? "A chain accepts changes only after Delta has started."
+                  : "List the changes in the order of their heights.")
+              + " The earliest height for this change is "
+              + earliest
+              + ".");
     }
     return height;
   }
 
   private static Optional<String> problem(Change change, Field field, Scenario.Network before) {
-    if (change.kind() == Change.Kind.ROLE && before.governors().contains(change.node()) == (change.role() == Role.GOVERNOR)) {
-      return Optional.of(change.node() + " already has the role " + change.role() + ". Give it the other 'role'.");
+    if (change.kind() == Change.Kind.ROLE
+        && before.governors().contains(change.node()) == (change.role() == Role.GOVERNOR)) {
+      return Optional.of(
+          change.node() + " already has the role " + change.role() + ". Give it the other 'role'.");
     }
     if (change.applyTo(before).governors().isEmpty()) {
       return Optional.of("This change would leave no governor. Add another governor first.");
     }
-    if ((field.get("yes").isGiven() && field.get("yes").elements().isEmpty()) || change.no().containsAll(before.governors())) {
+    if ((field.get("yes").isGiven() && field.get("yes").elements().isEmpty())
+        || change.no().containsAll(before.governors())) {
       return Optional.of("A change needs a Yes voter, who proposes it.");
     }
-    return change.yes().stream().filter(change.no()::contains).findFirst().map(name -> name + " cannot vote both Yes and No.");
+    return change.yes().stream()
+        .filter(change.no()::contains)
+        .findFirst()
+        .map(name -> name + " cannot vote both Yes and No.");
   }
 }

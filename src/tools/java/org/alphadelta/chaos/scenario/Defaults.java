@@ -1,11 +1,11 @@
 package org.alphadelta.chaos.scenario;
 
-import org.alphadelta.governance.ChangeRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.alphadelta.governance.ChangeRules;
 
 /**
  * The values that a scenario file may leave out. The end and the calm period follow from the rest
@@ -13,7 +13,9 @@ import java.util.stream.LongStream;
  */
 public record Defaults(
     Scenario.Network network,
-    List<Rule> rules, List<Change> changes, Optional<Scenario.Upgrade> upgrade,
+    List<Rule> rules,
+    List<Change> changes,
+    Optional<Scenario.Upgrade> upgrade,
     List<Scenario.Joiner> joiners) {
   public static final long SEED = 1;
   public static final int GOVERNORS = 4;
@@ -24,18 +26,18 @@ public record Defaults(
   public static final long HEIGHT_AFTER_UPGRADE = 10;
 
   /** The voting period, in Alpha blocks, of a scenario whose committee changes. */
-public static final long VOTING_PERIOD = 16;
+  public static final long VOTING_PERIOD = 16;
 
-/** The Alpha blocks that a change takes. A request first waits for ten after the last change. */
-private static final long CHANGE_BLOCKS = 22;
+  /** The Alpha blocks that a change takes. A request first waits for ten after the last change. */
+  private static final long CHANGE_BLOCKS = 22;
 
-/** The Alpha blocks in which an upgrade that meets changes can be proposed. */
-private static final long PROPOSAL_BLOCKS = ChangeRules.DELAY_BLOCKS + 6;
+  /** The Alpha blocks in which an upgrade that meets changes can be proposed. */
+  private static final long PROPOSAL_BLOCKS = ChangeRules.DELAY_BLOCKS + 6;
 
-/** The last blocks before an activation, which accept no readiness. */
-public static final long FREEZE = 2;
+  /** The last blocks before an activation, which accept no readiness. */
+  public static final long FREEZE = 2;
 
-/** How many heights are left when the calm period begins. */
+  /** How many heights are left when the calm period begins. */
   static final long CALM_HEIGHTS = 5;
 
   private static final long LEAST_END_HEIGHT = 20;
@@ -52,7 +54,11 @@ public static final long FREEZE = 2;
 
   public static Defaults of(Scenario scenario) {
     return new Defaults(
-        scenario.network(), scenario.rules(), scenario.changes(), scenario.upgrade(), scenario.joiners());
+        scenario.network(),
+        scenario.rules(),
+        scenario.changes(),
+        scenario.upgrade(),
+        scenario.joiners());
   }
 
   /** Returns {@code count} names that follow the first {@code before}, such as v5 and v6. */
@@ -69,45 +75,59 @@ public static final long FREEZE = 2;
   }
 
   /** Returns the lowest activation height at which an upgrade is proposed with the last change. */
-public static long earliestActivation(Scenario.Network network, List<Change> changes) {
-  return changes.isEmpty() ? earliestActivation(network) : changes.getLast().height() + upgradeBlocks(network, changes);
-}
-
-/** Returns an activation height for an upgrade that is proposed after all changes. */
-public static long activation(Scenario.Network network, List<Change> changes) {
-  return changes.isEmpty() ? earliestActivation(network) + SPARE_UPGRADE_BLOCKS : lastChangeEnds(changes) + upgradeBlocks(network, changes);
-}
-
-/** Returns the blocks between the end of voting and the activation of an upgrade. */
-public static long notice(Scenario.Network network, List<Change> changes) {
-  return FREEZE + network.withNewcomers(changes).members().size();
-}
-
-/** Returns the blocks from the first proposal of an upgrade that meets changes to its swap. */
-public static long upgradeBlocks(Scenario.Network network, List<Change> changes) {
-  return PROPOSAL_BLOCKS + VOTING_PERIOD + notice(network, changes);
-}
-
-/** Returns the first Alpha height that may hold the proposal of a scenario's upgrade. */
-public static long proposalHeight(Scenario scenario) {
-  long first = scenario.network().deltaGate().orElse(0) + 1;
-  return scenario.upgrade().filter(any -> scenario.changesCommittee())
-    .map(upgrade -> Math.max(first, upgrade.activationHeight() - upgradeBlocks(scenario.network(), scenario.changes()))).orElse(first);
-}
-
-/** Returns the height of a change that follows these. */
-public static long changeHeight(Scenario.Network network, List<Change> earlier) {
-  return earlier.isEmpty() ? network.deltaGate().orElse(0) + 2 : earlier.getLast().height() + CHANGE_BLOCKS;
-}
-
-/** Returns the height by which these changes are effective if nothing delays them, or 0. */
-public static long lastChangeEnds(List<Change> changes) {
-  long end = 0;
-  for (Change change : changes) {
-    end = Math.max(end, change.height()) + CHANGE_BLOCKS;
+  public static long earliestActivation(Scenario.Network network, List<Change> changes) {
+    return changes.isEmpty()
+        ? earliestActivation(network)
+        : changes.getLast().height() + upgradeBlocks(network, changes);
   }
-  return end;
-}
+
+  /** Returns an activation height for an upgrade that is proposed after all changes. */
+  public static long activation(Scenario.Network network, List<Change> changes) {
+    return changes.isEmpty()
+        ? earliestActivation(network) + SPARE_UPGRADE_BLOCKS
+        : lastChangeEnds(changes) + upgradeBlocks(network, changes);
+  }
+
+  /** Returns the blocks between the end of voting and the activation of an upgrade. */
+  public static long notice(Scenario.Network network, List<Change> changes) {
+    return FREEZE + network.withNewcomers(changes).members().size();
+  }
+
+  /** Returns the blocks from the first proposal of an upgrade that meets changes to its swap. */
+  public static long upgradeBlocks(Scenario.Network network, List<Change> changes) {
+    return PROPOSAL_BLOCKS + VOTING_PERIOD + notice(network, changes);
+  }
+
+  /** Returns the first Alpha height that may hold the proposal of a scenario's upgrade. */
+  public static long proposalHeight(Scenario scenario) {
+    long first = scenario.network().deltaGate().orElse(0) + 1;
+    return scenario
+        .upgrade()
+        .filter(any -> scenario.changesCommittee())
+        .map(
+            upgrade ->
+                Math.max(
+                    first,
+                    upgrade.activationHeight()
+                        - upgradeBlocks(scenario.network(), scenario.changes())))
+        .orElse(first);
+  }
+
+  /** Returns the height of a change that follows these. */
+  public static long changeHeight(Scenario.Network network, List<Change> earlier) {
+    return earlier.isEmpty()
+        ? network.deltaGate().orElse(0) + 2
+        : earlier.getLast().height() + CHANGE_BLOCKS;
+  }
+
+  /** Returns the height by which these changes are effective if nothing delays them, or 0. */
+  public static long lastChangeEnds(List<Change> changes) {
+    long end = 0;
+    for (Change change : changes) {
+      end = Math.max(end, change.height()) + CHANGE_BLOCKS;
+    }
+    return end;
+  }
 
   public long endHeight() {
     return Math.max(LEAST_END_HEIGHT, lastNamed(PairName.SOURCE) + HEIGHTS_AFTER_LAST_RULE);
@@ -190,8 +210,8 @@ public static long lastChangeEnds(List<Change> changes) {
             .mapToLong(Scenario.Joiner::height);
     long activation =
         pair == PairName.SOURCE ? upgrade.map(Scenario.Upgrade::activationHeight).orElse(0L) : 0;
-long changed = pair == PairName.SOURCE ? lastChangeEnds(changes) : 0;
-return LongStream.concat(ofRules, ofJoiners).reduce(Math.max(activation, changed), Math::max);
+    long changed = pair == PairName.SOURCE ? lastChangeEnds(changes) : 0;
+    return LongStream.concat(ofRules, ofJoiners).reduce(Math.max(activation, changed), Math::max);
   }
 
   private long lastNamed(Rule rule) {
@@ -200,9 +220,12 @@ return LongStream.concat(ofRules, ofJoiners).reduce(Math.max(activation, changed
         Math.max(
             heights.last() == Long.MAX_VALUE ? heights.first() : heights.last(),
             rule.at().map(this::height).orElse(0L));
-return named + (rule.window().counted() == ChainName.DELTA ? network.deltaGate().orElse(0) : 0); }
+    return named + (rule.window().counted() == ChainName.DELTA ? network.deltaGate().orElse(0) : 0);
+  }
 
-private long height(Trigger at) {
-  return at.change().map(near -> lastChangeEnds(changes.stream().limit(near.number()).toList()) + near.offset()).orElse(at.height().orElse(0));
-}
+  private long height(Trigger at) {
+    return at.change()
+        .map(near -> lastChangeEnds(changes.stream().limit(near.number()).toList()) + near.offset())
+        .orElse(at.height().orElse(0));
+  }
 }

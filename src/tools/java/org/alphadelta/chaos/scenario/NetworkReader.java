@@ -91,13 +91,13 @@ final class NetworkReader {
   }
 
   /** Reads the name of a node that no other key has introduced. */
-Optional<String> newNode(Field name) {
-  Optional<String> text = name.text();
-  text.ifPresent(given -> add(given, name));
-  return text;
-}
+  Optional<String> newNode(Field name) {
+    Optional<String> text = name.text();
+    text.ifPresent(given -> add(given, name));
+    return text;
+  }
 
-private void add(String name, Field where) {
+  private void add(String name, Field where) {
     if (!NAME.matcher(name).matches() || name.endsWith(TWIN)) {
       where.refuse(
           "'"
@@ -112,7 +112,8 @@ private void add(String name, Field where) {
     }
   }
 
-  Optional<Scenario.Upgrade> upgrade(Field upgrade, Scenario.Network network, List<Change> changes) {
+  Optional<Scenario.Upgrade> upgrade(
+      Field upgrade, Scenario.Network network, List<Change> changes) {
     if (!upgrade.isGiven()) {
       return Optional.empty();
     }

@@ -29,9 +29,9 @@ public record Rule(
   public static final String FLOOD_PREFIX = "flood-";
 
   /** The name of the behaviour that changes the committee by itself, and needs spare keys. */
-public static final String ROTATE_AGAIN = "rotate-again";
+  public static final String ROTATE_AGAIN = "rotate-again";
 
-/** The name of the flag that {@link #outlastsCalm} reads. Every rule accepts it. */
+  /** The name of the flag that {@link #outlastsCalm} reads. Every rule accepts it. */
   public static final String THROUGH_CALM = "through-calm";
 
   public Rule {

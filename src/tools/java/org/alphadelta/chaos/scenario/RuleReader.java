@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.scenario;
 
-import org.alphadelta.governance.ChangeRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +14,7 @@ import java.util.regex.Pattern;
 import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.governance.ChangeRules;
 
 /** Reads the behaviours and faults of a scenario, and checks each against its catalogue entry. */
 final class RuleReader {
@@ -143,27 +143,35 @@ final class RuleReader {
         new Trigger(
             height.map(OptionalLong::of).orElse(OptionalLong.empty()),
             round.map(n -> OptionalInt.of(n.intValue())).orElse(OptionalInt.empty()),
-            signs, step, by, change(at, window))); }
+            signs,
+            step,
+            by,
+            change(at, window)));
+  }
 
-private Optional<Trigger.AtChange> change(Field at, Window window) {
-  Field change = at.get("change");
-  if (!change.isGiven()) {
-    if (at.get("offset").isGiven()) {
-      at.refuse("'at.offset' counts from a change. Add 'at.change = 1', or use 'at.height'.");
+  private Optional<Trigger.AtChange> change(Field at, Window window) {
+    Field change = at.get("change");
+    if (!change.isGiven()) {
+      if (at.get("offset").isGiven()) {
+        at.refuse("'at.offset' counts from a change. Add 'at.change = 1', or use 'at.height'.");
+      }
+      return Optional.empty();
     }
-    return Optional.empty();
+    if (cast.changes().isEmpty()) {
+      change.refuse("'at.change' names a change of the committee. Add a 'changes' list.");
+      return Optional.empty();
+    }
+    if (at.get("height").isGiven()
+        || at.get("step").isGiven()
+        || window.counted() != ChainName.ALPHA) {
+      at.refuse("'at.change' gives an Alpha height. Remove 'at.height', 'at.step' or 'chain'.");
+    }
+    // The block that schedules a change is the first to show its height.
+    long offset = at.get("offset").number(1 - ChangeRules.DELAY_BLOCKS, Limits.HEIGHT).orElse(0L);
+    return change
+        .number(1, cast.changes().size())
+        .map(number -> new Trigger.AtChange(number.intValue(), offset));
   }
-  if (cast.changes().isEmpty()) {
-    change.refuse("'at.change' names a change of the committee. Add a 'changes' list.");
-    return Optional.empty();
-  }
-  if (at.get("height").isGiven() || at.get("step").isGiven() || window.counted() != ChainName.ALPHA) {
-    at.refuse("'at.change' gives an Alpha height. Remove 'at.height', 'at.step' or 'chain'.");
-  }
-  // The block that schedules a change is the first to show its height.
-  long offset = at.get("offset").number(1 - ChangeRules.DELAY_BLOCKS, Limits.HEIGHT).orElse(0L);
-  return change.number(1, cast.changes().size()).map(number -> new Trigger.AtChange(number.intValue(), offset));
-}
 
   private Arguments arguments(Field rule, CatalogEntry entry) {
     List<String> keys = new ArrayList<>();

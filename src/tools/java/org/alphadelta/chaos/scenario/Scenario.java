@@ -24,7 +24,9 @@ public record Scenario(
     long seed,
     Network network,
     int transfersPerSecond,
-    List<Rule> rules, List<Change> changes, Optional<Upgrade> upgrade,
+    List<Rule> rules,
+    List<Change> changes,
+    Optional<Upgrade> upgrade,
     List<Joiner> joiners,
     Optional<Calm> calm,
     End end,
@@ -54,25 +56,28 @@ public record Scenario(
 
     /** Returns the whole committee, governors first. */
     public List<String> members() {
-      return Stream.concat(governors.stream(), validators.stream()).toList(); }
+      return Stream.concat(governors.stream(), validators.stream()).toList();
+    }
 
-public Network withCommittee(List<String> otherGovernors, List<String> otherValidators) {
-  return new Network(otherGovernors, otherValidators, clustered, blockInterval, minBlockInterval, deltaGate);
-}
+    public Network withCommittee(List<String> otherGovernors, List<String> otherValidators) {
+      return new Network(
+          otherGovernors, otherValidators, clustered, blockInterval, minBlockInterval, deltaGate);
+    }
 
-/** Returns the network with the committee that these changes lead to, in this order. */
-public Network after(List<Change> changes) {
-  Network network = this;
-  for (Change change : changes) { network = change.applyTo(network); }
-  return network;
-}
+    /** Returns the network with the committee that these changes lead to, in this order. */
+    public Network after(List<Change> changes) {
+      Network network = this;
+      for (Change change : changes) {
+        network = change.applyTo(network);
+      }
+      return network;
+    }
 
-/** Returns the network with the newcomers of these changes among its other validators. */
-public Network withNewcomers(List<Change> changes) {
-  Stream<String> newcomers = changes.stream().flatMap(change -> change.newcomer().stream());
-  return withCommittee(governors, Stream.concat(validators.stream(), newcomers).toList());
-}
-
+    /** Returns the network with the newcomers of these changes among its other validators. */
+    public Network withNewcomers(List<Change> changes) {
+      Stream<String> newcomers = changes.stream().flatMap(change -> change.newcomer().stream());
+      return withCommittee(governors, Stream.concat(validators.stream(), newcomers).toList());
+    }
   }
 
   /**
@@ -137,21 +142,23 @@ public Network withNewcomers(List<Change> changes) {
   }
 
   public Scenario {
-    rules = List.copyOf(rules); changes = List.copyOf(changes);
+    rules = List.copyOf(rules);
+    changes = List.copyOf(changes);
     joiners = List.copyOf(joiners);
   }
 
   /** Returns the founders, followed by the nodes that a change may bring into the committee. */
-public List<String> validators() { return network.withNewcomers(changes).members(); }
+  public List<String> validators() {
+    return network.withNewcomers(changes).members();
+  }
 
-/** Returns whether an operator or a behaviour asks for a change of the committee. */
-public boolean changesCommittee() {
-  return !changes.isEmpty() || rules.stream().anyMatch(rule -> rule.does().equals(Rule.ROTATE_AGAIN));
-}
+  /** Returns whether an operator or a behaviour asks for a change of the committee. */
+  public boolean changesCommittee() {
+    return !changes.isEmpty()
+        || rules.stream().anyMatch(rule -> rule.does().equals(Rule.ROTATE_AGAIN));
+  }
 
-
-
-/** Returns the nodes that run a behaviour, in the order of their first rule. */
+  /** Returns the nodes that run a behaviour, in the order of their first rule. */
   public List<String> byzantine() {
     return rules.stream().flatMap(rule -> rule.actor().stream()).distinct().toList();
   }
@@ -172,7 +179,10 @@ public boolean changesCommittee() {
         other,
         network,
         transfersPerSecond,
-        rules, changes, upgrade, joiners,
+        rules,
+        changes,
+        upgrade,
+        joiners,
         calm,
         end,
         expect);
@@ -185,7 +195,10 @@ public boolean changesCommittee() {
         seed,
         network,
         transfersPerSecond,
-        rules, changes, upgrade, joiners,
+        rules,
+        changes,
+        upgrade,
+        joiners,
         calm,
         end,
         expect);
@@ -193,6 +206,17 @@ public boolean changesCommittee() {
 
   public Scenario withRules(List<Rule> other) {
     return new Scenario(
-        name, about, seed, network, transfersPerSecond, other, changes, upgrade, joiners, calm, end, expect);
+        name,
+        about,
+        seed,
+        network,
+        transfersPerSecond,
+        other,
+        changes,
+        upgrade,
+        joiners,
+        calm,
+        end,
+        expect);
   }
 }

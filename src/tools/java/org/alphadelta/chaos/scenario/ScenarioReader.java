@@ -23,7 +23,10 @@ public final class ScenarioReader {
           "network",
           "load",
           "byzantine",
-          "faults", "changes", "upgrade", "joiners",
+          "faults",
+          "changes",
+          "upgrade",
+          "joiners",
           "calm",
           "end",
           "expect");
@@ -140,7 +143,9 @@ public final class ScenarioReader {
     Field block =
         refusal.contains("cluster")
             ? root.get("network").get("clustered")
-            : refusal.contains("rotates") ? root.get("changes") : root.get(ABOUT_UPGRADE.matcher(refusal).find() ? "upgrade" : "network");
+            : refusal.contains("rotates")
+                ? root.get("changes")
+                : root.get(ABOUT_UPGRADE.matcher(refusal).find() ? "upgrade" : "network");
     return rules.entrySet().stream()
         .filter(rule -> refusal.startsWith(rule.getKey().id() + ":"))
         .map(Map.Entry::getValue)
@@ -155,27 +160,30 @@ public final class ScenarioReader {
     NetworkReader nodes = new NetworkReader();
     Scenario.Network network = networks.apply(nodes, root.get("network"));
     List<Change> changes = new ChangeReader(nodes, network).readAll(root.get("changes"));
-Scenario.Network everyone = network.withNewcomers(changes);
-Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network, changes);
+    Scenario.Network everyone = network.withNewcomers(changes);
+    Optional<Scenario.Upgrade> upgrade = nodes.upgrade(root.get("upgrade"), network, changes);
     Map<Scenario.Joiner, Field> joiners =
         joiners(nodes, new Cast(everyone, List.of(), changes, upgrade, true));
     nodes.attackers(root.get("byzantine"), everyone);
     Cast cast = new Cast(everyone, nodes.nodes(), changes, upgrade, !joiners.isEmpty());
     rules.putAll(rules(cast));
     Defaults defaults =
-        new Defaults(network, List.copyOf(rules.keySet()), changes, upgrade, List.copyOf(joiners.keySet()));
+        new Defaults(
+            network, List.copyOf(rules.keySet()), changes, upgrade, List.copyOf(joiners.keySet()));
     Scenario.End end = end(defaults);
     joiners.forEach((joiner, field) -> checkStart(joiner.chain(), joiner.height(), field, end));
-if (!changes.isEmpty()) {
-  checkStart(ChainName.ALPHA, changes.getLast().height(), root.get("changes"), end);
-}
+    if (!changes.isEmpty()) {
+      checkStart(ChainName.ALPHA, changes.getLast().height(), root.get("changes"), end);
+    }
     return new Scenario(
         name,
         root.get("about").text().orElse(""),
         root.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE).orElse(Defaults.SEED),
         network,
         load(root.get("load")),
-        defaults.rules(), changes, upgrade,
+        defaults.rules(),
+        changes,
+        upgrade,
         defaults.joiners(),
         calm(root.get("calm"), defaults.calm(end)),
         end,

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.scenario;
 
-import org.alphadelta.core.chain.Role;
 import com.typesafe.config.ConfigUtil;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.Role;
 
 /**
  * Writes a scenario as a short file without default values. {@link ScenarioReader} reads it back
@@ -69,7 +69,9 @@ public final class ScenarioWriter {
                 scenario.transfersPerSecond(),
                 rate -> rate);
     file.unlessEmpty("changes", scenario.changes(), all -> changes(all, scenario.network()));
-scenario.upgrade().ifPresent(upgrade -> file.written.add("upgrade " + upgrade(upgrade, scenario)));
+    scenario
+        .upgrade()
+        .ifPresent(upgrade -> file.written.add("upgrade " + upgrade(upgrade, scenario)));
     file.unlessEmpty("joiners", scenario.joiners(), all -> list(all, ScenarioWriter::joiner));
     for (String node : scenario.byzantine()) {
       file.add("byzantine." + word(node), rules(scenario.rulesOf(node)));
@@ -132,26 +134,36 @@ scenario.upgrade().ifPresent(upgrade -> file.written.add("upgrade " + upgrade(up
   }
 
   private static String changes(List<Change> changes, Scenario.Network network) {
-  List<String> lines = new ArrayList<>();
-  for (Change change : changes) {
-    long standard = Defaults.changeHeight(network, changes.subList(0, lines.size()));
-    lines.add(new Keys().add("does", change.kind().label()).add("node", word(change.node()))
-      .optional("with", change.successor(), ScenarioWriter::word)
-      .unless(Role.GOVERNOR, "role", change.role(), Labeled::label)
-      .unless(standard, "at.height", change.height(), height -> height)
-      .unlessEmpty("yes", change.yes(), ScenarioWriter::words)
-      .unlessEmpty("no", change.no(), ScenarioWriter::words).toString());
+    List<String> lines = new ArrayList<>();
+    for (Change change : changes) {
+      long standard = Defaults.changeHeight(network, changes.subList(0, lines.size()));
+      lines.add(
+          new Keys()
+              .add("does", change.kind().label())
+              .add("node", word(change.node()))
+              .optional("with", change.successor(), ScenarioWriter::word)
+              .unless(Role.GOVERNOR, "role", change.role(), Labeled::label)
+              .unless(standard, "at.height", change.height(), height -> height)
+              .unlessEmpty("yes", change.yes(), ScenarioWriter::words)
+              .unlessEmpty("no", change.no(), ScenarioWriter::words)
+              .toString());
+    }
+    return oneOnEachLine(lines);
   }
-  return oneOnEachLine(lines);
-}
 
-private static Keys upgrade(Scenario.Upgrade upgrade, Scenario scenario) {
-Scenario.Network network = scenario.network();
-List<String> others = network.after(scenario.changes()).members().stream().filter(name -> !upgrade.no().contains(name)).toList();
+  private static Keys upgrade(Scenario.Upgrade upgrade, Scenario scenario) {
+    Scenario.Network network = scenario.network();
+    List<String> others =
+        network.after(scenario.changes()).members().stream()
+            .filter(name -> !upgrade.no().contains(name))
+            .toList();
     return new Keys()
         .optional("target", upgrade.target(), Labeled::label)
         .unless(
-            Defaults.activation(network, scenario.changes()), "activation-height", upgrade.activationHeight(), h -> h)
+            Defaults.activation(network, scenario.changes()),
+            "activation-height",
+            upgrade.activationHeight(),
+            h -> h)
         .unless(others, "yes", upgrade.yes(), ScenarioWriter::words)
         .unlessEmpty("no", upgrade.no(), ScenarioWriter::words)
         .unless(Defaults.DELTA_GATE, "delta-starts-at", upgrade.deltaGate(), gate -> gate);
@@ -176,9 +188,11 @@ List<String> others = network.after(scenario.changes()).members().stream().filte
               .count();
       lines.add(rule(rule, Rule.defaultId(rule.does(), rule.actor(), (int) ordinal)));
     }
-    return oneOnEachLine(lines); }
+    return oneOnEachLine(lines);
+  }
 
-private static String oneOnEachLine(List<String> lines) { return lines.size() == 1
+  private static String oneOnEachLine(List<String> lines) {
+    return lines.size() == 1
         ? "[" + lines.getFirst() + "]"
         : lines.stream().collect(Collectors.joining("\n  ", "[\n  ", "\n]"));
   }
@@ -200,7 +214,9 @@ private static String oneOnEachLine(List<String> lines) { return lines.size() ==
   private static Keys trigger(Trigger at) {
     return new Keys()
         .unless(-1L, "height", at.height().orElse(-1), height -> height)
-        .optional("change", at.change(), Trigger.AtChange::number).unless(0L, "offset", at.change().map(Trigger.AtChange::offset).orElse(0L), by -> by).unless(-1, "round", at.round().orElse(-1), round -> round)
+        .optional("change", at.change(), Trigger.AtChange::number)
+        .unless(0L, "offset", at.change().map(Trigger.AtChange::offset).orElse(0L), by -> by)
+        .unless(-1, "round", at.round().orElse(-1), round -> round)
         .optional("signs", at.signs(), Labeled::label)
         .optional("step", at.step(), Labeled::label)
         .optional("by", at.by(), ScenarioWriter::word);

@@ -25,19 +25,24 @@ public record Trigger(
     OptionalInt round,
     Optional<SigningStep> signs,
     Optional<UpgradeStep> step,
-    Optional<String> by, Optional<AtChange> change) {
-/**
- * An Alpha height near a change of the committee.
- *
- * @param number counts the scenario's changes from 1
- * @param offset the distance from the first height of the new committee; it may be negative
- */
-public record AtChange(int number, long offset) {}
+    Optional<String> by,
+    Optional<AtChange> change) {
+  /**
+   * An Alpha height near a change of the committee.
+   *
+   * @param number counts the scenario's changes from 1
+   * @param offset the distance from the first height of the new committee; it may be negative
+   */
+  public record AtChange(int number, long offset) {}
 
-public Trigger(OptionalLong height, OptionalInt round, Optional<SigningStep> signs, Optional<UpgradeStep> step, Optional<String> by) {
-  this(height, round, signs, step, by, Optional.empty());
-}
-
+  public Trigger(
+      OptionalLong height,
+      OptionalInt round,
+      Optional<SigningStep> signs,
+      Optional<UpgradeStep> step,
+      Optional<String> by) {
+    this(height, round, signs, step, by, Optional.empty());
+  }
 
   public static Trigger atHeight(long height) {
     return new Trigger(

@@ -74,7 +74,9 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
   }
 
   private Behaviors behaviors() {
-    return shape.upgrade() || shape.changes() ? Behaviors.consensus().and(Attacks.behaviors()) : Behaviors.consensus();
+    return shape.upgrade() || shape.changes()
+        ? Behaviors.consensus().and(Attacks.behaviors())
+        : Behaviors.consensus();
   }
 
   private Runner runner(boolean caching) {

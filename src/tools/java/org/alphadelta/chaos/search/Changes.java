@@ -1,19 +1,20 @@
 package org.alphadelta.chaos.search;
 
 import java.util.ArrayList;
-import org.alphadelta.chaos.scenario.Change;
-import org.alphadelta.chaos.scenario.Defaults;
-import org.alphadelta.chaos.fault.HostFault;
 import java.util.List;
-import org.alphadelta.core.chain.NetworkId;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import org.alphadelta.core.chain.Role;
+import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.Change;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+
 /** Draws the committee changes of a generated scenario, and what happens around them. */
 final class Changes {
   private static final int MOST_CHANGES = 4;
@@ -26,12 +27,28 @@ final class Changes {
   /** Adds Delta, and changes that are all possible. A few compete, and a few are voted down. */
   static Scenario addTo(Scenario quiet, Dice dice) {
     Scenario.Network n = quiet.network();
-    Scenario.Network founders = new Scenario.Network(n.governors(), n.validators(), List.of(), n.blockInterval(), n.minBlockInterval(), OptionalLong.of(dice.between(1, 3)));
+    Scenario.Network founders =
+        new Scenario.Network(
+            n.governors(),
+            n.validators(),
+            List.of(),
+            n.blockInterval(),
+            n.minBlockInterval(),
+            OptionalLong.of(dice.between(1, 3)));
     List<Change> changes = new ArrayList<>();
     for (int count = dice.between(2, MOST_CHANGES); changes.size() < count; ) {
-      long height = changes.isEmpty() ? Defaults.changeHeight(founders, changes) : changes.getLast().height() + dice.between(1, 20);
+      long height =
+          changes.isEmpty()
+              ? Defaults.changeHeight(founders, changes)
+              : changes.getLast().height() + dice.between(1, 20);
       Scenario.Network before = founders.after(changes);
-      Change change = draw(dice.among(List.of(Change.Kind.values())), before, newName(founders, changes), height, dice);
+      Change change =
+          draw(
+              dice.among(List.of(Change.Kind.values())),
+              before,
+              newName(founders, changes),
+              height,
+              dice);
       if (!change.applyTo(before).governors().isEmpty()) {
         changes.add(change);
         if (change.no().isEmpty() && dice.oneIn(4)) {
@@ -39,22 +56,40 @@ final class Changes {
         }
       }
     }
-    return Draft.of(quiet, d -> {
-      d.network = founders;
-      d.changes = changes;
-      d.end = new Scenario.End(Defaults.lastChangeEnds(changes) + HEIGHTS_AFTER, d.end.heightAfterUpgrade(), d.end.atMost());
-    });
+    return Draft.of(
+        quiet,
+        d -> {
+          d.network = founders;
+          d.changes = changes;
+          d.end =
+              new Scenario.End(
+                  Defaults.lastChangeEnds(changes) + HEIGHTS_AFTER,
+                  d.end.heightAfterUpgrade(),
+                  d.end.atMost());
+        });
   }
 
   private static String newName(Scenario.Network founders, List<Change> changes) {
     return Defaults.names(founders.withNewcomers(changes).members().size(), 1).getFirst();
   }
 
-  private static Change draw(Change.Kind kind, Scenario.Network before, String newcomer, long height, Dice dice) {
+  private static Change draw(
+      Change.Kind kind, Scenario.Network before, String newcomer, long height, Dice dice) {
     String node = kind == Change.Kind.ADD ? newcomer : dice.among(before.members());
-    boolean demotes = kind == Change.Kind.ROLE ? before.governors().contains(node) : kind == Change.Kind.ADD && dice.oneIn(3);
-    int against = kind.isRequest() || !dice.oneIn(4) ? 0 : dice.between(0, before.governors().size() / 2);
-    return new Change(kind, node, Optional.of(newcomer).filter(any -> kind == Change.Kind.REPLACE), demotes ? Role.PUBLIC : Role.GOVERNOR, height, List.of(), dice.some(against, before.governors()));
+    boolean demotes =
+        kind == Change.Kind.ROLE
+            ? before.governors().contains(node)
+            : kind == Change.Kind.ADD && dice.oneIn(3);
+    int against =
+        kind.isRequest() || !dice.oneIn(4) ? 0 : dice.between(0, before.governors().size() / 2);
+    return new Change(
+        kind,
+        node,
+        Optional.of(newcomer).filter(any -> kind == Change.Kind.REPLACE),
+        demotes ? Role.PUBLIC : Role.GOVERNOR,
+        height,
+        List.of(),
+        dice.some(against, before.governors()));
   }
 
   private static Change change(Change.Kind kind, String node, Role role, long height) {
@@ -64,18 +99,37 @@ final class Changes {
   /** Adds an upgrade for the last committee. Sometimes a change of a role competes with it. */
   static Scenario withUpgrade(Scenario scenario, Dice dice) {
     Scenario.Network last = scenario.network().after(scenario.changes());
-    List<String> no = dice.some(last.governors().size() > 3 ? dice.between(0, 1) : 0, last.members());
+    List<String> no =
+        dice.some(last.governors().size() > 3 ? dice.between(0, 1) : 0, last.members());
     List<String> yes = last.members().stream().filter(node -> !no.contains(node)).toList();
     long activation = Defaults.activation(scenario.network(), scenario.changes());
     List<Change> changes = new ArrayList<>(scenario.changes());
     if (last.governors().size() > 4 && dice.oneIn(2)) {
-      changes.add(change(Change.Kind.ROLE, dice.among(last.governors()), Role.PUBLIC, Defaults.lastChangeEnds(changes)));
+      changes.add(
+          change(
+              Change.Kind.ROLE,
+              dice.among(last.governors()),
+              Role.PUBLIC,
+              Defaults.lastChangeEnds(changes)));
     }
-    return Draft.of(scenario, d -> {
-      d.changes = changes;
-      d.upgrade = Optional.of(new Scenario.Upgrade(Optional.of(NetworkId.TESTNET).filter(any -> dice.oneIn(2)), activation, yes, no, dice.between(1, 3)));
-      d.end = new Scenario.End(activation + ScenarioGenerator.HEIGHTS_AFTER_UPGRADE, ScenarioGenerator.HEIGHTS_AFTER_UPGRADE, d.end.atMost());
-    });
+    return Draft.of(
+        scenario,
+        d -> {
+          d.changes = changes;
+          d.upgrade =
+              Optional.of(
+                  new Scenario.Upgrade(
+                      Optional.of(NetworkId.TESTNET).filter(any -> dice.oneIn(2)),
+                      activation,
+                      yes,
+                      no,
+                      dice.between(1, 3)));
+          d.end =
+              new Scenario.End(
+                  activation + ScenarioGenerator.HEIGHTS_AFTER_UPGRADE,
+                  ScenarioGenerator.HEIGHTS_AFTER_UPGRADE,
+                  d.end.atMost());
+        });
   }
 
   /** Kills honest validators, or cuts their power, within two heights of each change. */
@@ -89,11 +143,23 @@ final class Changes {
       Change change = scenario.changes().get(number - 1);
       List<String> others = dice.some(dice.between(0, 2), honest);
       for (String node : honest) {
-        if (others.contains(node) || (node.equals(change.newcomer().orElse(change.node())) && dice.oneIn(2))) {
-          Trigger at = new Trigger(OptionalLong.empty(), OptionalInt.empty(),
-              Optional.of(dice.among(List.of(SigningStep.PREVOTE, SigningStep.PRECOMMIT))).filter(any -> dice.oneIn(2)),
-              Optional.empty(), Optional.empty(), Optional.of(new Trigger.AtChange(number, dice.between(-2, 1))));
-          crashes.add(new RuleDraft(dice.oneIn(2) ? HostFault.KILL : HostFault.POWER_LOSS).on(node).at(at).lasting(dice.millis(50, 2_000)).build());
+        if (others.contains(node)
+            || (node.equals(change.newcomer().orElse(change.node())) && dice.oneIn(2))) {
+          Trigger at =
+              new Trigger(
+                  OptionalLong.empty(),
+                  OptionalInt.empty(),
+                  Optional.of(dice.among(List.of(SigningStep.PREVOTE, SigningStep.PRECOMMIT)))
+                      .filter(any -> dice.oneIn(2)),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(new Trigger.AtChange(number, dice.between(-2, 1))));
+          crashes.add(
+              new RuleDraft(dice.oneIn(2) ? HostFault.KILL : HostFault.POWER_LOSS)
+                  .on(node)
+                  .at(at)
+                  .lasting(dice.millis(50, 2_000))
+                  .build());
         }
       }
     }

@@ -1,9 +1,9 @@
 package org.alphadelta.chaos.search;
 
-import org.alphadelta.chaos.scenario.Change;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 
@@ -14,7 +14,8 @@ final class Draft {
   long seed;
   Scenario.Network network;
   int transfersPerSecond;
-  List<Rule> rules; List<Change> changes;
+  List<Rule> rules;
+  List<Change> changes;
   Optional<Scenario.Upgrade> upgrade;
   List<Scenario.Joiner> joiners;
   Optional<Scenario.Calm> calm;
@@ -27,7 +28,8 @@ final class Draft {
     seed = original.seed();
     network = original.network();
     transfersPerSecond = original.transfersPerSecond();
-    rules = original.rules(); changes = original.changes();
+    rules = original.rules();
+    changes = original.changes();
     upgrade = original.upgrade();
     joiners = original.joiners();
     calm = original.calm();
@@ -45,7 +47,8 @@ final class Draft {
         d.seed,
         d.network,
         d.transfersPerSecond,
-        d.rules, d.changes,
+        d.rules,
+        d.changes,
         d.upgrade,
         d.joiners,
         d.calm,

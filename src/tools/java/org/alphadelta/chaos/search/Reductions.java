@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.search;
 
-import org.alphadelta.chaos.scenario.Change;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -94,15 +94,21 @@ final class Reductions {
     return rule.actor().filter(scenario.expect().evidenceAgainst()::contains).isPresent();
   }
 
-  /** Removes the load, the upgrade, a change, a joiner, the clusters, Delta, or an unused calm period. */
+  /**
+   * Removes the load, the upgrade, a change, a joiner, the clusters, Delta, or an unused calm
+   * period.
+   */
   static List<Scenario> withoutParts(Failure failure) {
     Scenario scenario = failure.scenario();
     Scenario.Network n = scenario.network();
     List<Consumer<Draft>> changes = new ArrayList<>();
     changes.add(d -> d.transfersPerSecond = 0);
     changes.add(d -> d.upgrade = Optional.empty());
-    for (int number = scenario.changes().size(); number > 0; number--) { int removed = number; changes.add(d -> removeChange(d, removed)); }
-for (Scenario.Joiner joiner : scenario.joiners()) {
+    for (int number = scenario.changes().size(); number > 0; number--) {
+      int removed = number;
+      changes.add(d -> removeChange(d, removed));
+    }
+    for (Scenario.Joiner joiner : scenario.joiners()) {
       changes.add(d -> d.joiners = d.joiners.stream().filter(j -> !j.equals(joiner)).toList());
     }
     changes.add(
@@ -132,23 +138,30 @@ for (Scenario.Joiner joiner : scenario.joiners()) {
   }
 
   /** Removes a change, with its newcomer and the rules that wait for it. */
-private static void removeChange(Draft d, int number) {
-  List<Change> kept = new ArrayList<>(d.changes);
-  Change removed = kept.remove(number - 1);
-  d.changes = kept;
-  d.rules = d.rules.stream().flatMap(rule -> withoutChange(rule, number).stream()).toList();
-  removed.newcomer().ifPresent(node -> remove(d, node));
-}
+  private static void removeChange(Draft d, int number) {
+    List<Change> kept = new ArrayList<>(d.changes);
+    Change removed = kept.remove(number - 1);
+    d.changes = kept;
+    d.rules = d.rules.stream().flatMap(rule -> withoutChange(rule, number).stream()).toList();
+    removed.newcomer().ifPresent(node -> remove(d, node));
+  }
 
-private static Optional<Rule> withoutChange(Rule rule, int number) {
-  Optional<Trigger.AtChange> near = rule.at().flatMap(Trigger::change);
-  if (near.isEmpty() || near.get().number() < number) { return Optional.of(rule); }
-  Trigger at = rule.at().orElseThrow();
-  return near.filter(later -> later.number() > number).map(later -> new Trigger.AtChange(later.number() - 1, later.offset()))
-     .map(moved -> new Trigger(at.height(), at.round(), at.signs(), at.step(), at.by(), Optional.of(moved))).map(moved -> new RuleDraft(rule).at(moved).build());
-}
+  private static Optional<Rule> withoutChange(Rule rule, int number) {
+    Optional<Trigger.AtChange> near = rule.at().flatMap(Trigger::change);
+    if (near.isEmpty() || near.get().number() < number) {
+      return Optional.of(rule);
+    }
+    Trigger at = rule.at().orElseThrow();
+    return near.filter(later -> later.number() > number)
+        .map(later -> new Trigger.AtChange(later.number() - 1, later.offset()))
+        .map(
+            moved ->
+                new Trigger(
+                    at.height(), at.round(), at.signs(), at.step(), at.by(), Optional.of(moved)))
+        .map(moved -> new RuleDraft(rule).at(moved).build());
+  }
 
-/** Removes one validator, together with the rules that are only about it. */
+  /** Removes one validator, together with the rules that are only about it. */
   static List<Scenario> withoutValidator(Failure failure) {
     Scenario scenario = failure.scenario();
     List<String> members = scenario.network().members();
@@ -178,8 +191,20 @@ private static Optional<Rule> withoutChange(Rule rule, int number) {
                     except(u.yes(), node),
                     except(u.no(), node),
                     u.deltaGate()));
-    d.changes = d.changes.stream().map(c -> new Change(c.kind(), c.node(), c.successor(), c.role(), c.height(), except(c.yes(), node), except(c.no(), node))).toList();
-d.rules = d.rules.stream().flatMap(rule -> except(rule, node).stream()).toList();
+    d.changes =
+        d.changes.stream()
+            .map(
+                c ->
+                    new Change(
+                        c.kind(),
+                        c.node(),
+                        c.successor(),
+                        c.role(),
+                        c.height(),
+                        except(c.yes(), node),
+                        except(c.no(), node)))
+            .toList();
+    d.rules = d.rules.stream().flatMap(rule -> except(rule, node).stream()).toList();
   }
 
   private static Optional<Rule> except(Rule rule, String node) {
@@ -246,7 +271,9 @@ d.rules = d.rules.stream().flatMap(rule -> except(rule, node).stream()).toList()
   /** Removes the heights before the failure, by moving every rule towards height 1. */
   static List<Scenario> startingSooner(Failure failure) {
     Scenario scenario = failure.scenario();
-    if (scenario.upgrade().isPresent() || scenario.changesCommittee() || !scenario.joiners().isEmpty()
+    if (scenario.upgrade().isPresent()
+        || scenario.changesCommittee()
+        || !scenario.joiners().isEmpty()
         || !scenario.expect().evidenceAgainst().isEmpty()) {
       return List.of();
     }

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.search;
 
-import org.alphadelta.chaos.scenario.Change;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +14,7 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Parameter;
@@ -48,11 +48,13 @@ public final class ScenarioGenerator {
   private static final Span FLOODED_HEIGHTS = new Span(1, 6);
 
   /** The behaviours that matter most while members join, leave and rotate. */
-private static final List<String> CHANGE_ATTACKS = List.of("departed-key", "both-keys", Rule.ROTATE_AGAIN, "equivocate-votes");
+  private static final List<String> CHANGE_ATTACKS =
+      List.of("departed-key", "both-keys", Rule.ROTATE_AGAIN, "equivocate-votes");
 
-private static final Set<CatalogEntry.Need> NEEDS_OF_CHANGES = Set.of(CatalogEntry.Need.DELTA, CatalogEntry.Need.OLD_KEY, CatalogEntry.Need.ROTATION);
+  private static final Set<CatalogEntry.Need> NEEDS_OF_CHANGES =
+      Set.of(CatalogEntry.Need.DELTA, CatalogEntry.Need.OLD_KEY, CatalogEntry.Need.ROTATION);
 
-private static final String EXPLORED = "explored";
+  private static final String EXPLORED = "explored";
   static final int HEIGHTS_AFTER_UPGRADE = 3;
   private static final Duration BLOCK_INTERVAL = Duration.ofMillis(100);
 
@@ -61,12 +63,17 @@ private static final String EXPLORED = "explored";
    *
    * @param heights the heights to decide. With an upgrade or changes, the seed chooses them.
    * @param clustered whether each honest validator runs on several machines
- * @param changes whether the committee changes. Some seeds then add an upgrade by themselves.
- */ public record Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval, boolean changes) {
-public Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval) { this(heights, upgrade, clustered, minBlockInterval, false); }
+   * @param changes whether the committee changes. Some seeds then add an upgrade by themselves.
+   */
+  public record Shape(
+      int heights, boolean upgrade, boolean clustered, Duration minBlockInterval, boolean changes) {
+    public Shape(int heights, boolean upgrade, boolean clustered, Duration minBlockInterval) {
+      this(heights, upgrade, clustered, minBlockInterval, false);
+    }
 
-public static Shape changing() { return new Shape(1, false, false, Duration.ZERO, true); }
-
+    public static Shape changing() {
+      return new Shape(1, false, false, Duration.ZERO, true);
+    }
 
     public static Shape plain(int heights) {
       return new Shape(heights, false, false, Duration.ZERO);
@@ -86,7 +93,11 @@ public static Shape changing() { return new Shape(1, false, false, Duration.ZERO
 
   /** Returns the scenario of one seed of a campaign. */
   public Scenario scenario(long seed, Shape shape) {
-    Dice dice = new Dice(seed); if (shape.changes()) { return changing(seed, shape, dice); } int size =
+    Dice dice = new Dice(seed);
+    if (shape.changes()) {
+      return changing(seed, shape, dice);
+    }
+    int size =
         Math.floorMod(seed, TINY_EVERY) == 0
             ? 1 + Math.floorMod(seed / TINY_EVERY, 3)
             : SIZES.get(Math.floorMod(seed, SIZES.size()));
@@ -103,22 +114,23 @@ public static Shape changing() { return new Shape(1, false, false, Duration.ZERO
   }
 
   /** Changes a small committee under attack, with storms throughout and crashes at each change. */
-private Scenario changing(long seed, Shape shape, Dice dice) {
-  int size = dice.oneIn(TINY_EVERY) ? dice.between(1, 3) : dice.among(SMALL_SIZES);
-  Scenario scenario = Changes.addTo(quiet("seed-" + seed, seed, size, shape), dice);
-  if (shape.upgrade() || dice.oneIn(3)) {
-    scenario = Changes.withUpgrade(scenario, dice);
+  private Scenario changing(long seed, Shape shape, Dice dice) {
+    int size = dice.oneIn(TINY_EVERY) ? dice.between(1, 3) : dice.among(SMALL_SIZES);
+    Scenario scenario = Changes.addTo(quiet("seed-" + seed, seed, size, shape), dice);
+    if (shape.upgrade() || dice.oneIn(3)) {
+      scenario = Changes.withUpgrade(scenario, dice);
+    }
+    Scenario faulty = dice.oneIn(3) ? withFaultyValidators(scenario, dice) : scenario;
+    for (String attack : dice.shuffled(CHANGE_ATTACKS)) {
+      Optional<CatalogEntry> kind = named(attack);
+      faulty = kind.isEmpty() ? faulty : withByzantine(faulty, kind.get(), dice, rule -> rule);
+    }
+    return Changes.withCrashes(
+        Storms.addTo(shape.minBlockInterval().isZero() ? faulty : hurrying(faulty), dice), dice);
   }
-  Scenario faulty = dice.oneIn(3) ? withFaultyValidators(scenario, dice) : scenario;
-  for (String attack : dice.shuffled(CHANGE_ATTACKS)) {
-    Optional<CatalogEntry> kind = named(attack);
-    faulty = kind.isEmpty() ? faulty : withByzantine(faulty, kind.get(), dice, rule -> rule);
-  }
-  return Changes.withCrashes(Storms.addTo(shape.minBlockInterval().isZero() ? faulty : hurrying(faulty), dice), dice);
-}
 
-/**
- * Lets single validators lock, and then cuts their power or corrects the clocks. Nobody else has
+  /**
+   * Lets single validators lock, and then cuts their power or corrects the clocks. Nobody else has
    * seen the polka, so the peers cannot make up for what the validator forgets.
    */
   private Scenario loneLocks(Scenario quiet, Dice dice) {
@@ -204,7 +216,11 @@ private Scenario changing(long seed, Shape shape, Dice dice) {
             Collections.max(List.of(BLOCK_INTERVAL, shape.minBlockInterval())),
             shape.minBlockInterval(),
             OptionalLong.empty()),
-        0, List.of(), List.of(), Optional.empty(), List.of(),
+        0,
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        List.of(),
         Optional.empty(),
         new Scenario.End(shape.heights(), Defaults.HEIGHT_AFTER_UPGRADE, Storms.PATIENCE),
         Scenario.Expectations.NONE);
@@ -286,7 +302,10 @@ private Scenario changing(long seed, Shape shape, Dice dice) {
     return behaviours.stream()
         .filter(
             b -> scenario.upgrade().isPresent() || !b.needs().contains(CatalogEntry.Need.UPGRADE))
-        .filter(b -> !scenario.joiners().isEmpty() || !b.needs().contains(CatalogEntry.Need.JOINER)).filter(b -> !scenario.changes().isEmpty() || Collections.disjoint(b.needs(), NEEDS_OF_CHANGES)).toList();
+        .filter(b -> !scenario.joiners().isEmpty() || !b.needs().contains(CatalogEntry.Need.JOINER))
+        .filter(
+            b -> !scenario.changes().isEmpty() || Collections.disjoint(b.needs(), NEEDS_OF_CHANGES))
+        .toList();
   }
 
   static Rule behaviour(CatalogEntry kind, String node) {
@@ -309,7 +328,8 @@ private Scenario changing(long seed, Shape shape, Dice dice) {
     List<String> yes = scenario.upgrade().map(Scenario.Upgrade::yes).orElse(List.of());
     return (!kind.needs().contains(CatalogEntry.Need.GOVERNOR)
             || scenario.network().governors().contains(node))
-        && (!kind.needs().contains(CatalogEntry.Need.YES_VOTE) || yes.contains(node)) && kind.needs().stream().allMatch(need -> Change.meet(need, scenario.changes(), node));
+        && (!kind.needs().contains(CatalogEntry.Need.YES_VOTE) || yes.contains(node))
+        && kind.needs().stream().allMatch(need -> Change.meet(need, scenario.changes(), node));
   }
 
   private static Scenario withFaulty(

@@ -70,7 +70,8 @@ final class Storms {
     List<Storm.Kind> kinds = Storm.kinds(dice.between(3, 8), scenario, dice);
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
-    if ((scenario.upgrade().isPresent() || !scenario.changes().isEmpty()) && scenario.faults().stream().noneMatch(Tolerance::forgets)
+    if ((scenario.upgrade().isPresent() || !scenario.changes().isEmpty())
+        && scenario.faults().stream().noneMatch(Tolerance::forgets)
         && dice.oneIn(2)) {
       // Delta starts late, often after Alpha has passed several changes or the activation.
       total = dice.millis(1_000, 20_000);
@@ -100,7 +101,12 @@ final class Storms {
     while (first < scenario.end().height() - 1) {
       long last = first + dice.between(0, 3);
       windows.add(new Window(Optional.empty(), new Span(first, last), Span.ALL));
-      first = last + dice.between(2, 6) * Math.ceilDiv(scenario.end().height(), scenario.changes().isEmpty() ? LONG_RUN : LONG_RUN / 4);
+      first =
+          last
+              + dice.between(2, 6)
+                  * Math.ceilDiv(
+                      scenario.end().height(),
+                      scenario.changes().isEmpty() ? LONG_RUN : LONG_RUN / 4);
     }
     if (scenario.upgrade().isPresent()) {
       long activation = scenario.upgrade().get().activationHeight();
@@ -120,7 +126,9 @@ final class Storms {
     if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
       return scenario;
     }
-    Storm storm = new Storm(scenario.network().withNewcomers(scenario.changes()), honest, window, length, dice);
+    Storm storm =
+        new Storm(
+            scenario.network().withNewcomers(scenario.changes()), honest, window, length, dice);
     List<Rule> rules = RuleDraft.join(scenario.rules(), storm.rules(kind));
     return rules.size() > Limits.RULES ? scenario : scenario.withRules(rules);
   }

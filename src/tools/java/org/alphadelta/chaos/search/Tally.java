@@ -25,7 +25,7 @@ public final class Tally implements Consumer<Entry> {
    * @param oldDisksRefused those of them that did not run at the end
    * @param takeovers how often a machine of a clustered validator has taken over the signing
    * @param changes the changes of the scenario that the chain has approved
- * @param traceHash a hash over the order and times of all events, and over all blocks
+   * @param traceHash a hash over the order and times of all events, and over all blocks
    */
   public record Counts(
       long heights,
@@ -34,7 +34,9 @@ public final class Tally implements Consumer<Entry> {
       boolean upgraded,
       int oldDisks,
       int oldDisksRefused,
-      long takeovers, long changes, String traceHash) {}
+      long takeovers,
+      long changes,
+      String traceHash) {}
 
   private final Scenario scenario;
   private final Sha256.Running trace = new Sha256.Running();
@@ -42,7 +44,8 @@ public final class Tally implements Consumer<Entry> {
   private final Set<String> damaged = new HashSet<>();
   private final Set<String> stopped = new HashSet<>();
   private long events;
-  private long takeovers; private long changes;
+  private long takeovers;
+  private long changes;
   private boolean finished;
   private boolean upgraded;
 
@@ -66,7 +69,9 @@ public final class Tally implements Consumer<Entry> {
       stopped.add(stop.node());
     } else if (event instanceof Event.DiskDamaged(String node)) {
       damaged.add(node);
-    } else if (event instanceof Event.ChangeDecided decided) { changes += decided.effectiveHeight().isPresent() ? 1 : 0; } else if (event instanceof Event.ProposalDecided decided) {
+    } else if (event instanceof Event.ChangeDecided decided) {
+      changes += decided.effectiveHeight().isPresent() ? 1 : 0;
+    } else if (event instanceof Event.ProposalDecided decided) {
       upgraded |= decided.approved();
     } else if (event instanceof Event.RunEnded(Event.EndCause cause)) {
       finished = cause == Event.EndCause.FINISHED;
@@ -84,7 +89,9 @@ public final class Tally implements Consumer<Entry> {
         upgraded,
         damaged.size(),
         Sets.intersection(damaged, stopped).size(),
-        takeovers, changes, trace.finish().hex());
+        takeovers,
+        changes,
+        trace.finish().hex());
   }
 
   private void trace(long number, int name) {

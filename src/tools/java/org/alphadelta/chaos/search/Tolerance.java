@@ -1,12 +1,12 @@
 package org.alphadelta.chaos.search;
 
 import java.util.ArrayList;
-import org.alphadelta.chaos.scenario.Change;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.fault.HostFault;
+import org.alphadelta.chaos.scenario.Change;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 
@@ -36,18 +36,22 @@ final class Tolerance {
   }
 
   /** Returns the committee before each change, and after it even if it overtakes its rivals. */
-private static Stream<List<String>> committees(Scenario scenario) {
-  List<Change> changes = scenario.changes();
-  List<Scenario.Network> networks = new ArrayList<>();
-  for (int i = 0; i < changes.size(); i++) {
-    Change change = changes.get(i);
-    networks.add(scenario.network().after(changes.subList(0, i)));
-    networks.add(change.applyTo(scenario.network().after(changes.stream().filter(one -> one.height() < change.height()).toList())));
+  private static Stream<List<String>> committees(Scenario scenario) {
+    List<Change> changes = scenario.changes();
+    List<Scenario.Network> networks = new ArrayList<>();
+    for (int i = 0; i < changes.size(); i++) {
+      Change change = changes.get(i);
+      networks.add(scenario.network().after(changes.subList(0, i)));
+      networks.add(
+          change.applyTo(
+              scenario
+                  .network()
+                  .after(changes.stream().filter(one -> one.height() < change.height()).toList())));
+    }
+    return networks.stream().map(Scenario.Network::members);
   }
-  return networks.stream().map(Scenario.Network::members);
-}
 
-/** Returns whether a fault can make its node forget signatures. */
+  /** Returns whether a fault can make its node forget signatures. */
   static boolean forgets(Rule rule) {
     return FORGETTING.contains(rule.does());
   }

@@ -44,8 +44,18 @@ final class Finish {
       return false;
     }
     Committee remaining = world.committee(ChainName.ALPHA, activation + 1).orElseThrow();
-    boolean approved = activation > 0 && world.block(ChainName.ALPHA, activation).orElseThrow().block().header().upgrade().isPresent();
-    boolean moves = node.homes().stream().anyMatch(home -> home.name() == ChainName.NEW_ALPHA) && !(approved && node.identity().isIn(remaining));
+    boolean approved =
+        activation > 0
+            && world
+                .block(ChainName.ALPHA, activation)
+                .orElseThrow()
+                .block()
+                .header()
+                .upgrade()
+                .isPresent();
+    boolean moves =
+        node.homes().stream().anyMatch(home -> home.name() == ChainName.NEW_ALPHA)
+            && !(approved && node.identity().isIn(remaining));
     if (moves && approved) {
       long last =
           isSound(world.genesis.origin(ChainName.NEW_ALPHA).founders())
@@ -59,21 +69,25 @@ final class Finish {
       return true;
     }
     long last = approved && !isSound(remaining) ? activation : Math.max(activation, end.height());
-    return node.height(ChainName.ALPHA) >= last && hasFollowedChanges(node, last) && (!approved
+    return node.height(ChainName.ALPHA) >= last
+        && hasFollowedChanges(node, last)
+        && (!approved
             || world
                 .committee(ChainName.DELTA, node.height(ChainName.DELTA) + 1)
                 .equals(Optional.of(remaining)));
   }
 
   /** Returns whether a node has Delta's closing block of every change up to an Alpha height. */
-private boolean hasFollowedChanges(SimNode node, long alphaHeight) {
-  long change = world.operators.lastChangeUpTo(alphaHeight);
-  long height = node.height(ChainName.DELTA);
-  return change == 0 || (height > 0 && ChainHome.anchor(world.block(ChainName.DELTA, height).orElseThrow()) >= change);
-}
+  private boolean hasFollowedChanges(SimNode node, long alphaHeight) {
+    long change = world.operators.lastChangeUpTo(alphaHeight);
+    long height = node.height(ChainName.DELTA);
+    return change == 0
+        || (height > 0
+            && ChainHome.anchor(world.block(ChainName.DELTA, height).orElseThrow()) >= change);
+  }
 
-/**
- * Returns whether less than a third of a committee is faulty. An upgrade can leave a committee
+  /**
+   * Returns whether less than a third of a committee is faulty. An upgrade can leave a committee
    * for which that does not hold, and nobody waits for its chains.
    */
   private boolean isSound(Committee committee) {

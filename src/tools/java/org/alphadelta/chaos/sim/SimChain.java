@@ -1,12 +1,9 @@
 package org.alphadelta.chaos.sim;
 
-import org.alphadelta.governance.Application;
-import org.alphadelta.governance.ChangeProposal;
-import org.alphadelta.core.PublicKey;
-import java.util.SortedSet;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -16,7 +13,10 @@ import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineInput;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
@@ -157,8 +157,7 @@ final class SimChain {
   long emptyBlockDueMillis() {
     boolean urgent =
         alpha.isPresent()
-            && (head().height() == 0
-                || !alpha.get().head().committee().equals(head().committee()));
+            && (head().height() == 0 || !alpha.get().head().committee().equals(head().committee()));
     return advancedAtMillis + (urgent ? 0 : world.emptyBlockMillis(name));
   }
 
@@ -260,25 +259,30 @@ final class SimChain {
     if (voter.isEmpty() || left) {
       return;
     }
-ChainHead head = head();
-reportMembership();
-if (node.identity().isIn(head.lastBeforeSplit()) && !node.identity().isIn(head.committee())) {
-  voter.get().handle(new EngineInput.StopAfter(head.split().orElseThrow()));
-} else if (isGateOpen() && !head.concluded()) {
-  voter.get().handle(new EngineInput.StartHeight(head.nextHeight(), head.committee()));
-}
-}
-
-/** Tells the engine which keys have left, and which may sign the next height. */
-private void reportMembership() {
-  ChainHead leading = alpha.orElse(this).head();
-  Optional<ChangeProposal> scheduled = leading.state().governance().changes().scheduled();
-  if (scheduled.isPresent() || leading.committees().lastChange() > 0) {
-    SortedSet<PublicKey> joining = new TreeSet<>(leading.committee().keys());
-    scheduled.flatMap(next -> next.change().incoming()).map(Application::key).ifPresent(joining::add);
-    voter.orElseThrow().handle(new EngineInput.Membership(head().committees().departed(), joining));
+    ChainHead head = head();
+    reportMembership();
+    if (node.identity().isIn(head.lastBeforeSplit()) && !node.identity().isIn(head.committee())) {
+      voter.get().handle(new EngineInput.StopAfter(head.split().orElseThrow()));
+    } else if (isGateOpen() && !head.concluded()) {
+      voter.get().handle(new EngineInput.StartHeight(head.nextHeight(), head.committee()));
+    }
   }
-}
+
+  /** Tells the engine which keys have left, and which may sign the next height. */
+  private void reportMembership() {
+    ChainHead leading = alpha.orElse(this).head();
+    Optional<ChangeProposal> scheduled = leading.state().governance().changes().scheduled();
+    if (scheduled.isPresent() || leading.committees().lastChange() > 0) {
+      SortedSet<PublicKey> joining = new TreeSet<>(leading.committee().keys());
+      scheduled
+          .flatMap(next -> next.change().incoming())
+          .map(Application::key)
+          .ifPresent(joining::add);
+      voter
+          .orElseThrow()
+          .handle(new EngineInput.Membership(head().committees().departed(), joining));
+    }
+  }
 
   void marked(long lastHeight) {
     left = true;

@@ -1,8 +1,5 @@
 package org.alphadelta.chaos.sim;
 
-import org.alphadelta.chaos.scenario.Defaults;
-import com.google.common.collect.Iterables;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -13,34 +10,27 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
-import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalRules;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
 
 /**
- * The keys and genesis blocks of a simulated network, created by the real genesis generator, and the terms of its upgrade.
+ * The keys and genesis blocks of a simulated network, created by the real genesis generator, and
+ * the terms of its upgrade.
  */
 final class SimGenesis {
   /** The number of accounts from which clients send transfers. */
@@ -57,11 +47,11 @@ final class SimGenesis {
   private final Map<String, KeyPair> keys = new HashMap<>();
   private final Map<PairName, GenesisPair> pairs = new EnumMap<>(PairName.class);
   private final Map<ChainName, ChainOrigin> origins = new EnumMap<>(ChainName.class);
-  
 
   SimGenesis(Scenario scenario) {
     this.scenario = scenario;
-    Committee founders = Roster.committee(scenario.network().members(), scenario.network().governors(), List.of());
+    Committee founders =
+        Roster.committee(scenario.network().members(), scenario.network().governors(), List.of());
     long gate = scenario.network().deltaGate().orElse(NEVER);
     add(PairName.SOURCE, pair(NETWORK, 0, founders, gate, Optional.empty()));
     scenario.upgrade().ifPresent(this::plan);
@@ -95,7 +85,10 @@ final class SimGenesis {
   }
 
   /** Divides the spare heights between the wait for a proposer and the voting period. */
-  private long votingPeriod() { if (scenario.changesCommittee()) { return Defaults.VOTING_PERIOD; }
+  private long votingPeriod() {
+    if (scenario.changesCommittee()) {
+      return Defaults.VOTING_PERIOD;
+    }
     long earliest = earliestActivation(scenario.network());
     return 1 + scenario.upgrade().map(up -> (up.activationHeight() - earliest) / 2).orElse(0L);
   }
@@ -107,10 +100,14 @@ final class SimGenesis {
         pair(
             target,
             target == NETWORK ? 1 : 0,
-            Roster.committee(upgrade.yes(), scenario.network().after(scenario.changes()).governors(), scenario.changes()),
+            Roster.committee(
+                upgrade.yes(),
+                scenario.network().after(scenario.changes()).governors(),
+                scenario.changes()),
             upgrade.deltaGate(),
             Optional.of(source.genesis().hash()));
-    add(PairName.TARGET, next); }
+    add(PairName.TARGET, next);
+  }
 
   private void add(PairName name, GenesisPair pair) {
     pairs.put(name, pair);
@@ -120,7 +117,9 @@ final class SimGenesis {
   }
 
   /** Returns the terms of the scenario's upgrade, which it must have. */
-ProposalTerms terms() { GenesisPair next = pair(PairName.TARGET).orElseThrow(); long activation = scenario.upgrade().orElseThrow().activationHeight();
+  ProposalTerms terms() {
+    GenesisPair next = pair(PairName.TARGET).orElseThrow();
+    long activation = scenario.upgrade().orElseThrow().activationHeight();
     return new ProposalTerms(
         NETWORK,
         next.id().network(),
@@ -157,13 +156,19 @@ ProposalTerms terms() { GenesisPair next = pair(PairName.TARGET).orElseThrow(); 
   }
 
   private ChainParameters parameters(Committee members) {
-    long notice = scenario.changesCommittee() ? Defaults.notice(scenario.network(), scenario.changes()) : FREEZE + members.size();
+    long notice =
+        scenario.changesCommittee()
+            ? Defaults.notice(scenario.network(), scenario.changes())
+            : FREEZE + members.size();
     return new ChainParameters(
         scenario.network().blockInterval().toMillis(),
         votingPeriod(),
         notice,
         FREEZE,
-        notice + 2 * votingPeriod() + 1 + (scenario.changesCommittee() ? Defaults.VOTING_PERIOD : 0),
+        notice
+            + 2 * votingPeriod()
+            + 1
+            + (scenario.changesCommittee() ? Defaults.VOTING_PERIOD : 0),
         1,
         1,
         scenario.network().minBlockInterval().toMillis(),

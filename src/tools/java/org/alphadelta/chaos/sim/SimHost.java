@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.sim;
 
-import org.alphadelta.ledger.ChainHead;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.behavior.Host;
@@ -13,6 +12,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.Signer;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.ChainHead;
 
 /** What the simulator provides to the behaviours of one Byzantine node. */
 record SimHost(World world, SimNode node) implements Host {
@@ -41,9 +41,13 @@ record SimHost(World world, SimNode node) implements Host {
     return world.genesis.pair(pair);
   }
 
-  @Override public Optional<ChainHead> head(ChainName chain) { return node.chain(chain).map(SimChain::head); }
+  @Override
+  public Optional<ChainHead> head(ChainName chain) {
+    return node.chain(chain).map(SimChain::head);
+  }
 
-@Override public Timeouts timeouts(ChainName chain) {
+  @Override
+  public Timeouts timeouts(ChainName chain) {
     return world.timeouts(chain);
   }
 

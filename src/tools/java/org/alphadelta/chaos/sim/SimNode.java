@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.sim;
 
-import org.alphadelta.crypto.ValidatorKeys;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -20,6 +19,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.wire.PeerMessage;
 
 /**
@@ -84,16 +84,25 @@ final class SimNode {
   }
 
   /** Returns the node's first key. */
-PublicKey key() { return identity.key(); }
+  PublicKey key() {
+    return identity.key();
+  }
 
-boolean holds(PublicKey key) { return identity.keys().contains(key); }
+  boolean holds(PublicKey key) {
+    return identity.keys().contains(key);
+  }
 
-Roster.Node identity() { return identity; }
+  Roster.Node identity() {
+    return identity;
+  }
 
-/** Returns all keys that the node may come to use. It holds them from the start. */
-ValidatorKeys keys() {
-  return new ValidatorKeys(Roster.keysOf(world.roster.nameOf(key()), world.scenario).stream().map(world.cache::signer).toList());
-}
+  /** Returns all keys that the node may come to use. It holds them from the start. */
+  ValidatorKeys keys() {
+    return new ValidatorKeys(
+        Roster.keysOf(world.roster.nameOf(key()), world.scenario).stream()
+            .map(world.cache::signer)
+            .toList());
+  }
 
   Signer signer() {
     return world.cache.signer(world.genesis.key(world.roster.nameOf(key())));

@@ -1,27 +1,28 @@
 package org.alphadelta.chaos.sim;
 
-import java.util.ArrayList;
-import org.alphadelta.governance.Ballot;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.chaos.scenario.ChainName;
-import org.alphadelta.chaos.fault.ChangePlan;
-import org.alphadelta.chaos.scenario.Defaults;
-import org.alphadelta.chaos.scenario.Draws;
-import org.alphadelta.governance.GovernanceState;
-import org.alphadelta.core.Hash;
-import java.util.HashMap;
 import com.google.common.collect.Iterables;
-import org.alphadelta.crypto.KeyPair;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.alphadelta.ledger.Payload;
+import org.alphadelta.chaos.fault.ChangePlan;
+import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Defaults;
+import org.alphadelta.chaos.scenario.Draws;
+import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalTerms;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+
 /**
  * The proposals and votes of the scenario's changes and upgrade. Every proposer has them without
  * gossip. Only a newcomer's confirmation needs its node, which must have the block to confirm.
@@ -34,7 +35,9 @@ final class SimOperators {
 
   SimOperators(World world) {
     this.world = world;
-    this.plan = new ChangePlan(world.scenario, world.roster, world.genesis.origin(ChainName.ALPHA), world.history);
+    this.plan =
+        new ChangePlan(
+            world.scenario, world.roster, world.genesis.origin(ChainName.ALPHA), world.history);
   }
 
   /** Follows a new block of the source Alpha. */
@@ -61,8 +64,12 @@ final class SimOperators {
     for (ChangePlan.Step step : steps) {
       if (isAble(step)) {
         PublicKey key = step.key().publicKey();
-        long sequence = head.state().account(key).nextSequence() + sent.merge(key, 1L, Long::sum) - 1;
-        due.add(signed.computeIfAbsent(new Transaction(head.chain(), key, sequence, step.payload()), unsigned -> SignedTransaction.sign(unsigned, step.key())));
+        long sequence =
+            head.state().account(key).nextSequence() + sent.merge(key, 1L, Long::sum) - 1;
+        due.add(
+            signed.computeIfAbsent(
+                new Transaction(head.chain(), key, sequence, step.payload()),
+                unsigned -> SignedTransaction.sign(unsigned, step.key())));
       }
     }
     return due;
@@ -70,7 +77,11 @@ final class SimOperators {
 
   private boolean isAble(ChangePlan.Step step) {
     return !(step.payload() instanceof Payload.ConfirmSync confirmation)
-        || world.node(step.node()).chain(ChainName.ALPHA).filter(alpha -> alpha.head().height() >= confirmation.block().height()).isPresent();
+        || world
+            .node(step.node())
+            .chain(ChainName.ALPHA)
+            .filter(alpha -> alpha.head().height() >= confirmation.block().height())
+            .isPresent();
   }
 
   /** Adds the upgrade's proposal, again if it has lapsed, and the votes that it lacks. */
@@ -84,12 +95,23 @@ final class SimOperators {
     }
     GovernanceState state = head.state().governance();
     ProposalTerms terms = world.genesis.terms();
-    Optional<Hash> id = state.open().stream().filter(open -> open.terms().equals(terms)).map(Proposal::id).findFirst();
-    if (id.isEmpty() && height <= votingEnds - period && height >= state.changes().lastEffectiveHeight()) {
+    Optional<Hash> id =
+        state.open().stream()
+            .filter(open -> open.terms().equals(terms))
+            .map(Proposal::id)
+            .findFirst();
+    if (id.isEmpty()
+        && height <= votingEnds - period
+        && height >= state.changes().lastEffectiveHeight()) {
       String proposer = upgrade.yes().getFirst();
       KeyPair key = plan.keyOf(proposer);
       steps.addFirst(new ChangePlan.Step(proposer, key, new Payload.SubmitProposal(terms)));
-      id = Optional.of(terms.id(head.chain(), key.publicKey(), head.state().account(key.publicKey()).nextSequence()));
+      id =
+          Optional.of(
+              terms.id(
+                  head.chain(),
+                  key.publicKey(),
+                  head.state().account(key.publicKey()).nextSequence()));
     }
     Draws draws = new Draws(world.scenario.seed()).of("votes");
     for (String voter : Iterables.concat(upgrade.yes(), upgrade.no())) {
@@ -97,7 +119,9 @@ final class SimOperators {
       Ballot ballot = upgrade.yes().contains(voter) ? Ballot.YES : Ballot.NO;
       id.filter(any -> height >= first + draws.of(voter).below((int) Math.min(4, 1 + period / 4)))
           .filter(open -> state.vote(open, key.publicKey()).isEmpty())
-          .ifPresent(open -> steps.add(new ChangePlan.Step(voter, key, new Payload.CastVote(open, ballot))));
+          .ifPresent(
+              open ->
+                  steps.add(new ChangePlan.Step(voter, key, new Payload.CastVote(open, ballot))));
     }
   }
 }

@@ -17,7 +17,6 @@ import org.alphadelta.consensus.message.ConsensusMessage;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.wire.PeerMessage;
@@ -57,7 +56,10 @@ final class SimVoter {
   }
 
   /** Returns a peer with the key that it has in the committee of this height. */
-PeerIdentity identity(Links.End end) { return new PeerIdentity(end.peer.name(), Optional.of(end.peer.identity().keyIn(chain.head().committee()))); }
+  PeerIdentity identity(Links.End end) {
+    return new PeerIdentity(
+        end.peer.name(), Optional.of(end.peer.identity().keyIn(chain.head().committee())));
+  }
 
   /**
    * Shows the engine this validator's precommit in a certificate, so that it notices a signature

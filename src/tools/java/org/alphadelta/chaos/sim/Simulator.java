@@ -123,9 +123,12 @@ public final class Simulator {
     for (Rule rule : scenario.rules()) {
       refusal(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
     }
-    if (scenario.changesCommittee() && scenario.validators().stream().anyMatch(name -> SimCluster.isClustered(scenario, name))) {
- refusals.add("the simulator cannot change a committee that has a clustered validator"); }
-for (String name : scenario.byzantine()) {
+    if (scenario.changesCommittee()
+        && scenario.validators().stream()
+            .anyMatch(name -> SimCluster.isClustered(scenario, name))) {
+      refusals.add("the simulator cannot change a committee that has a clustered validator");
+    }
+    for (String name : scenario.byzantine()) {
       if (SimCluster.isClustered(scenario, name)) {
         refusals.add(name + " is Byzantine, so it cannot be a clustered validator");
       }

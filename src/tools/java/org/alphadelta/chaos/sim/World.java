@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.sim;
 
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.crypto.KeyPair;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -22,7 +20,9 @@ import org.alphadelta.consensus.round.Timeouts;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
 
 /** Everything that the nodes of one simulated run share. */
 final class World {
@@ -39,7 +39,7 @@ final class World {
   final Roster roster;
   final FaultPlan plan;
   final Links links;
-final SimOperators operators;
+  final SimOperators operators;
   private final Map<String, SimNode> nodes = new LinkedHashMap<>();
   private final Map<ChainName, List<Final>> finals = new EnumMap<>(ChainName.class);
 
@@ -53,7 +53,8 @@ final SimOperators operators;
     this.engines = options.engines();
     this.draws = new Draws(scenario.seed()).of("simulator");
     this.genesis = new SimGenesis(scenario);
-    this.roster = roster(scenario); this.operators = new SimOperators(this);
+    this.roster = roster(scenario);
+    this.operators = new SimOperators(this);
     this.plan = new FaultPlan(scenario, time, history, new SimFaults(this));
     this.links = new Links(this);
     history.timeBy(time);
@@ -65,12 +66,13 @@ final SimOperators operators;
     scenario.network().governors().forEach(name -> parts.put(name, Roster.Part.GOVERNOR));
     scenario.network().validators().forEach(name -> parts.put(name, Roster.Part.VALIDATOR));
     scenario.validators().forEach(name -> parts.putIfAbsent(name, Roster.Part.NEWCOMER));
-scenario.joiners().forEach(joiner -> parts.put(joiner.name(), Roster.Part.JOINER));
+    scenario.joiners().forEach(joiner -> parts.put(joiner.name(), Roster.Part.JOINER));
     scenario.byzantine().forEach(name -> parts.putIfAbsent(name, Roster.Part.OUTSIDER));
     List<Roster.Node> all = new ArrayList<>();
     parts.forEach(
         (name, part) -> {
-          List<PublicKey> keys = Roster.keysOf(name, scenario).stream().map(KeyPair::publicKey).toList();
+          List<PublicKey> keys =
+              Roster.keysOf(name, scenario).stream().map(KeyPair::publicKey).toList();
           all.add(new Roster.Node(name, part, keys, scenario.byzantine().contains(name)));
           if (scenario.rulesOf(name).stream()
               .anyMatch(rule -> rule.does().equals(Adversary.TWIN))) {
@@ -107,8 +109,15 @@ scenario.joiners().forEach(joiner -> parts.put(joiner.name(), Roster.Part.JOINER
     return Timeouts.STANDARD.withBlockInterval(least, emptyBlockMillis(chain));
   }
 
-  /** Notes that a node has stored a block, and prompts the operators and joiners that wait for it. */
-  void stored(ChainName chain, CertifiedBlock block, ChainHead head) { if (block.block().height() == height(chain) + 1) { finals(chain).add(new Final(block, head.committee())); if (chain == ChainName.ALPHA) { operators.advance(head); }
+  /**
+   * Notes that a node has stored a block, and prompts the operators and joiners that wait for it.
+   */
+  void stored(ChainName chain, CertifiedBlock block, ChainHead head) {
+    if (block.block().height() == height(chain) + 1) {
+      finals(chain).add(new Final(block, head.committee()));
+      if (chain == ChainName.ALPHA) {
+        operators.advance(head);
+      }
       admitJoiners(chain);
     }
   }

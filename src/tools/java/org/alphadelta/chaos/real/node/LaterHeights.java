@@ -23,7 +23,8 @@ record LaterHeights(Map<ChainName, Long> before) {
         scenario.network(),
         scenario.transfersPerSecond(),
         scenario.rules().stream().map(this::of).toList(),
-        scenario.changes(), scenario.upgrade(),
+        scenario.changes(),
+        scenario.upgrade(),
         scenario.joiners(),
         scenario
             .calm()
