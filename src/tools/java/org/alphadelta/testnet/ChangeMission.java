@@ -43,7 +43,7 @@ import org.alphadelta.harness.Ports;
  * run all the time, and the blocks are audited from outside.
  */
 final class ChangeMission {
-  private static final List<String> NAMES = List.of("v1", "v2", "v3", "v4", "j5");
+  private static final List<String> NAMES = List.of("v1", "v2", "v3", "v4", "v5");
 
   private final RunContext run;
   private final Generation source;
