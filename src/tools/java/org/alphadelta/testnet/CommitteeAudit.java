@@ -46,7 +46,7 @@ record CommitteeAudit(List<Committee> committees, List<BlockJson> alpha, List<Bl
     int index = 0;
     for (BlockJson block : blocks) {
       HeaderJson header = block.header();
-      if (index == committees.size() || !isCertified(block, committees.get(index))) {
+      if (index == committees.size() || !Certification.holds(block, committees.get(index))) {
         return new Check(
             name, false, "block " + header.height() + " is not certified by committee " + index);
       }
@@ -64,28 +64,5 @@ record CommitteeAudit(List<Committee> committees, List<BlockJson> alpha, List<Bl
             + " blocks has a quorum of its own committee; transfers by committee: "
             + Arrays.toString(transfers),
         "transfers under every committee");
-  }
-
-  private static boolean isCertified(BlockJson block, Committee committee) {
-    Header header = Header.CODEC.decode(block.header().canonical()).orThrow();
-    CommitCertificate certificate =
-        CommitCertificate.CODEC.decode(block.certificate().canonical()).orThrow();
-    long signers =
-        certificate.signatures().stream()
-            .filter(one -> committee.contains(one.validator()))
-            .filter(
-                one ->
-                    Ed25519.verifier()
-                        .verify(
-                            one.validator(),
-                            certificate.vote(one.validator()).signingBytes(header.chain()),
-                            one.signature()))
-            .map(VoteSignature::validator)
-            .distinct()
-            .count();
-    return header.committee().equals(committee.hash())
-        && certificate.value().equals(header.hash())
-        && signers == certificate.signatures().size()
-        && 3 * signers > 2L * committee.size();
   }
 }
