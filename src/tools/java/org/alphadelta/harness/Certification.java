@@ -1,6 +1,11 @@
 package org.alphadelta.harness;
 
 import org.alphadelta.api.json.ChainApi.BlockJson;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.crypto.Ed25519;
 
 /** Checks the certificate of a block from the public API, without the node's own quorum rules. */
 public final class Certification {

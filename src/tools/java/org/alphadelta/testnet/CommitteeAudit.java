@@ -6,12 +6,9 @@ import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.HeaderJson;
 import org.alphadelta.api.json.ChainApi.TransferJson;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.Header;
-import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.harness.Certification;
 
 /**
  * Checks from blocks alone that both chains went through the expected committees. It trusts no

@@ -1,25 +1,27 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
+import java.util.Collections;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.alphadelta.core.PublicKey;
-import org.pcollections.TreePMap;
 
 /**
- * The committee of every height of one chain, as far as it is known. Values are immutable, and
- * share their structure with the history that they extend.
+ * The committee of every height of one chain, as far as it is known. Values are immutable.
  *
  * @param founders the committee in the genesis
  * @param successors each later committee, by the last height of the committee before it
  * @param departed the last height of every key that has left. Such a key never returns.
  */
 public record CommitteeHistory(
-    Committee founders, TreePMap<Long, Committee> successors, TreePMap<PublicKey, Long> departed) {
+    Committee founders,
+    NavigableMap<Long, Committee> successors,
+    NavigableMap<PublicKey, Long> departed) {
   /** Returns the history of a chain whose committee has not changed. */
   public static CommitteeHistory of(Committee founders) {
-    return new CommitteeHistory(founders, TreePMap.empty(), TreePMap.empty());
+    return new CommitteeHistory(
+        founders, Collections.emptyNavigableMap(), Collections.emptyNavigableMap());
   }
 
   /**
@@ -28,16 +30,23 @@ public record CommitteeHistory(
    * @throws IllegalArgumentException if that block is not above all earlier changes
    */
   public CommitteeHistory after(long lastHeight, Committee next) {
-    checkArgument(
-        lastHeight > lastChange(),
-        "a committee change at height %s cannot follow one at height %s",
-        lastHeight,
-        lastChange());
-    TreePMap<PublicKey, Long> gone = departed;
-    for (PublicKey key : current().keys()) {
-      gone = next.contains(key) ? gone : gone.plus(key, lastHeight);
+    if (lastHeight <= lastChange()) {
+      throw new IllegalArgumentException(
+          "a committee change at height "
+              + lastHeight
+              + " cannot follow one at height "
+              + lastChange());
     }
-    return new CommitteeHistory(founders, successors.plus(lastHeight, next), gone);
+    NavigableMap<Long, Committee> later = new TreeMap<>(successors);
+    later.put(lastHeight, next);
+    NavigableMap<PublicKey, Long> gone = new TreeMap<>(departed);
+    current().keys().stream()
+        .filter(key -> !next.contains(key))
+        .forEach(key -> gone.put(key, lastHeight));
+    return new CommitteeHistory(
+        founders,
+        Collections.unmodifiableNavigableMap(later),
+        Collections.unmodifiableNavigableMap(gone));
   }
 
   /** Returns the committee that signs a height, assuming that no unknown change comes before. */
