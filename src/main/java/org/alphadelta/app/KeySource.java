@@ -34,7 +34,7 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
     }
     if (!config.hasRemoteSigner()) {
       return new KeySource(
-          Optional.of(ValidatorKeys.of(HomeFiles.validatorKey(config))), Optional.empty());
+          Optional.of(HomeFiles.validatorKeys(config)), Optional.empty());
     }
     Settings settings = config.settings();
     String host = settings.get(RemoteSignerKeys.HOST);

@@ -1,5 +1,9 @@
 package org.alphadelta.cli;
 
+import java.security.SecureRandom;
+import java.util.Optional;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.crypto.ValidatorKeys;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -184,6 +188,13 @@ public final class HomeFiles {
   public static KeyPair validatorKey(NodeConfig config) throws KeyFileException {
     requireMaySign(config);
     return KeyFile.read(config.home().validatorKey(), Passphrase.read(config.passphraseFile()));
+  }
+
+  /** Reads the first key and all rotated keys. Fails like {@link #validatorKey}. */
+  public static ValidatorKeys validatorKeys(NodeConfig config) throws KeyFileException {
+    SigningHold.of(layout(config.home())).requireNone();
+    return new ValidatorKeyFiles(config.home().validatorKey())
+        .load(config.passphraseFile(), config.clustered() ? Optional.empty() : Optional.of(new SecureRandom()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.alphadelta.cluster;
 
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -331,8 +332,9 @@ public final class SharedHome {
    */
   private boolean isOnlyForbidden(GenesisSummary known, PublicKey validator) {
     GenesisPairId pair = known.pair();
-    return known.committee().keys(Role.GOVERNOR).contains(validator)
-        && !local.exists(home.attestation(pair.network().number(), pair.generation(), validator))
+    return Stream.concat(Stream.of(validator), new ValidatorKeyFiles(home.validatorKey()).publicKeys().stream())
+ .filter(known.committee().keys(Role.GOVERNOR)::contains)
+ .anyMatch(key -> !local.exists(home.attestation(pair.network().number(), pair.generation(), key)))
         && copies.record(home.signState(pair.chain(ChainKind.ALPHA), validator)).isRaised();
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.chain;
 
+import org.alphadelta.log.LogCode;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -392,6 +393,8 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void poll() {
+    lifecycle().missingKey().ifPresent(key -> LogCode.CHAIN_SIGNING_REFUSED.log(
+       "this validator has rotated to key {}, which this node lacks. Copy its file into keys/ and restart. If you did not rotate, see docs/runbooks/stolen-key.md", key.brief()));
     views
         .get(ChainKind.DELTA)
         .flatMap(view -> departure.deltaLimit(view.head()))

@@ -78,6 +78,20 @@ record PairLifecycle(
         .map(end -> head.committees().leftAfter(newest).orElseThrow());
   }
 
+  /** Returns the member to which this validator has rotated, if this node lacks that key. */
+  Optional<PublicKey> missingKey() {
+    if (keys.isEmpty() || alpha.isEmpty() || isMember(alpha.get())) {
+      return Optional.empty();
+    }
+    return alpha.get().state().governance().changes()
+        .ended(keys.get().current().publicKey())
+        .map(ChangeProposal::change)
+        .filter(ValidatorChange.Rotate.class::isInstance)
+        .flatMap(ValidatorChange::incoming)
+        .map(Application::key)
+        .filter(alpha.get().committee()::contains);
+  }
+
   /**
    * Returns the keys that have left a chain and those that are about to join it, or empty if its
    * committee has never changed and no change is scheduled.

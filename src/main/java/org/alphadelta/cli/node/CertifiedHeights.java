@@ -50,19 +50,24 @@ final class CertifiedHeights {
   private final List<GenesisPair> pairs = new ArrayList<>();
   private final long beganMillis = System.currentTimeMillis();
   private final Shell shell;
-  private final PublicKey key;
   private final Pins pinned;
+  
+/** The validator's keys, oldest first. */
+private final List<PublicKey> keys;
+
+private boolean isMember;
+
   private final Set<Hash> newBlocks = new HashSet<>();
 
   /**
    * Fetches the genesis from each node and verifies it against the pin file. A node that fails,
    * here or later, is skipped with a note. The error of the last remaining node ends the command.
    */
-  CertifiedHeights(List<NodeHttpClient> named, Path pins, PublicKey key, Shell shell)
+  CertifiedHeights(List<NodeHttpClient> named, Path pins, List<PublicKey> keys, Shell shell)
       throws IOException, ConfigException {
     this.shell = shell;
-    this.key = key;
     this.pinned = PinFile.read(pins);
+    this.keys = keys;
     nodes.addAll(named);
     for (NodeHttpClient node : named) {
       try {
@@ -89,7 +94,7 @@ final class CertifiedHeights {
     return pair().alpha().header().predecessor().equals(Optional.of(source.alpha()))
         && RemoteGenesis.upgrades(nodes.getFirst()).stream()
             .filter(upgrade -> UpgradeCertificates.source(upgrade).equals(source))
-            .anyMatch(upgrade -> !upgrade.stayers().contains(key));
+            .anyMatch(upgrade -> keys.stream().noneMatch(upgrade.stayers()::contains));
   }
 
   /**
@@ -118,6 +123,11 @@ final class CertifiedHeights {
     }
   }
 
+  /** Returns whether a key is a founder, or was a member during {@link #watch}. */
+  boolean knowsValidator() {
+    return isMember || keys.stream().anyMatch(pair().committee()::contains);
+  }
+
   private void poll(ChainKind kind) {
     Optional<ChainTip> before = Optional.ofNullable(tips.get(kind));
     for (NodeHttpClient node : List.copyOf(nodes)) {
@@ -134,7 +144,7 @@ final class CertifiedHeights {
 
   private ChainTip ask(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
     // A state proof brings the latest certified header, and proves any change of the committee.
-    String account = new Address(pair().id().network(), key).toString();
+    String account = new Address(pair().id().network(), keys.getFirst()).toString();
     ProvenEntry latest =
         ProvenEntry.fetch(
                 node, pair(), new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account))
@@ -146,7 +156,9 @@ final class CertifiedHeights {
             .filter(header -> header.timeMillis() >= beganMillis);
     made.ifPresent(header -> requireUnsigned(node, latest, header));
     Committee next = latest.trust().committee(latest.height() + 1, latest.split());
-    if (latest.split().isPresent() && !next.contains(key)) {
+    PublicKey key = keys.stream().filter(next::contains).findFirst().orElse(keys.getLast());
+isMember |= next.contains(key);
+if (latest.split().isPresent() && !next.contains(key)) {
       // The node would repeat the upgrade, and then sign the new chains from their first height.
       throw OperatorError.no(
           lenientFormat(
@@ -164,8 +176,8 @@ final class CertifiedHeights {
         ProvenEntry.canonical(block.path("certificate"), CommitCertificate.CODEC, node);
     ProvenEntry.require(latest.trust().checkHeader(header, certificate, latest.split()), node);
     newBlocks.add(header.hash());
-    if (header.proposer().equals(key)
-        || !new OwnSignatures(Optional.of(key)).in(certificate).isEmpty()) {
+    if (keys.contains(header.proposer())
+        || !new OwnSignatures(keys::contains).in(certificate).isEmpty()) {
       throw new OperatorError(
           ExitCode.SAFETY_STOP,
           lenientFormat(

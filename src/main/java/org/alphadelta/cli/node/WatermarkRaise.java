@@ -1,5 +1,6 @@
 package org.alphadelta.cli.node;
 
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -252,15 +253,15 @@ final class WatermarkRaise extends ContextCommand {
                             + " is missing or unreadable. Restore it from your backup first."));
     List<NodeHttpClient> clients = nodes.stream().map(NodeHttpClient::at).toList();
     progress().busy("Watching the chains");
-    var heights = new CertifiedHeights(clients, existing.pinFile(), key, shell());
+    var heights = new CertifiedHeights(clients, existing.pinFile(), new ValidatorKeyFiles(existing.validatorKey()).publicKeys(), shell());
     RestoredHome restored = new RestoredHome(layout);
     requireOwn(restored, heights, key);
     List<Change> changes = new ArrayList<>();
-    for (ChainTip tip :
-        heights.watch(
-            only.map(List::of).orElse(List.of(ChainKind.values())),
-            Duration.ofSeconds(waitSeconds),
-            restored.isHeld() ? BLOCKS_AFTER_RESTORE : 1)) {
+    List<ChainTip> tips = heights.watch(only.map(List::of).orElse(List.of(ChainKind.values())), Duration.ofSeconds(waitSeconds), restored.isHeld() ? BLOCKS_AFTER_RESTORE : 1);
+if (!heights.knowsValidator() && !restored.isOf(key)) {
+  throw OperatorError.no(lenientFormat("The key in %s is not a validator of %s. Restore the keys from your backup first.", layout.validatorKey(), heights.pair().id()));
+}
+for (ChainTip tip : tips) {
       Position watermark = tip.watermark(given, acceptsRisk);
       var state = new FileSignState(new FileDisk(), layout, tip.chain(), key);
       try {
@@ -290,12 +291,7 @@ final class WatermarkRaise extends ContextCommand {
                   + " since this copy was made, start from an empty home; see docs/damage.md.",
               other.get(), pair.id()));
     }
-    if (!pair.committee().contains(key) && !isRestoredKey) {
-      throw OperatorError.no(
-          lenientFormat(
-              "The key in %s is not a validator of %s. Restore the keys from your backup first.",
-              layout.validatorKey(), pair.id()));
-    }
+    
   }
 
   private void confirm(List<Change> changes) {

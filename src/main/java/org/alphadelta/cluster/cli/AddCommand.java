@@ -1,5 +1,6 @@
 package org.alphadelta.cluster.cli;
 
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,8 +102,8 @@ final class AddCommand extends ContextCommand {
                 HomeFiles.layout(own).clusterKey(),
                 own.pinFile(),
                 ClusterSettings.authority(own)));
-    List<String> lines =
-        new ArrayList<>(List.of("created " + created + ", the home of machine " + machine));
+    new ValidatorKeyFiles(own.validatorKey()).rotated().stream().map(file -> own.root().resolve(own.root().toAbsolutePath().normalize().relativize(file))).forEach(files::add);
+List<String> lines = new ArrayList<>(List.of("created " + created + ", the home of machine " + machine));
     for (Setting<String> secret :
         List.of(ConfigKeys.PASSPHRASE_FILE, ClusterKeys.DATABASE_PASSWORD_FILE)) {
       Path file = own.root().resolve(config.settings().get(secret)).normalize();

@@ -1,5 +1,8 @@
 package org.alphadelta.store.signing;
 
+import java.util.TreeSet;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -41,11 +44,16 @@ public final class SigningCheck {
   private final Disk disk = new ReadOnlyDisk();
   private final HomeLayout home;
   private final Consumer<StoreDamage> found;
+
+/** The keys in the home, oldest first. */
+private final List<PublicKey> held;
+
   private final List<LevelFiles.Torn> torn = new ArrayList<>();
 
   private SigningCheck(HomeLayout home, Consumer<StoreDamage> found) {
     this.home = home;
     this.found = found;
+this.held = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
   }
 
   /**
@@ -85,7 +93,20 @@ public final class SigningCheck {
         .flatMap(pair -> folder.lacking(pair.pair()).stream())
         .forEach(lacking -> found.accept(lacking.damage()));
     genesis.current().ifPresent(current -> attestations(current, genesis, records));
-    return records;
+    return records.stream().filter(record -> !isGivenUp(record, records)).toList();
+  }
+
+  /** Returns whether a signing state is of a lost key, whose place in the home a new key has taken. */
+  private boolean isGivenUp(SignRecord record, List<SignRecord> all) {
+    return !held.contains(record.key())
+        && all.stream().anyMatch(other -> other.chain().equals(record.chain()) && held.contains(other.key()));
+  }
+
+  /** Returns the keys that share a signing state, as far as they are known. */
+  private Set<PublicKey> keysOf(SignRecord record) {
+    Set<PublicKey> keys = new TreeSet<>(held.contains(record.key()) ? held : List.of(record.key()));
+    record.last().map(OwnMessage::author).ifPresent(keys::add);
+    return keys;
   }
 
   private void guarded(Runnable reading) {
@@ -115,8 +136,9 @@ public final class SigningCheck {
               && !handedOver;
       records.stream()
           .filter(record -> attested && record.chain().equals(id.chain(ChainKind.ALPHA)))
-          .filter(record -> pair.committee().role(record.key()).equals(Optional.of(Role.GOVERNOR)))
-          .map(record -> home.attestation(id.network().number(), id.generation(), record.key()))
+          .flatMap(record -> keysOf(record).stream())
+.filter(key -> pair.committee().role(key).equals(Optional.of(Role.GOVERNOR)))
+.map(key -> home.attestation(id.network().number(), id.generation(), key))
           .filter(slot -> !disk.exists(slot))
           .forEach(
               slot ->
@@ -157,7 +179,7 @@ public final class SigningCheck {
     long newest = StoredBlocks.height(blocks);
     for (CertifiedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
       for (SignRecord record : own) {
-        new OwnSignatures(Optional.of(record.key()))
+        new OwnSignatures(keysOf(record)::contains)
             .in(block.certificate()).stream()
                 .filter(vote -> record.contradicts(new OwnMessage.OfVote(vote)))
                 .findFirst()
@@ -250,10 +272,9 @@ public final class SigningCheck {
     return own;
   }
 
-  private static void requireOwn(Path path, SignRecord record, List<OwnMessage> own) {
+  private void requireOwn(Path path, SignRecord record, List<OwnMessage> own) {
     for (OwnMessage message : own) {
-      if (!Ed25519.verifier()
-          .verify(record.key(), message.signingBytes(record.chain()), message.signature())) {
+      if (!keysOf(record).contains(message.author()) || !Ed25519.verifier().verify(message.author(), message.signingBytes(record.chain()), message.signature())) {
         throw new StoreDamage(
             path,
             0,

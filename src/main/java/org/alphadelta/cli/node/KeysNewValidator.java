@@ -1,0 +1,93 @@
+package org.alphadelta.cli.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningHold;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/**
+ * {@code adn keys new-validator}: gives a home that has run its chains a new validator key. A key
+ * that was generated just now has signed nothing, so it may start with empty signing states.
+ */
+@Command(
+    name = "new-validator",
+    description = "Create a validator key in a stopped home that has none, or has lost it.",
+    footer = "  adn keys new-validator --home node1")
+final class KeysNewValidator extends ContextCommand {
+  @Mixin private final HomeOption home = new HomeOption();
+
+  KeysNewValidator(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  @SuppressWarnings("try") // the lock is only held
+  protected int run() throws KeyFileException, ConfigException, IOException {
+    NodeConfig config = HomeFiles.config(home.existing(), context);
+    if (config.clustered() || config.hasRemoteSigner()) {
+      throw OperatorError.no(
+          "This home shares its key with a cluster or a remote signer. Create a new home with 'adn init'.");
+    }
+    if (Files.exists(config.validatorFile())) {
+      throw OperatorError.no(
+          config.validatorFile() + " exists. To change a key that you still have, run 'adn validator rotate-key'. To give it up, move the file away first.");
+    }
+    HomeLayout layout = HomeFiles.layout(config.home());
+    Passphrase passphrase = Passphrase.read(config.passphraseFile());
+    KeyPair key = KeyPair.generate(shell().random());
+    try (HomeLock lock = HomeFiles.lock(config.home())) {
+      SigningHold.of(layout).requireNone();
+      createSignStates(layout, key.publicKey()); // first, so that no crash leaves a key without them
+      KeyFile.write(config.validatorFile(), key, passphrase, shell().random());
+    }
+    record Report(String file, PublicKey key, Address address) {}
+    Address address = new Address(HomeFiles.network(config), key.publicKey());
+    String role =
+        config.role() == NodeConfig.NodeRole.VALIDATOR
+            ? ""
+            : "set " + ConfigKeys.ROLE.key() + " = validator, ";
+    print(
+        List.of(
+            "created " + config.validatorFile() + " for " + address,
+            "Back up the key, " + role + "start the node, and run 'adn validator apply'."),
+        new Report(config.validatorFile().toString(), key.publicKey(), address));
+    return ExitCode.DONE;
+  }
+
+  private static void createSignStates(HomeLayout layout, PublicKey key) throws IOException {
+    for (GenesisSummary known : GenesisFiles.read(new FileDisk(), layout).pairs()) {
+      for (ChainKind kind : ChainKind.values()) {
+        var state = new FileSignState(new FileDisk(), layout, known.pair().chain(kind), key);
+        try {
+          state.create();
+        } finally {
+          state.close();
+        }
+      }
+    }
+  }
+}
