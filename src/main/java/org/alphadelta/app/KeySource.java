@@ -33,8 +33,7 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
       return new KeySource(Optional.empty(), Optional.empty());
     }
     if (!config.hasRemoteSigner()) {
-      return new KeySource(
-          Optional.of(HomeFiles.validatorKeys(config)), Optional.empty());
+      return new KeySource(Optional.of(HomeFiles.validatorKeys(config)), Optional.empty());
     }
     Settings settings = config.settings();
     String host = settings.get(RemoteSignerKeys.HOST);

@@ -1,6 +1,5 @@
 package org.alphadelta.backup;
 
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
@@ -36,7 +36,14 @@ import org.alphadelta.store.signing.SigningHold;
  */
 public record Destination(HomeLayout home, Optional<NetworkId> network, boolean isMachine) {
   private static final Set<String> BEFORE_DATA =
-      Set.of("keys", ValidatorKeyFiles.SPARE_DIRECTORY, "config", "signing", "run", "lock", "restoring.new");
+      Set.of(
+          "keys",
+          ValidatorKeyFiles.SPARE_DIRECTORY,
+          "config",
+          "signing",
+          "run",
+          "lock",
+          "restoring.new");
 
   /** Fails with exit code 2 if a path holds something other than a home or the start of one. */
   public static void requireHomeOrNew(HomeLayout home) {

@@ -1,9 +1,5 @@
 package org.alphadelta.cli;
 
-import java.security.SecureRandom;
-import java.util.Optional;
-import org.alphadelta.crypto.ValidatorKeyFiles;
-import org.alphadelta.crypto.ValidatorKeys;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -16,8 +12,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
@@ -36,6 +34,8 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.home.HomeFormat;
 import org.alphadelta.store.chain.ChainPointer;
@@ -194,7 +194,9 @@ public final class HomeFiles {
   public static ValidatorKeys validatorKeys(NodeConfig config) throws KeyFileException {
     SigningHold.of(layout(config.home())).requireNone();
     return new ValidatorKeyFiles(config.home().validatorKey())
-        .load(config.passphraseFile(), config.clustered() ? Optional.empty() : Optional.of(new SecureRandom()));
+        .load(
+            config.passphraseFile(),
+            config.clustered() ? Optional.empty() : Optional.of(new SecureRandom()));
   }
 
   /**

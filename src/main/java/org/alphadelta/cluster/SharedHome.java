@@ -1,6 +1,5 @@
 package org.alphadelta.cluster;
 
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.SharedBlocks;
@@ -332,9 +332,14 @@ public final class SharedHome {
    */
   private boolean isOnlyForbidden(GenesisSummary known, PublicKey validator) {
     GenesisPairId pair = known.pair();
-    return Stream.concat(Stream.of(validator), new ValidatorKeyFiles(home.validatorKey()).publicKeys().stream())
- .filter(known.committee().keys(Role.GOVERNOR)::contains)
- .anyMatch(key -> !local.exists(home.attestation(pair.network().number(), pair.generation(), key)))
+    return Stream.concat(
+                Stream.of(validator),
+                new ValidatorKeyFiles(home.validatorKey()).publicKeys().stream())
+            .filter(known.committee().keys(Role.GOVERNOR)::contains)
+            .anyMatch(
+                key ->
+                    !local.exists(
+                        home.attestation(pair.network().number(), pair.generation(), key)))
         && copies.record(home.signState(pair.chain(ChainKind.ALPHA), validator)).isRaised();
   }
 

@@ -2,7 +2,6 @@ package org.alphadelta.crypto;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -23,7 +22,8 @@ import org.alphadelta.core.SignerRefused;
 /**
  * The key files of one validator (ADR 122). The first key is {@code keys/validator.key}, and is
  * never changed. Rotation number N adds {@code validator-<first key's first 8 digits>-N.key}, with
- * the same passphrase. A home that gets another first key therefore ignores the files of the old one.
+ * the same passphrase. A home that gets another first key therefore ignores the files of the old
+ * one.
  *
  * <p>A new file goes into {@code keys/}. If that directory is read-only, or is another volume and
  * so may not outlast the process, it goes into {@value #SPARE_DIRECTORY}. Both are read.
@@ -42,8 +42,9 @@ public record ValidatorKeyFiles(Path first) {
   }
 
   /**
-   * Returns the validator's public keys, oldest first, also if they are at a remote signer. It needs
-   * no passphrase. Unreadable files are left out, and the list is empty without the first key.
+   * Returns the validator's public keys, oldest first, also if they are at a remote signer. It
+   * needs no passphrase. Unreadable files are left out, and the list is empty without the first
+   * key.
    */
   public List<PublicKey> publicKeys() {
     if (Files.notExists(first)) {
@@ -126,7 +127,8 @@ public record ValidatorKeyFiles(Path first) {
       return directory();
     }
     Files.createDirectories(
-        spare(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        spare(),
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     KeyFile.syncDirectory(home);
     return spare();
   }

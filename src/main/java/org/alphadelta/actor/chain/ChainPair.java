@@ -1,6 +1,5 @@
 package org.alphadelta.actor.chain;
 
-import org.alphadelta.log.LogCode;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -29,6 +28,7 @@ import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.log.LogCode;
 
 /**
  * Runs an Alpha chain and its Delta chain. This actor opens their stores and starts their actors.
@@ -393,8 +393,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void poll() {
-    lifecycle().missingKey().ifPresent(key -> LogCode.CHAIN_SIGNING_REFUSED.log(
-       "this validator has rotated to key {}, which this node lacks. Copy its file into keys/ and restart. If you did not rotate, see docs/runbooks/stolen-key.md", key.brief()));
+    lifecycle()
+        .missingKey()
+        .ifPresent(
+            key ->
+                LogCode.CHAIN_SIGNING_REFUSED.log(
+                    "this validator has rotated to key {}, which this node lacks. Copy its file into keys/ and restart. If you did not rotate, see docs/runbooks/stolen-key.md",
+                    key.brief()));
     views
         .get(ChainKind.DELTA)
         .flatMap(view -> departure.deltaLimit(view.head()))

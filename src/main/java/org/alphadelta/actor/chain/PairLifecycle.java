@@ -83,7 +83,11 @@ record PairLifecycle(
     if (keys.isEmpty() || alpha.isEmpty() || isMember(alpha.get())) {
       return Optional.empty();
     }
-    return alpha.get().state().governance().changes()
+    return alpha
+        .get()
+        .state()
+        .governance()
+        .changes()
         .ended(keys.get().current().publicKey())
         .map(ChangeProposal::change)
         .filter(ValidatorChange.Rotate.class::isInstance)

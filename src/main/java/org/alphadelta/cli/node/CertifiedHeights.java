@@ -51,11 +51,11 @@ final class CertifiedHeights {
   private final long beganMillis = System.currentTimeMillis();
   private final Shell shell;
   private final Pins pinned;
-  
-/** The validator's keys, oldest first. */
-private final List<PublicKey> keys;
 
-private boolean isMember;
+  /** The validator's keys, oldest first. */
+  private final List<PublicKey> keys;
+
+  private boolean isMember;
 
   private final Set<Hash> newBlocks = new HashSet<>();
 
@@ -157,8 +157,8 @@ private boolean isMember;
     made.ifPresent(header -> requireUnsigned(node, latest, header));
     Committee next = latest.trust().committee(latest.height() + 1, latest.split());
     PublicKey key = keys.stream().filter(next::contains).findFirst().orElse(keys.getLast());
-isMember |= next.contains(key);
-if (latest.split().isPresent() && !next.contains(key)) {
+    isMember |= next.contains(key);
+    if (latest.split().isPresent() && !next.contains(key)) {
       // The node would repeat the upgrade, and then sign the new chains from their first height.
       throw OperatorError.no(
           lenientFormat(

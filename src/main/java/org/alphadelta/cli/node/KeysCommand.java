@@ -1,6 +1,5 @@
 package org.alphadelta.cli.node;
 
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +46,8 @@ public final class KeysCommand extends CommandGroup {
     return new CommandLine(new KeysCommand())
         .addSubcommand(new Generate(context.shell()))
         .addSubcommand(new Show(context.shell()))
-        .addSubcommand(new ListOfHome(context)).addSubcommand(new KeysNewValidator(context));
+        .addSubcommand(new ListOfHome(context))
+        .addSubcommand(new KeysNewValidator(context));
   }
 
   /**
@@ -165,10 +166,12 @@ public final class KeysCommand extends CommandGroup {
       record Key(String name, String file, PublicKey key, Address address) {}
       List<Key> keys = new ArrayList<>();
       List<Map.Entry<String, Path>> files = new ArrayList<>();
-files.add(Map.entry("node", config.nodeKeyFile()));
-files.add(Map.entry("validator", config.home().validatorKey()));
-new ValidatorKeyFiles(config.home().validatorKey()).rotated().forEach(file -> files.add(Map.entry("rotated", file)));
-for (Map.Entry<String, Path> entry : files) {
+      files.add(Map.entry("node", config.nodeKeyFile()));
+      files.add(Map.entry("validator", config.home().validatorKey()));
+      new ValidatorKeyFiles(config.home().validatorKey())
+          .rotated()
+          .forEach(file -> files.add(Map.entry("rotated", file)));
+      for (Map.Entry<String, Path> entry : files) {
         if (entry.getKey().equals("validator") && config.hasRemoteSigner()) {
           for (PublicKey key : PublicKeyFile.read(config.validatorFile())) {
             Address address = new Address(network, key);
@@ -184,12 +187,16 @@ for (Map.Entry<String, Path> entry : files) {
         }
         PublicKey key = KeyFile.read(entry.getValue(), passphrase).publicKey();
         Address address = new Address(network, key);
-        lines.add(String.format(Locale.ROOT, "%-10s %s %s", entry.getKey(), key.hex(), address)
- + (entry.getKey().equals("rotated") ? " (" + entry.getValue() + ")" : ""));
+        lines.add(
+            String.format(Locale.ROOT, "%-10s %s %s", entry.getKey(), key.hex(), address)
+                + (entry.getKey().equals("rotated") ? " (" + entry.getValue() + ")" : ""));
         keys.add(new Key(entry.getKey(), entry.getValue().toString(), key, address));
       }
-      if (files.getLast().getKey().equals("rotated")) { lines.add("The chain names one of the validator's keys at a time. 'adn status' shows which."); }
-print(lines, Map.of("keys", keys));
+      if (files.getLast().getKey().equals("rotated")) {
+        lines.add(
+            "The chain names one of the validator's keys at a time. 'adn status' shows which.");
+      }
+      print(lines, Map.of("keys", keys));
       return ExitCode.DONE;
     }
   }

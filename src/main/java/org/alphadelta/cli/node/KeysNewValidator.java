@@ -54,14 +54,16 @@ final class KeysNewValidator extends ContextCommand {
     }
     if (Files.exists(config.validatorFile())) {
       throw OperatorError.no(
-          config.validatorFile() + " exists. To change a key that you still have, run 'adn validator rotate-key'. To give it up, move the file away first.");
+          config.validatorFile()
+              + " exists. To change a key that you still have, run 'adn validator rotate-key'. To give it up, move the file away first.");
     }
     HomeLayout layout = HomeFiles.layout(config.home());
     Passphrase passphrase = Passphrase.read(config.passphraseFile());
     KeyPair key = KeyPair.generate(shell().random());
     try (HomeLock lock = HomeFiles.lock(config.home())) {
       SigningHold.of(layout).requireNone();
-      createSignStates(layout, key.publicKey()); // first, so that no crash leaves a key without them
+      createSignStates(
+          layout, key.publicKey()); // first, so that no crash leaves a key without them
       KeyFile.write(config.validatorFile(), key, passphrase, shell().random());
     }
     record Report(String file, PublicKey key, Address address) {}

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.node;
 
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -31,6 +30,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
@@ -253,15 +253,27 @@ final class WatermarkRaise extends ContextCommand {
                             + " is missing or unreadable. Restore it from your backup first."));
     List<NodeHttpClient> clients = nodes.stream().map(NodeHttpClient::at).toList();
     progress().busy("Watching the chains");
-    var heights = new CertifiedHeights(clients, existing.pinFile(), new ValidatorKeyFiles(existing.validatorKey()).publicKeys(), shell());
+    var heights =
+        new CertifiedHeights(
+            clients,
+            existing.pinFile(),
+            new ValidatorKeyFiles(existing.validatorKey()).publicKeys(),
+            shell());
     RestoredHome restored = new RestoredHome(layout);
     requireOwn(restored, heights, key);
     List<Change> changes = new ArrayList<>();
-    List<ChainTip> tips = heights.watch(only.map(List::of).orElse(List.of(ChainKind.values())), Duration.ofSeconds(waitSeconds), restored.isHeld() ? BLOCKS_AFTER_RESTORE : 1);
-if (!heights.knowsValidator() && !restored.isOf(key)) {
-  throw OperatorError.no(lenientFormat("The key in %s is not a validator of %s. Restore the keys from your backup first.", layout.validatorKey(), heights.pair().id()));
-}
-for (ChainTip tip : tips) {
+    List<ChainTip> tips =
+        heights.watch(
+            only.map(List::of).orElse(List.of(ChainKind.values())),
+            Duration.ofSeconds(waitSeconds),
+            restored.isHeld() ? BLOCKS_AFTER_RESTORE : 1);
+    if (!heights.knowsValidator() && !restored.isOf(key)) {
+      throw OperatorError.no(
+          lenientFormat(
+              "The key in %s is not a validator of %s. Restore the keys from your backup first.",
+              layout.validatorKey(), heights.pair().id()));
+    }
+    for (ChainTip tip : tips) {
       Position watermark = tip.watermark(given, acceptsRisk);
       var state = new FileSignState(new FileDisk(), layout, tip.chain(), key);
       try {
@@ -291,7 +303,6 @@ for (ChainTip tip : tips) {
                   + " since this copy was made, start from an empty home; see docs/damage.md.",
               other.get(), pair.id()));
     }
-    
   }
 
   private void confirm(List<Change> changes) {

@@ -1,6 +1,5 @@
 package org.alphadelta.cluster.cli;
 
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +33,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.wire.ListenAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,8 +102,14 @@ final class AddCommand extends ContextCommand {
                 HomeFiles.layout(own).clusterKey(),
                 own.pinFile(),
                 ClusterSettings.authority(own)));
-    new ValidatorKeyFiles(own.validatorKey()).rotated().stream().map(file -> own.root().resolve(own.root().toAbsolutePath().normalize().relativize(file))).forEach(files::add);
-List<String> lines = new ArrayList<>(List.of("created " + created + ", the home of machine " + machine));
+    new ValidatorKeyFiles(own.validatorKey())
+        .rotated().stream()
+            .map(
+                file ->
+                    own.root().resolve(own.root().toAbsolutePath().normalize().relativize(file)))
+            .forEach(files::add);
+    List<String> lines =
+        new ArrayList<>(List.of("created " + created + ", the home of machine " + machine));
     for (Setting<String> secret :
         List.of(ConfigKeys.PASSPHRASE_FILE, ClusterKeys.DATABASE_PASSWORD_FILE)) {
       Path file = own.root().resolve(config.settings().get(secret)).normalize();

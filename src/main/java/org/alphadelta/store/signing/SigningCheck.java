@@ -1,8 +1,5 @@
 package org.alphadelta.store.signing;
 
-import java.util.TreeSet;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
@@ -11,16 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.alphadelta.consensus.engine.ConsensusLog;
 import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.ledger.SharedBlocks;
@@ -45,15 +45,15 @@ public final class SigningCheck {
   private final HomeLayout home;
   private final Consumer<StoreDamage> found;
 
-/** The keys in the home, oldest first. */
-private final List<PublicKey> held;
+  /** The keys in the home, oldest first. */
+  private final List<PublicKey> held;
 
   private final List<LevelFiles.Torn> torn = new ArrayList<>();
 
   private SigningCheck(HomeLayout home, Consumer<StoreDamage> found) {
     this.home = home;
     this.found = found;
-this.held = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+    this.held = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
   }
 
   /**
@@ -96,10 +96,13 @@ this.held = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
     return records.stream().filter(record -> !isGivenUp(record, records)).toList();
   }
 
-  /** Returns whether a signing state is of a lost key, whose place in the home a new key has taken. */
+  /**
+   * Returns whether a signing state is of a lost key, whose place in the home a new key has taken.
+   */
   private boolean isGivenUp(SignRecord record, List<SignRecord> all) {
     return !held.contains(record.key())
-        && all.stream().anyMatch(other -> other.chain().equals(record.chain()) && held.contains(other.key()));
+        && all.stream()
+            .anyMatch(other -> other.chain().equals(record.chain()) && held.contains(other.key()));
   }
 
   /** Returns the keys that share a signing state, as far as they are known. */
@@ -137,8 +140,8 @@ this.held = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
       records.stream()
           .filter(record -> attested && record.chain().equals(id.chain(ChainKind.ALPHA)))
           .flatMap(record -> keysOf(record).stream())
-.filter(key -> pair.committee().role(key).equals(Optional.of(Role.GOVERNOR)))
-.map(key -> home.attestation(id.network().number(), id.generation(), key))
+          .filter(key -> pair.committee().role(key).equals(Optional.of(Role.GOVERNOR)))
+          .map(key -> home.attestation(id.network().number(), id.generation(), key))
           .filter(slot -> !disk.exists(slot))
           .forEach(
               slot ->
@@ -274,7 +277,10 @@ this.held = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
 
   private void requireOwn(Path path, SignRecord record, List<OwnMessage> own) {
     for (OwnMessage message : own) {
-      if (!keysOf(record).contains(message.author()) || !Ed25519.verifier().verify(message.author(), message.signingBytes(record.chain()), message.signature())) {
+      if (!keysOf(record).contains(message.author())
+          || !Ed25519.verifier()
+              .verify(
+                  message.author(), message.signingBytes(record.chain()), message.signature())) {
         throw new StoreDamage(
             path,
             0,
