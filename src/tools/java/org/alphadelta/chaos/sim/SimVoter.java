@@ -206,7 +206,10 @@ final class SimVoter {
     if (wanted.height() == chain.head().nextHeight()) {
       chain
           .ledger()
-          .build(node.key(), chain.pool().candidates(), node.clock().millis())
+          .build(
+              node.identity().keyIn(chain.head().committee()),
+              chain.pool().candidates(),
+              node.clock().millis())
           .map(
               b ->
                   new EngineInput.ValueBuilt(
