@@ -40,7 +40,7 @@ public final class QuickKeys {
   }
 
   /** Writes a key file, replacing any existing one. */
-  static void write(Path file, KeyPair key, Passphrase passphrase) {
+  public static void write(Path file, KeyPair key, Passphrase passphrase) {
     byte[] content =
         Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(key), passphrase, 1, new SecureRandom());
     String text =

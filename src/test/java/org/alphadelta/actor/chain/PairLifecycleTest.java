@@ -9,10 +9,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.consensus.engine.EngineStage;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.TermsBuilder;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 
@@ -134,5 +142,74 @@ class PairLifecycleTest {
         .contains(new Consensus.Start(31, committee(List.of(4), List.of())));
     assertThat(of(v(4)).activity(ChainKind.DELTA)).isEqualTo(Activity.AGREEING);
     assertThat(of(v(4)).over()).isFalse();
+  }
+
+  private PairLifecycle with(PublicKey... keys) {
+    return new PairLifecycle(
+        holding(keys), Optional.of(chains.alpha), Optional.of(chains.delta), false);
+  }
+
+  private void send(int sender, Payload payload) {
+    chains.alphaBlock(TestChains.sign(chains.alpha, Actors.pair(sender), payload));
+  }
+
+  private ChangeProposal open() {
+    return chains.alpha.state().governance().changes().open().getFirst();
+  }
+
+  /** Starts Delta, and runs Alpha up to the last block before a change takes effect. */
+  private void change(int sender, ValidatorChange change) {
+    chains.alphaTo(2);
+    chains.deltaBlock();
+    send(sender, new Payload.ProposeChange(change));
+    if (!change.isRequest()) {
+      Hash id = open().id();
+      List.of(1, 2, 3).forEach(voter -> send(voter, new Payload.VoteOnChange(id, Ballot.YES)));
+      if (open().awaitsConfirmation()) {
+        send(6, new Payload.ConfirmSync(id, open().challenges().getLast()));
+      }
+    }
+    chains.alphaBlock();
+    chains.alphaTo(chains.alpha.state().governance().changes().lastEffectiveHeight() - 1);
+  }
+
+  private Application application(Optional<PublicKey> rotates) {
+    return Application.sign(chains.alpha.chain(), Actors.pair(6), rotates);
+  }
+
+  @Test
+  void aNewcomerSignsOnAlphaAtOnceAndOnDeltaAfterItsPromptClosingBlock() {
+    change(1, new ValidatorChange.Add(application(Optional.empty()), Role.PUBLIC));
+    assertThat(of(v(6)).next(ChainKind.ALPHA)).containsInstanceOf(Consensus.Start.class);
+    assertThat(of(v(6)).next(ChainKind.DELTA)).isEmpty();
+    assertThat(of(v(1)).deltaEmptyBlockInterval()).contains(Duration.ZERO);
+    assertThat(of(v(1)).membership(ChainKind.DELTA).orElseThrow().joining()).contains(v(6));
+
+    chains.deltaBlock();
+
+    assertThat(of(v(6)).next(ChainKind.DELTA)).containsInstanceOf(Consensus.Start.class);
+    assertThat(of(v(1)).deltaEmptyBlockInterval().orElseThrow()).isPositive();
+  }
+
+  @Test
+  void aRemovedValidatorSignsDeltasClosingBlockAndThenFollows() {
+    change(1, new ValidatorChange.Remove(v(5)));
+    assertThat(of(v(5)).next(ChainKind.ALPHA))
+        .contains(new Consensus.StopAfter(chains.alpha.height()));
+    assertThat(of(v(5)).next(ChainKind.DELTA)).containsInstanceOf(Consensus.Start.class);
+
+    chains.deltaBlock();
+
+    assertThat(of(v(5)).next(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
+    assertThat(of(v(5)).over()).isFalse();
+    assertThat(of(v(5)).activity(ChainKind.DELTA)).isEqualTo(Activity.FOLLOWING);
+    assertThat(with(v(5), v(6)).next(ChainKind.ALPHA)).as("a key that can still join").isEmpty();
+  }
+
+  @Test
+  void aRotationSetsNoTerminalMarkEvenIfTheNodeLacksTheNewKey() {
+    change(5, new ValidatorChange.Rotate(v(5), application(Optional.of(v(5)))));
+    assertThat(with(v(5), v(6)).next(ChainKind.ALPHA)).containsInstanceOf(Consensus.Start.class);
+    assertThat(of(v(5)).next(ChainKind.ALPHA)).isEmpty();
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Predicate;
 import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.FakePeer;
@@ -37,6 +38,10 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.PeerMessage;
@@ -63,17 +68,24 @@ class ValidatorPairTest {
   private TestProbe<ChainPair.Notification> node;
   private TestProbe<Peers.Command> peers;
   private ActorRef<ChainPair.Command> pair;
+  private NodeEnvironment environment;
 
   @BeforeEach
   void open() throws Exception {
     kit = ActorSystemRun.inRealTime(home);
     node = kit.createTestProbe();
     peers = kit.createTestProbe();
-    KeyPair self = Actors.pair(1);
-    NodeEnvironment environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self));
+
     for (ChainKind kind : ChainKind.values()) {
       Pairs.signState(home, PAIR.id().chain(kind)).ensure();
     }
+    start();
+  }
+
+  private void start(KeyPair... laterKeys) {
+    KeyPair self = Actors.pair(1);
+    environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self));
+    List.of(laterKeys).forEach(environment.keys().orElseThrow()::add);
     pair =
         kit.spawn(
             ChainPair.create(
@@ -209,5 +221,58 @@ class ValidatorPairTest {
     TestProbe<Optional<LedgerView>> requester = kit.createTestProbe();
     pair.tell(new ChainPair.AskView(ChainKind.ALPHA, requester.getRef()));
     assertThat(requester.receiveMessage()).isPresent();
+  }
+
+  @Test
+  void bothChainsGoOnWithARotatedKeyThroughRestartsAroundItsFirstHeight() throws Exception {
+    KeyPair next = Actors.pair(2);
+    environment.keys().orElseThrow().add(next);
+    pair.tell(new ChainPair.StartDelta());
+    until(ChainKind.DELTA, 1);
+    Application application =
+        Application.sign(PAIR.id().chain(ChainKind.ALPHA), next, Optional.of(Actors.v(1)));
+    pair.tell(
+        new ChainPair.Submit(
+            ChainKind.ALPHA,
+            new Payload.ProposeChange(new ValidatorChange.Rotate(Actors.v(1), application)),
+            Optional.empty()));
+    long effective = effectiveHeight(headWhen(ChainKind.ALPHA, head -> effectiveHeight(head) > 0));
+
+    for (long height = effective - 2; height <= effective; height++) {
+      long wanted = height;
+      headWhen(ChainKind.ALPHA, head -> head.height() >= wanted);
+      kit.stop(pair);
+      node = kit.createTestProbe();
+      start(next);
+      pair.tell(new ChainPair.StartDelta());
+    }
+
+    headWhen(ChainKind.DELTA, head -> head.committee().contains(next.publicKey()));
+
+    headWhen(ChainKind.DELTA, head -> head.height() > head.committees().lastChange());
+    headWhen(ChainKind.ALPHA, head -> head.height() > effective + 1);
+    assertThat(environment.validator()).contains(next);
+    kit.stop(pair);
+    for (ChainKind kind : ChainKind.values()) {
+      SignRecord record = Pairs.signState(home, PAIR.id().chain(kind)).load().orElseThrow();
+      assertThat(record.last().orElseThrow().author()).isEqualTo(next.publicKey());
+      assertThat(record.lastHeight()).isEmpty();
+    }
+  }
+
+  private static long effectiveHeight(ChainHead head) {
+    return head.state().governance().changes().lastEffectiveHeight();
+  }
+
+  /** Waits for a head that satisfies a condition, and asserts that the pair stays safe and open. */
+  private ChainHead headWhen(ChainKind kind, Predicate<ChainHead> wanted) {
+    long end = System.nanoTime() + ActorSystemRun.PATIENCE.toNanos();
+    while (System.nanoTime() - end < 0) {
+      ChainPair.Advanced next = node.expectMessageClass(ChainPair.Advanced.class);
+      if (next.kind() == kind && wanted.test(next.view().head())) {
+        return next.view().head();
+      }
+    }
+    throw new AssertionError(kind + " did not reach the expected state");
   }
 }

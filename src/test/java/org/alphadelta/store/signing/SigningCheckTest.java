@@ -21,6 +21,8 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.QuickKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.SharedBlocks;
@@ -199,5 +201,33 @@ class SigningCheckTest {
     Files.createDirectories(home.certificates());
     Files.write(home.certificates().resolve("any.certificate"), new byte[100]);
     assertDamage("any.certificate");
+  }
+
+  private OwnMessage prevoteOf(KeyPair key, long height) {
+    Vote vote = new Vote(VoteType.PREVOTE, height, 0, Optional.empty(), key.publicKey());
+    return new OwnMessage.OfVote(new SignedVote(vote, key.sign(vote.signingBytes(ALPHA))));
+  }
+
+  @Test
+  void acceptsALogOfARotatedKeyButNotOfAnotherValidator() throws IOException {
+    OwnMessage rotated = prevoteOf(Actors.pair(2), 5);
+    hasSigned(rotated);
+    logs(5, rotated);
+    assertThat(damages()).isEmpty();
+
+    logs(5, prevoteOf(Actors.pair(3), 5));
+    assertDamage("did not sign for " + ALPHA);
+  }
+
+  @Test
+  void ignoresTheSigningStateOfAKeyThatANewKeyHasReplaced() throws IOException {
+    KeyPair next = Actors.pair(2);
+    QuickKeys.write(home.validatorKey(), next, Passphrase.of("a passphrase"));
+    OwnMessage vote = prevoteOf(next, 5);
+    new FileSignState(disk, home, ALPHA, next.publicKey())
+        .create(SignRecord.fresh(ALPHA, next.publicKey()).signed(vote));
+    new FileSignState(disk, home, PAIR.id().chain(ChainKind.DELTA), next.publicKey()).create();
+    logs(5, vote);
+    assertThat(damages()).isEmpty();
   }
 }
