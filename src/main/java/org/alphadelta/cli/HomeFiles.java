@@ -184,6 +184,10 @@ public final class HomeFiles {
     return KeyFile.read(config.nodeKeyFile(), Passphrase.read(config.passphraseFile()));
   }
 
+  private static void requireNoHold(NodeConfig config) {
+    SigningHold.of(layout(config.home())).requireNone();
+  }
+
   /** Reads the key for signing. Fails with exit code 10 in a restored or retired home. */
   public static KeyPair validatorKey(NodeConfig config) throws KeyFileException {
     requireMaySign(config);
@@ -192,7 +196,7 @@ public final class HomeFiles {
 
   /** Reads the first key and all rotated keys. Fails like {@link #validatorKey}. */
   public static ValidatorKeys validatorKeys(NodeConfig config) throws KeyFileException {
-    SigningHold.of(layout(config.home())).requireNone();
+    requireNoHold(config);
     return new ValidatorKeyFiles(config.home().validatorKey())
         .load(
             config.passphraseFile(),
@@ -225,7 +229,7 @@ public final class HomeFiles {
   }
 
   private static void requireMaySign(NodeConfig config) {
-    SigningHold.of(layout(config.home())).requireNone();
+    requireNoHold(config);
   }
 
   /** Creates a file and syncs it to disk. If {@code secret} is set, only its owner can read it. */

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.core.Digits;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
@@ -142,7 +143,7 @@ public record ValidatorKeyFiles(Path first) {
           for (Path file : files.toList()) {
             Matcher matcher = name.matcher(String.valueOf(file.getFileName()));
             if (matcher.matches()) {
-              found.put(Integer.parseInt(matcher.group(1)), file);
+              found.put(Digits.toInt(matcher.group(1)), file);
             }
           }
         } catch (IOException e) {
