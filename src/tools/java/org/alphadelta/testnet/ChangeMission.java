@@ -134,7 +134,7 @@ final class ChangeMission {
     for (Participant node : nodes) {
       Bootstrap.pin(run, node, run.directory().pins(0));
     }
-    run.runner().setup("genesis").importGenesis(run.directory().genesis(0), founder.home());
+    importGenesis(founder);
     nodes.subList(0, 4).forEach(this::start);
     members.put(founder, key(founder.address()));
     committees.add(committee());
@@ -145,6 +145,23 @@ final class ChangeMission {
             "both chains on all nodes",
             round -> round.reached(running, source, gate + 1, 1));
     return genesis.id();
+  }
+
+  /** Only a build that runs the network may attest its genesis. */
+  private void importGenesis(Participant founder) {
+    if (source.network() == NetworkId.MAINNET) {
+      run.command(
+          "genesis",
+          OtherBuilds.of(run.launch())
+              .mainnet(
+                  "genesis",
+                  "import",
+                  run.directory().pair(0).toString(),
+                  "--home",
+                  founder.home().toString()));
+    } else {
+      run.runner().setup("genesis").importGenesis(run.directory().genesis(0), founder.home());
+    }
   }
 
   private void add(Participant newcomer) {
