@@ -116,6 +116,6 @@ public final class SignerServe extends ContextCommand {
                 OperatorError.usage(
                     "--node",
                     "'" + text + "'",
-                    "KEY@HOST:PORT, with the node key that 'adn keys show' prints"));
+                    "KEY@HOST:PORT, with the node key that 'adn keys list' prints"));
   }
 }
