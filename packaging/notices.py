@@ -15,6 +15,7 @@ NOTICE = re.compile(r"(?i)(^|/)(licen[cs]e|notice|copying)[^/]*$|-(licen[cs]e|no
 WEBJAR_README = re.compile(r"META-INF/resources/webjars/[^/]+/[^/]+/README\.md")
 HEADING = """The libraries in lib/, and the licences that they declare. A directory here holds the notices of one library.
 Akka's releases declare BUSL-1.1, which turns into Apache-2.0 three years after a release. adn uses only releases that old.
+This product includes software developed by Stiftung SIC (the IAIK PKCS#11 Wrapper, in ipkcs11wrapper).
 """
 
 # The jar of the Amazon Corretto Crypto Provider carries no notice for the C library that is linked into it.

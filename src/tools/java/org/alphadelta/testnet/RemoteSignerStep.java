@@ -101,7 +101,7 @@ final class RemoteSignerStep {
             validator.network().label(),
             "--pkcs11-module",
             SignerSetup.softHsm().orElseThrow().toString(),
-            "--token",
+            "--hsm-label",
             "adn",
             "--key-label",
             "validator",

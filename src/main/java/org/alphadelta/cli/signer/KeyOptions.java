@@ -27,10 +27,10 @@ final class KeyOptions {
       names = "--pkcs11-module",
       paramLabel = "FILE",
       description =
-          "Use a key in a token, through this PKCS#11 library. Needs --token and --key-label.")
+          "Use a key in a token, through this PKCS#11 library. Needs --hsm-label and --key-label.")
   private Optional<Path> module = Optional.empty();
 
-  @Option(names = "--token", paramLabel = "LABEL", description = "Label of the token.")
+  @Option(names = "--hsm-label", paramLabel = "LABEL", description = "Label of the token.")
   private Optional<String> token = Optional.empty();
 
   @Option(
@@ -67,7 +67,7 @@ final class KeyOptions {
     }
     if (file.isPresent() || module.isEmpty() || token.isEmpty() || label.isEmpty()) {
       throw OperatorError.usage(
-          "For a key in a token, give --pkcs11-module, --token and --key-label, and no --key.");
+          "For a key in a token, give --pkcs11-module, --hsm-label and --key-label, and no --key.");
     }
     return Optional.of(
         new HeldKey.InToken(

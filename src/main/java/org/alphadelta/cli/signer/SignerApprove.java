@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         "Allow a remote signer to sign a request, or to sign on the chains of a genesis. Safe to use while the signer is running.",
     footer = {
       "  adn signer approve ID --home signer1",
-      "  adn signer approve --genesis genesis.bin --home signer1"
+      "  adn signer approve --genesis genesis.pair --home signer1"
     })
 public final class SignerApprove extends ContextCommand {
   @Mixin private final SignerHomeOption directory = new SignerHomeOption();
