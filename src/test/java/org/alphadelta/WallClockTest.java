@@ -43,7 +43,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.actor.chain.ChainLedger", "the time of a block"),
           Map.entry("org.alphadelta.actor.chain.PairMonitor", "the age of the newest block"),
           Map.entry(
-              "org.alphadelta.actor.peer.PeerSettings",
+              "org.alphadelta.actor.peer.OwnEndpoints",
               "which of a validator's addresses is newest"),
           Map.entry(
               "org.alphadelta.actor.JournaledBehavior", "when an event was recorded, for people"),

@@ -16,7 +16,7 @@ final class WalletDefences {
               "cli.wallet.AccountShowTest#aFalseBalanceIsRefusedWithPinsAndMarkedAsUnprovenWithout",
               edit(
                   "cli.wallet.AccountShow",
-                  "Balance.proven(client, trusted.get(), PinFile.read(pins), kind,",
+                  "Balance.proven( client, trusted.get(), PinFile.read(pins), kind,",
                   "Balance.believed(client, kind,")),
           row(
               "WALLET_MAX_AGE",

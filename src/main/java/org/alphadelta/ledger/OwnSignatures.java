@@ -1,7 +1,6 @@
 package org.alphadelta.ledger;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
@@ -19,10 +18,6 @@ public final class OwnSignatures {
   /** Creates a search for the signatures of the keys that {@code own} accepts. */
   public OwnSignatures(Predicate<PublicKey> own) {
     this.own = own;
-  }
-
-  public OwnSignatures(Optional<PublicKey> only) {
-    this(key -> only.filter(key::equals).isPresent());
   }
 
   /** Returns this validator's precommit in a certificate, as a list of zero or one vote. */

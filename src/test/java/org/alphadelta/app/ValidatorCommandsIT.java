@@ -53,6 +53,6 @@ class ValidatorCommandsIT {
             Stream.of(
                     List.of("validator"), List.of(words), List.of("--home", sole.home().toString()))
                 .flatMap(List::stream)
-                .toArray(String[]::new));
+                .toArray());
   }
 }

@@ -23,12 +23,21 @@ class ProposalStoryTest {
   @ParameterizedTest
   @CsvSource({
     "WITHDRAWN, Its proposer withdrew it. [ratifier 1]",
-    "LAPSED, 'a chain can approve only one upgrade. [ratifier 1]'",
+    "LAPSED, 'submitted again once the change is effective. [ratifier 1]'",
     "REJECTED, ' as rejected with these votes: governors 3 yes, 1 no, 0 abstain;'",
   })
   void aClosedProposalSaysWhy(ProposalStatus status, String last) {
     RatifierEvent closed = Histories.closed(Histories.PROPOSAL, 40, status);
     assertThat(last(story(Histories.governor().subList(0, 13), List.of(closed)))).contains(last);
+  }
+
+  @Test
+  void aProposalThatLapsedInTheBlockOfAnotherApprovalCitesThatApproval() {
+    RatifierEvent rival =
+        Histories.approved(Histories.hash("rival"), 40, Histories.GOVERNORS, Histories.STAYERS);
+    RatifierEvent closed = Histories.closed(Histories.PROPOSAL, 40, ProposalStatus.LAPSED);
+    assertThat(last(story(Histories.governor().subList(0, 13), List.of(closed, rival))))
+        .contains("a chain can approve only one upgrade.", "[ratifier ");
   }
 
   @Test

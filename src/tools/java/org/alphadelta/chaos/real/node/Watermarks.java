@@ -44,7 +44,7 @@ public record Watermarks(HomeLayout home) {
   private void coverNewest(SignRecord record, Path blocks) {
     long newest = StoredBlocks.height(blocks);
     for (CertifiedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
-      if (new OwnSignatures(Optional.of(record.key()))
+      if (new OwnSignatures(record.key()::equals)
           .in(block.certificate()).stream()
               .anyMatch(vote -> record.contradicts(new OwnMessage.OfVote(vote)))) {
         FileSignState.overwrite(new FileDisk(), home, record.covering(newest));
