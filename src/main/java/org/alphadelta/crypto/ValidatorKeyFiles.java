@@ -37,9 +37,12 @@ public record ValidatorKeyFiles(Path first) {
 
   /** Returns the files of the later keys, oldest first. */
   public List<Path> rotated() {
-    return KeyFile.publicKey(first)
-        .map(identity -> List.copyOf(numbered(identity).values()))
-        .orElse(List.of());
+    return KeyFile.publicKey(first).map(this::rotated).orElse(List.of());
+  }
+
+  /** Returns the files of the keys that followed this first key, oldest first. */
+  public List<Path> rotated(PublicKey identity) {
+    return List.copyOf(numbered(identity).values());
   }
 
   /**

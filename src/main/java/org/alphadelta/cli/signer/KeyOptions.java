@@ -51,9 +51,15 @@ final class KeyOptions {
   /** Returns the key that the options name, after loading it once. Empty if they name none. */
   Optional<HeldKey> existing(KeyLoader loader) throws KeyFileException {
     Optional<HeldKey.Source> source = source();
-    return source.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new HeldKey(loader.load(source.get()).publicKey(), source.get(), true));
+    if (source.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(new HeldKey(loader.load(source.get()).publicKey(), source.get(), true));
+    } catch (OperatorError unusable) {
+      // A token that was never seen is a wrong option. Only one in signer.conf is worth a retry.
+      throw OperatorError.usage(String.valueOf(unusable.getMessage()));
+    }
   }
 
   private Optional<HeldKey.Source> source() {

@@ -25,12 +25,14 @@ import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.signer.serve.Approvals;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.Permission;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SignerSettings;
 import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -108,7 +110,7 @@ public final class SignerInit extends ContextCommand {
       throws IOException, KeyFileException {
     HomeLayout layout = HomeFiles.layout(node.home());
     try (HomeLock lock = HomeFiles.lock(node.home())) {
-      List<KeyPair> pairs = List.of(HomeFiles.validatorKey(node));
+      List<KeyPair> pairs = keysOf(node);
       List<SigningFolder.Entry> signed = movable(node, layout);
       if (given.isPresent()
           && pairs.stream().noneMatch(pair -> pair.publicKey().equals(given.get().publicKey()))) {
@@ -137,7 +139,7 @@ public final class SignerInit extends ContextCommand {
 
       new AtomicFile(home.disk(), PublicKeyFile.of(layout.validatorKey()))
           .replace(Bytes.utf8(PublicKeyFile.text(settings.publicKeys())));
-      new FileTree(home.disk(), layout.validatorKey()).delete();
+      deleteKeys(home.disk(), new ValidatorKeyFiles(layout.validatorKey()), settings);
 
       Approvals approvals = new Approvals(home);
       for (SigningFolder.Entry entry : signed) {
@@ -146,6 +148,28 @@ public final class SignerInit extends ContextCommand {
         }
       }
     }
+  }
+
+  /** Reads the validator's keys, oldest first. */
+  private static List<KeyPair> keysOf(NodeConfig node) throws KeyFileException {
+    KeyPair first = HomeFiles.validatorKey(node);
+    List<KeyPair> all = new ArrayList<>(List.of(first));
+    for (Path file : new ValidatorKeyFiles(node.home().validatorKey()).rotated(first.publicKey())) {
+      all.add(KeyFile.read(file, Passphrase.read(node.passphraseFile())));
+    }
+    return all;
+  }
+
+  /** The first key goes last, because the node refuses to use a remote signer while it exists. */
+  private static void deleteKeys(Disk disk, ValidatorKeyFiles files, SignerSettings moved) {
+    files.rotated(moved.identity()).forEach(file -> new FileTree(disk, file).delete());
+    // A file in keys/ hides one of the same name in the spare directory, which is usually its copy.
+    for (Path hidden : files.rotated(moved.identity())) {
+      if (KeyFile.publicKey(hidden).filter(moved.publicKeys()::contains).isPresent()) {
+        new FileTree(disk, hidden).delete();
+      }
+    }
+    new FileTree(disk, files.first()).delete();
   }
 
   private List<SigningFolder.Entry> movable(NodeConfig node, HomeLayout layout) {

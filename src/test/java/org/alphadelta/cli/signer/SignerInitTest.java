@@ -1,0 +1,53 @@
+package org.alphadelta.cli.signer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.QuickKeys;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.signer.serve.HeldKey;
+import org.alphadelta.signer.serve.SignerHome;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class SignerInitTest {
+  @TempDir private Path directory;
+
+  @Test
+  void movesEveryKeyOfARotatedValidatorOutOfItsHome() throws Exception {
+    Path node = directory.resolve("node");
+    Cli.init(node, "testnet");
+    ValidatorKeyFiles files = new ValidatorKeyFiles(node.resolve("keys/validator.key"));
+    PublicKey first = files.publicKeys().getFirst();
+    Passphrase passphrase = Passphrase.read(node.resolve("keys/passphrase"));
+    Path spare = Files.createDirectory(node.resolve(ValidatorKeyFiles.SPARE_DIRECTORY));
+    String prefix = "validator-" + first.hex().substring(0, 8);
+    QuickKeys.write(node.resolve("keys/" + prefix + "-1.key"), Actors.pair(1), passphrase);
+    QuickKeys.write(spare.resolve(prefix + "-1.key"), Actors.pair(1), passphrase);
+    QuickKeys.write(spare.resolve(prefix + "-2.key"), Actors.pair(2), passphrase);
+    SignerHome signer = SignerHome.of(directory.resolve("signer"));
+
+    new Cli()
+        .type("signer init --home %s --network testnet --from %s --yes", signer.root(), node)
+        .exitsWith(0);
+
+    List<PublicKey> all = List.of(first, Actors.v(1), Actors.v(2));
+    assertThat(signer.settings().publicKeys()).isEqualTo(all);
+    for (HeldKey key : signer.settings().keys()) {
+      Path file = signer.root().resolve(((HeldKey.InFile) key.source()).file());
+      assertThat(KeyFile.publicKey(file)).contains(key.publicKey());
+    }
+    assertThat(files.publicKeys()).isEqualTo(all);
+    assertThat(node.resolve("keys")).isDirectoryNotContaining("glob:**/validator*.key");
+    assertThat(spare).isEmptyDirectory();
+  }
+}
