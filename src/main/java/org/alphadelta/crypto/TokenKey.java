@@ -25,6 +25,7 @@ import org.xipki.pkcs11.wrapper.PKCS11Exception;
 import org.xipki.pkcs11.wrapper.PKCS11Module;
 import org.xipki.pkcs11.wrapper.Session;
 import org.xipki.pkcs11.wrapper.Slot;
+import org.xipki.pkcs11.wrapper.StaticLogger;
 import org.xipki.pkcs11.wrapper.Token;
 
 /**
@@ -123,6 +124,7 @@ public final class TokenKey implements Signer {
   }
 
   private static PKCS11Module module(Path library) throws PKCS11Exception {
+    StaticLogger.setLogger(new SilentTokenLogger());
     PKCS11Module module;
     try {
       module = PKCS11Module.getInstance(library.toString());
@@ -131,7 +133,7 @@ public final class TokenKey implements Signer {
           "Cannot load "
               + library
               + " as a PKCS#11 module ("
-              + String.valueOf(failure.getMessage()).strip()
+              + reason(failure)
               + "). Give the path of the token's library.");
     }
     try {
@@ -146,6 +148,14 @@ public final class TokenKey implements Signer {
       }
     }
     return module;
+  }
+
+  /** For a library of another kind, the wrapper's message is random bytes and not the loader's. */
+  private static String reason(Throwable failure) {
+    String text = String.valueOf(failure.getMessage()).strip();
+    return failure instanceof IOException && !text.contains(": ")
+        ? "it is a library of another kind"
+        : text;
   }
 
   private static void logIn(Session session, Location location, Passphrase pin)

@@ -34,11 +34,14 @@ class SoftHsmIT {
 
     init(module, "adn", "validator", "654321").isRefused(2, "The PIN of token 'adn' is wrong");
     init(directory.resolve("none.so"), "adn", "validator", PIN).isRefused(2, "Cannot load");
+    Path unrelated = Path.of(System.getProperty("java.home"), "lib", "libzip.so");
+    init(unrelated, "adn", "validator", PIN).isRefused(2, "a library of another kind");
     init(module, "other", "validator", PIN).isRefused(2, "no token 'other'. The module has 'adn'");
     init(module, "adn", "other", PIN).isRefused(2, "no private key with the label 'other'");
     assertThat(directory.resolve("signer")).doesNotExist();
 
     assertThat(init(module, "adn", "validator", PIN).exitsWith(0).out())
+        .startsWith("created a signer")
         .contains(Actors.v(1).hex());
   }
 
