@@ -110,6 +110,7 @@ final class Entry {
     }
     return List.of(
         "-XX:+AutoCreateSharedArchive",
+        "-XX:+VerifySharedSpaces",
         "-XX:SharedArchiveFile=" + archive,
         "-XX:+VerifySharedSpaces", // a kill may have interrupted the writing
         "-Xlog:cds*=off,aot*=off,class+path=off");

@@ -106,6 +106,14 @@ public final class ChangeRejections {
         "Key " + key.hex() + " has left the committee and can never return. Apply with a new key.");
   }
 
+  static Rejection successorRetired(PublicKey key) {
+    return Rejection.of(
+        "key-retired",
+        "The new committee names key "
+            + key.hex()
+            + ", which has left this chain. Create the genesis again from the current validators, with `adn genesis create --from`.");
+  }
+
   static Rejection otherApplication(PublicKey key) {
     return Rejection.of(
         "other-application",

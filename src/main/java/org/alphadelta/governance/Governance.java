@@ -68,6 +68,7 @@ public final class Governance {
     Optional<Rejection> refused =
         checkProposer(context, state, proposer)
             .or(() -> ChangeRules.checkSettled(context, state.changes()))
+            .or(() -> checkNoneRetired(state, terms))
             .or(() -> checkIdFree(state, id))
             .or(
                 () ->
@@ -254,6 +255,14 @@ public final class Governance {
             closed ->
                 GovernanceRejections.pausing(
                     context.height(), closed + Math.min(pause, Long.MAX_VALUE - closed)));
+  }
+
+  /** A key that has left may be stolen, so an outdated list of members must not bring it back. */
+  private static Optional<Rejection> checkNoneRetired(GovernanceState state, ProposalTerms terms) {
+    return terms.successor().keys().stream()
+        .filter(key -> state.changes().ended(key).isPresent())
+        .findFirst()
+        .map(ChangeRejections::successorRetired);
   }
 
   private static Optional<Rejection> checkIdFree(GovernanceState state, Hash id) {

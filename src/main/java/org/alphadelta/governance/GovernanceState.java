@@ -129,9 +129,15 @@ public final class GovernanceState {
     return open().stream().filter(p -> p.proposer().equals(proposer)).findFirst();
   }
 
-  /** Returns the height at which the proposer's most recent proposal was closed. */
+  /**
+   * Returns the height at which the proposer's most recent proposal, with any of its keys, was
+   * closed.
+   */
   public Optional<Long> lastClosedOf(PublicKey proposer) {
-    return Optional.ofNullable(index.lastClosed().get(proposer));
+    return changes
+        .keysUpTo(proposer)
+        .flatMap(key -> Stream.ofNullable(index.lastClosed().get(key)))
+        .findFirst();
   }
 
   /**

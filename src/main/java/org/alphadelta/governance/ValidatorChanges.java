@@ -224,6 +224,13 @@ public final class ValidatorChanges {
         key, one -> ended(one).flatMap(end -> end.change().incoming()).map(Application::key));
   }
 
+  /** Returns a key and the earlier keys of its validator, newest first. */
+  Stream<PublicKey> keysUpTo(PublicKey key) {
+    return Stream.iterate(
+            Optional.of(key), Optional::isPresent, one -> one.flatMap(this::predecessor))
+        .flatMap(Optional::stream);
+  }
+
   /** Returns the key that this key replaced. */
   Optional<PublicKey> predecessor(PublicKey key) {
     return entered(key).flatMap(entry -> entry.change().member());
@@ -238,9 +245,11 @@ public final class ValidatorChanges {
     return key;
   }
 
-  /** Returns the last height at which a proposal of this key was rejected or withdrawn. */
+  /** Returns the last height at which a proposal of this validator was rejected or withdrawn. */
   Optional<Long> lastRefusedOf(PublicKey proposer) {
-    return Optional.ofNullable(index.refused().get(proposer));
+    return keysUpTo(proposer)
+        .flatMap(key -> Stream.ofNullable(index.refused().get(key)))
+        .findFirst();
   }
 
   @Override

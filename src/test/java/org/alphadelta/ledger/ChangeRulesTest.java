@@ -111,6 +111,26 @@ class ChangeRulesTest {
   }
 
   @Test
+  void keepsAProposerPausedAcrossARotation() {
+    chains = TestChains.with(committee(4, 1), Records.with(PARAMETERS, "resubmissionPause", 50L));
+    vote(propose(4, new Remove(v(5))), NO, 4);
+    send(
+        4,
+        new Payload.WithdrawProposal(
+            chains
+                .terms(90)
+                .id(
+                    chains.alpha.chain(),
+                    v(4),
+                    send(4, new Payload.SubmitProposal(chains.terms(90))))));
+    settle(propose(4, rotation(4, 7)));
+
+    assertThat(refusal(7, new Remove(v(5)))).isEqualTo("resubmission-pause");
+    assertThat(refusal(7, new Payload.SubmitProposal(chains.terms(90))))
+        .isEqualTo("resubmission-pause");
+  }
+
+  @Test
   void refusesImpossibleChanges() {
     Application forged = new Application(v(7), Optional.empty(), application(6).signature());
     Application elsewhere = Application.sign(chains.delta.chain(), pair(6), Optional.empty());
@@ -156,6 +176,7 @@ class ChangeRulesTest {
     assertThat(changes().identity(v(7))).isEqualTo(v(4));
     assertThat(refusal(7, rotation(7, 4))).isEqualTo("key-retired");
     assertThat(refusal(1, add(6))).isEqualTo("key-retired");
+    assertThat(refusal(1, new Payload.SubmitProposal(chains.terms(90)))).isEqualTo("key-retired");
     assertThat(refusal(4, new Remove(v(1)))).isEqualTo("not-a-member");
   }
 
