@@ -181,8 +181,14 @@ class ChainPairTest extends ActorSystemTest {
     List<Integer> announced = new ArrayList<>();
     pair.tell(new ChainPair.StartDelta());
     assertThat(look(ChainKind.ALPHA)).isPresent();
-    while (announced.size() < 2) {
-      announced.add(peers.expectMessageClass(Peers.Serve.class).recipients().size());
+    // The peers also learn the members once for each chain that opens.
+    for (int messages = 0; messages < 4; messages++) {
+      Peers.Command next = peers.receiveMessage();
+      if (next instanceof Peers.Serve serve) {
+        announced.add(serve.recipients().size());
+      } else {
+        assertThat(next).isInstanceOf(Peers.Follow.class);
+      }
     }
     peers.expectNoMessage(ActorSystemRun.SILENCE);
     return announced;

@@ -160,7 +160,9 @@ class ValidatorPairTest {
     pair.tell(new ChainPair.StartDelta());
     List<Recipient<?>> recipients = List.of();
     while (recipients.size() < 8) {
-      recipients = peers.expectMessageClass(Peers.Serve.class).recipients();
+      if (peers.receiveMessage() instanceof Peers.Serve serve) {
+        recipients = serve.recipients();
+      }
     }
     TestProbe<Peer.Command> answers = kit.createTestProbe();
     PeerConnection hostile =
