@@ -1,0 +1,69 @@
+package org.alphadelta.cli.signer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.FileSignState;
+import org.alphadelta.store.signing.SigningFolder;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("campaign")
+class SignerMoveTest {
+  private static final ChainId CHAIN =
+      new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.utf8("genesis")));
+
+  @TempDir private Path directory;
+  private final Cli cli = new Cli();
+
+  @Test
+  void aValidatorMovesWithItsWatermarkOnceTheOperatorConfirms() throws Exception {
+    HomeLayout node = new HomeLayout(directory.resolve("node"));
+    SignerHome signer = SignerHome.of(directory.resolve("signer"));
+    Cli.init(node.home(), "devnet");
+    ValidatorKeyFiles files = new ValidatorKeyFiles(node.validatorKey());
+    Signer next =
+        files
+            .load(node.validatorKey().resolveSibling("passphrase"), Optional.of(new SecureRandom()))
+            .rotation()
+            .prepare();
+    List<PublicKey> keys = files.publicKeys();
+    List<Path> rotated = files.rotated();
+    SignRecord record = SignRecord.fresh(CHAIN, keys.getFirst()).covering(40);
+    FileSignState.overwrite(new FileDisk(), node, record);
+
+    String move = "signer init --home %s --network devnet --from %s";
+    cli.type(move, signer.root(), node.home()).exitsWith(ExitCode.NOT_CONFIRMED);
+    assertThat(node.validatorKey()).exists();
+    cli.type(move + " --yes", signer.root(), node.home()).exitsWith(ExitCode.DONE);
+
+    assertThat(signer.settings().publicKeys()).isEqualTo(keys).endsWith(next.publicKey());
+    assertThat(files.publicKeys()).isEqualTo(keys);
+    assertThat(node.validatorKey()).doesNotExist();
+    assertThat(rotated).isNotEmpty().noneMatch(Files::exists);
+    assertThat(new SigningFolder(signer.layout()).entries())
+        .containsExactly(
+            new SigningFolder.State(signer.layout().signState(CHAIN, keys.getFirst()), record));
+    assertThat(cli.type("signer status --home %s -o json", signer.root()).json().get("sign_states"))
+        .hasSize(1);
+  }
+}

@@ -1,0 +1,248 @@
+package org.alphadelta.signer.serve;
+
+import static org.alphadelta.signer.serve.Requests.ALPHA;
+import static org.alphadelta.signer.serve.Requests.DELTA;
+import static org.alphadelta.signer.serve.Requests.KEY;
+import static org.alphadelta.signer.serve.Requests.NEXT;
+import static org.alphadelta.signer.serve.Requests.PROPOSAL;
+import static org.alphadelta.signer.serve.Requests.SUBMISSION;
+import static org.alphadelta.signer.serve.Requests.TARGET;
+import static org.alphadelta.signer.serve.Requests.hash;
+import static org.alphadelta.signer.serve.Requests.sign;
+import static org.alphadelta.signer.serve.Requests.vote;
+import static org.alphadelta.signer.serve.Requests.yes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.NodeTls;
+import org.alphadelta.signer.SignerConnection;
+import org.alphadelta.signer.SignerFrame;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.store.signing.SigningFolder;
+import org.alphadelta.wire.Endpoint;
+import org.alphadelta.wire.ListenAddress;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A hostile node against a signer with real files and sockets. */
+class HostileNodeTest {
+  private static final String SIGNED = "signed";
+  private static final String ASKED = SignerMessage.Refused.NEEDS_APPROVAL;
+  private static final KeyPair LINK = KeyPair.ofSeed(hash("link").bytes());
+  private static final KeyPair NODE = KeyPair.ofSeed(hash("node").bytes());
+
+  @TempDir private Path directory;
+  private SignerHome home;
+  private SigningService service;
+  private Approvals approvals;
+
+  @BeforeEach
+  void start() throws IOException {
+    home = SignerHome.of(directory);
+    create(false);
+    service = open();
+    approvals.approve(Permission.chain(ALPHA), Optional.empty());
+  }
+
+  @AfterEach
+  void stop() {
+    service.close();
+  }
+
+  private void create(boolean isImported) {
+    HeldKey key =
+        new HeldKey(
+            KEY.publicKey(), new HeldKey.InFile(Path.of("unused"), Optional.empty()), isImported);
+    home.write(new SignerSettings(NetworkId.TESTNET, List.of(key)));
+    approvals = new Approvals(home);
+  }
+
+  private SigningService open() {
+    SigningService opened = new SigningService(home);
+    opened.hold(KEY);
+    return opened;
+  }
+
+  private static String outcome(SignerMessage.Sign request, SignerMessage answer) {
+    if (answer instanceof SignerMessage.Signed(Signature signature)) {
+      assertThat(Ed25519.verifier().verify(request.key(), request.message(), signature)).isTrue();
+      return SIGNED;
+    }
+    return ((SignerMessage.Refused) answer).code();
+  }
+
+  private String ask(SignerMessage.Sign request) throws IOException {
+    return outcome(request, service.sign(request, service.judge(request)));
+  }
+
+  private void approve(SignerMessage.Sign request) throws IOException {
+    assertThat(ask(request)).isEqualTo(ASKED);
+    Hash id = approvals.policy().permission(request).orElseThrow().id();
+    approvals.approve(approvals.awaiting(id).orElseThrow(), Optional.empty());
+  }
+
+  @Test
+  void anImportedKeyNeedsAHeightExceptOnFutureChains() throws IOException {
+    create(true);
+    assertThatThrownBy(() -> approve(vote(DELTA, 1, "a"))).isInstanceOf(OperatorError.class);
+    approve(yes(PROPOSAL, SUBMISSION));
+    assertThat(ask(vote(TARGET.chain(ChainKind.DELTA), 1, "a"))).isEqualTo(SIGNED);
+  }
+
+  @Test
+  void madeUpChainsLeaveABoundedTrace() throws IOException {
+    for (int generation = 1; generation <= SignerMessage.MAX_AWAITING + 2; generation++) {
+      ChainId chain = new ChainId(NetworkId.TESTNET, generation, ChainKind.ALPHA, ALPHA.genesis());
+      assertThat(ask(vote(chain, 1, "a"))).isEqualTo(ASKED);
+      assertThat(service.mark(new SignerMessage.Mark(chain, 0)))
+          .isInstanceOf(SignerMessage.Refused.class);
+    }
+    assertThat(approvals.requestIds()).hasSize(SignerMessage.MAX_AWAITING);
+    assertThat(new SigningFolder(home.layout()).entries()).hasSize(1);
+  }
+
+  @Test
+  void aSecondSignerCannotUseTheDirectory() {
+    assertThatThrownBy(this::open).isInstanceOf(OperatorError.class);
+  }
+
+  @Test
+  void twoMachinesShareOneWatermark() throws IOException {
+    try (Machine first = new Machine();
+        Machine second = new Machine()) {
+      SignerConnection one = first.accept(NODE);
+      SignerConnection two = second.accept(NODE);
+      for (long height = 1; height <= 10; height++) {
+        one.write(new SignerFrame(height, vote(ALPHA, height, "a")));
+        two.write(new SignerFrame(height, vote(ALPHA, height, "b")));
+        assertThat(
+                List.of(
+                    outcome(vote(ALPHA, height, "a"), one.read().message()),
+                    outcome(vote(ALPHA, height, "b"), two.read().message())))
+            .containsOnlyOnce(SIGNED);
+      }
+      service.hold(NEXT);
+      assertThat(one.read().message())
+          .isEqualTo(
+              new SignerMessage.Hello(
+                  SignerMessage.VERSION, List.of(KEY.publicKey(), NEXT.publicKey())));
+    }
+  }
+
+  @Test
+  void saysNothingToAnotherNodeKey() throws IOException {
+    try (Machine machine = new Machine()) {
+      assertThatThrownBy(() -> machine.accept(NEXT)).isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void dialsAgainAfterAProtocolError() throws IOException {
+    try (Machine machine = new Machine()) {
+      SignerConnection first = machine.accept(NODE);
+      first.write(new SignerFrame(1, new SignerMessage.Pong(List.of())));
+      assertThatThrownBy(first::read).isInstanceOf(IOException.class);
+      SignerConnection second = machine.accept(NODE);
+      second.write(new SignerFrame(2, new SignerMessage.Ping()));
+      assertThat(second.read()).isEqualTo(new SignerFrame(2, new SignerMessage.Pong(List.of())));
+    }
+  }
+
+  @Test
+  void aVoteIsSignedWhileEndpointsOverflowTheirQueue() throws IOException {
+    Endpoint endpoint =
+        new Endpoint(
+            NetworkId.TESTNET, KEY.publicKey(), NODE.publicKey(), new ListenAddress("node", 1), 1);
+    SignerMessage.Sign flood = sign(endpoint.signingBytes());
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    service.hold(
+        new Signer() {
+          @Override
+          public PublicKey publicKey() {
+            return KEY.publicKey();
+          }
+
+          @Override
+          public Signature sign(Bytes message) {
+            assertThat(!message.equals(flood.message()) || released.join()).isTrue();
+            return KEY.sign(message);
+          }
+        });
+    try (Machine machine = new Machine()) {
+      try {
+        SignerConnection connection = machine.accept(NODE);
+        for (int i = 0; i < NodeSession.MAX_QUEUED + 2; i++) {
+          connection.write(new SignerFrame(1, flood));
+        }
+        assertThat(outcome(flood, connection.read().message()))
+            .isEqualTo(SignerMessage.Refused.BUSY);
+        connection.write(new SignerFrame(2, vote(ALPHA, 1, "a")));
+        SignerFrame answer = connection.read();
+        while (answer.id() != 2) {
+          answer = connection.read();
+        }
+        assertThat(outcome(vote(ALPHA, 1, "a"), answer.message())).isEqualTo(SIGNED);
+      } finally {
+        released.complete(true);
+      }
+    }
+  }
+
+  /** A node's signer port, and the dialer that expects {@link #NODE} there. */
+  private final class Machine implements AutoCloseable {
+    private final ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    private final CompletableFuture<Exception> failure = new CompletableFuture<>();
+    private final List<Socket> sockets = new ArrayList<>();
+    private final NodeDialer dialer;
+
+    Machine() throws IOException {
+      ListenAddress address = ListenAddress.of((InetSocketAddress) port.getLocalSocketAddress());
+      dialer =
+          new NodeDialer(
+              new NodeDialer.Node(NODE.publicKey(), address), LINK, service, failure::complete);
+      dialer.start();
+    }
+
+    SignerConnection accept(KeyPair nodeKey) throws IOException {
+      Socket plain = port.accept();
+      sockets.add(plain);
+      SignerConnection connection =
+          new SignerConnection(NodeTls.of(nodeKey).serverSocket(plain), plain);
+      assertThat(connection.read().message()).isInstanceOf(SignerMessage.Hello.class);
+      return connection;
+    }
+
+    @Override
+    public void close() throws IOException {
+      dialer.close();
+      port.close();
+      for (Socket socket : sockets) {
+        socket.close();
+      }
+      assertThat(failure).isNotDone();
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package org.alphadelta.signer.serve;
+
+import java.util.Optional;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.wire.Samples;
+
+/** Requests that a node could send to its signer. */
+final class Requests {
+  static final KeyPair KEY = KeyPair.ofSeed(hash("key").bytes());
+  static final KeyPair NEXT = KeyPair.ofSeed(hash("next").bytes());
+  static final ChainId ALPHA = new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, hash("alpha"));
+  static final ChainId DELTA = new ChainId(NetworkId.TESTNET, 0, ChainKind.DELTA, hash("delta"));
+  static final GenesisPairId TARGET =
+      new GenesisPairId(NetworkId.MAINNET, 0, hash("new alpha"), hash("new delta"));
+  static final ProposalTerms TERMS = terms();
+  static final Transaction SUBMISSION =
+      new Transaction(ALPHA, NEXT.publicKey(), 7, new Payload.SubmitProposal(TERMS));
+  static final Hash PROPOSAL = TERMS.id(ALPHA, NEXT.publicKey(), 7);
+
+  private Requests() {}
+
+  static Hash hash(String text) {
+    return Sha256.plain(Bytes.utf8(text));
+  }
+
+  private static ProposalTerms terms() {
+    ProposalTerms some = new Samples(1).of(ProposalTerms.class);
+    return new ProposalTerms(
+        NetworkId.TESTNET,
+        TARGET.network(),
+        TARGET.generation(),
+        500,
+        TARGET.alpha(),
+        some.alphaParams(),
+        TARGET.delta(),
+        some.deltaParams(),
+        1,
+        1,
+        0,
+        true,
+        some.alphaHeader(),
+        some.deltaHeader(),
+        some.successor());
+  }
+
+  static SignerMessage.Sign sign(Bytes message) {
+    return new SignerMessage.Sign(KEY.publicKey(), message, Optional.empty());
+  }
+
+  static SignerMessage.Sign vote(
+      ChainId chain, KeyPair key, long height, VoteType type, String block) {
+    Vote vote = new Vote(type, height, 0, Optional.of(hash(block)), key.publicKey());
+    return new SignerMessage.Sign(key.publicKey(), vote.signingBytes(chain), Optional.empty());
+  }
+
+  static SignerMessage.Sign vote(ChainId chain, long height, String block) {
+    return vote(chain, KEY, height, VoteType.PREVOTE, block);
+  }
+
+  static SignerMessage.Sign transaction(long sequence, Payload payload) {
+    return sign(new Transaction(ALPHA, KEY.publicKey(), sequence, payload).signingBytes());
+  }
+
+  static SignerMessage.Sign yes(Hash proposal, Transaction context) {
+    Bytes message = transaction(0, new Payload.CastVote(proposal, Ballot.YES)).message();
+    return new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context.canonical()));
+  }
+
+  static SignerMessage.Sign attestation(GenesisPairId pair, KeyPair key, String file) {
+    Manifest manifest = Manifest.of(Bytes.utf8(file));
+    Attestation attestation = new Attestation(pair, manifest, manifest, key.publicKey());
+    return new SignerMessage.Sign(key.publicKey(), attestation.signingBytes(), Optional.empty());
+  }
+}

@@ -1,0 +1,191 @@
+package org.alphadelta.signer.serve;
+
+import static org.alphadelta.signer.serve.Requests.ALPHA;
+import static org.alphadelta.signer.serve.Requests.DELTA;
+import static org.alphadelta.signer.serve.Requests.KEY;
+import static org.alphadelta.signer.serve.Requests.NEXT;
+import static org.alphadelta.signer.serve.Requests.PROPOSAL;
+import static org.alphadelta.signer.serve.Requests.SUBMISSION;
+import static org.alphadelta.signer.serve.Requests.TARGET;
+import static org.alphadelta.signer.serve.Requests.attestation;
+import static org.alphadelta.signer.serve.Requests.hash;
+import static org.alphadelta.signer.serve.Requests.sign;
+import static org.alphadelta.signer.serve.Requests.transaction;
+import static org.alphadelta.signer.serve.Requests.vote;
+import static org.alphadelta.signer.serve.Requests.yes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.alphadelta.consensus.message.BlockProposal;
+import org.alphadelta.consensus.message.Vote;
+import org.alphadelta.consensus.message.VoteType;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Purpose;
+import org.alphadelta.core.codec.CanonicalWriter;
+import org.alphadelta.governance.Application;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.wire.Endpoint;
+import org.alphadelta.wire.Hello;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.Samples;
+import org.alphadelta.wire.Wanted;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class SigningPolicyTest {
+  private final SigningPolicy policy = new SigningPolicy(NetworkId.TESTNET, id -> false);
+
+  static Stream<Arguments> requests() {
+    PublicKey own = KEY.publicKey();
+    PublicKey other = NEXT.publicKey();
+    Bytes prevote = new Vote(VoteType.PREVOTE, 1, 0, Optional.empty(), own).canonical();
+    Transaction transfer = new Transaction(ALPHA, own, 0, new Payload.TransferPublic(other, 1));
+    ListenAddress address = new ListenAddress("node", 1);
+    return Stream.of(
+        arguments("a vote", vote(ALPHA, 1, "a"), "Consensus"),
+        arguments(
+            "a block proposal",
+            sign(new BlockProposal(1, 0, hash("a"), Optional.empty(), own).signingBytes(DELTA)),
+            "Consensus"),
+        arguments(
+            "an endpoint",
+            sign(new Endpoint(NetworkId.TESTNET, own, other, address, 1).signingBytes()),
+            "Introduction"),
+        arguments("a handshake", handshake(NetworkId.TESTNET, 2), "Introduction"),
+        arguments("a handshake with earlier pins", handshake(NetworkId.DEVNET, 2), "Introduction"),
+        arguments(
+            "an application",
+            sign(Application.signingBytes(ALPHA, own, Optional.of(other))),
+            "Attended"),
+        arguments(
+            "an attestation",
+            attestation(new GenesisPairId(NetworkId.TESTNET, 0, hash("a"), hash("d")), KEY, "f"),
+            "Attest"),
+        arguments("a Yes with its terms", yes(PROPOSAL, SUBMISSION), "Attended"),
+        arguments(
+            "a Yes without terms",
+            transaction(0, new Payload.CastVote(PROPOSAL, Ballot.YES)),
+            "signer-unexplained"),
+        arguments("a Yes with other terms", yes(hash("another"), SUBMISSION), "signer-unexplained"),
+        arguments(
+            "a vote on another network",
+            vote(TARGET.chain(ChainKind.ALPHA), 1, "a"),
+            "signer-other-network"),
+        arguments(
+            "a handshake on a later network",
+            handshake(NetworkId.MAINNET, 2),
+            "signer-other-network"),
+        arguments("a node key's handshake", handshake(NetworkId.TESTNET, 1), "signer-malformed"),
+        arguments("arbitrary bytes", sign(Bytes.utf8("hello")), "signer-malformed"),
+        arguments(
+            "an unknown purpose",
+            sign(new SigningBytes("adn/sign/other", ALPHA, prevote).canonical()),
+            "signer-malformed"),
+        arguments(
+            "a prevote tagged as a precommit",
+            sign(Purpose.PRECOMMIT.signingBytes(ALPHA, prevote)),
+            "signer-malformed"),
+        arguments(
+            "a vote tagged as a handshake",
+            sign(Purpose.HANDSHAKE.signingBytes(ALPHA, prevote)),
+            "signer-malformed"),
+        arguments(
+            "a vote tagged as an application",
+            sign(Purpose.APPLICATION.signingBytes(ALPHA, prevote)),
+            "signer-malformed"),
+        arguments(
+            "another author's vote",
+            sign(vote(ALPHA, NEXT, 1, VoteType.PREVOTE, "a").message()),
+            "signer-malformed"),
+        arguments(
+            "a transfer under another chain",
+            sign(Purpose.TRANSACTION.signingBytes(DELTA, transfer.canonical())),
+            "signer-malformed"),
+        arguments(
+            "a trailing byte",
+            sign(Bytes.join(List.of(vote(ALPHA, 1, "a").message(), Bytes.of((byte) 0)))),
+            "signer-malformed"));
+  }
+
+  private static SignerMessage.Sign handshake(NetworkId network, int keyKind) {
+    Hello some = new Samples(1).of(Hello.class);
+    Hello hello =
+        new Hello(
+            some.protocolMin(),
+            some.protocolMax(),
+            new Wanted.Unknown(network, 0),
+            some.nonce(),
+            some.nodeKey(),
+            Optional.empty(),
+            Optional.empty(),
+            "adn");
+    Bytes content =
+        new CanonicalWriter()
+            .uint(1, 1)
+            .uint(2, keyKind)
+            .bytes(3, hello.nodeKey().bytes())
+            .bytes(4, hello.nodeKey().bytes())
+            .bytes(5, hello.nonce())
+            .bytes(6, hello.nonce())
+            .message(7, hello)
+            .message(8, hello)
+            .toBytes();
+    return sign(Purpose.HANDSHAKE.signingBytes(hello.wanted().chain(), content));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("requests")
+  void judges(String name, SignerMessage.Sign request, String expected) {
+    Ruling ruling = policy.judge(request);
+    assertThat(
+            ruling instanceof Ruling.Never never
+                ? never.reason().code()
+                : ruling.getClass().getSimpleName())
+        .as(name)
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void onlyASyncConfirmationIsSentWithoutTheOperator() {
+    for (int seed = 0; seed < 20; seed++) {
+      for (Class<?> kind : Samples.leaves(Payload.class)) {
+        Ruling ruling = policy.judge(transaction(0, (Payload) new Samples(seed).of(kind)));
+        assertThat(ruling instanceof Ruling.Unattended)
+            .as("%s", kind)
+            .isEqualTo(kind == Payload.ConfirmSync.class);
+      }
+    }
+  }
+
+  @Test
+  void showsAValidatorChangeOnlyIfItHasTheIdOfTheVote() {
+    ValidatorChange change = new ValidatorChange.Remove(NEXT.publicKey());
+    Bytes context =
+        new Transaction(ALPHA, KEY.publicKey(), 3, new Payload.ProposeChange(change)).canonical();
+    Function<Hash, String> shown =
+        id -> {
+          Bytes message = transaction(0, new Payload.VoteOnChange(id, Ballot.YES)).message();
+          return policy
+              .permission(new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context)))
+              .orElseThrow()
+              .sentence();
+        };
+    assertThat(shown.apply(change.id(ALPHA, KEY.publicKey(), 3))).contains(NEXT.publicKey().hex());
+    assertThat(shown.apply(hash("another"))).doesNotContain(NEXT.publicKey().hex());
+  }
+}
