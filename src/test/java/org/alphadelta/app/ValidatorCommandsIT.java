@@ -38,7 +38,7 @@ class ValidatorCommandsIT {
       assertThat(type(sole, "history").exitsWith(0).out().lines()).hasSize(2);
       assertThat(type(sole, "history", "--limit", "1").exitsWith(0).out().lines()).hasSize(1);
 
-      type(sole, "leave", "--yes").isRefused(3, "no-governor-left");
+      assertThat(type(sole, "leave", "--yes").exitsWith(3).err()).contains("no-governor-left");
       type(sole, "propose", "role", sole.address(), "public").isRefused(3, "no-governor-left");
       type(sole, "apply").isRefused(3, "already-a-member");
       type(sole, "propose", "add", sole.pair().toString()).exitsWith(3);

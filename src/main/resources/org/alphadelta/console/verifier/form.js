@@ -55,7 +55,8 @@ const verdictBadge = (verdict) => badge(VERDICTS[verdict].title, VERDICTS[verdic
 const wholeHash = (hash) => html`<code>${hash}</code>`;
 
 function upgradeFact({ from, to, certificate }) {
-  const { proposal, yesVotes, committee, activation, commit } = certificate;
+  const { proposal, yesVotes, founders, changes, activation, commit } = certificate;
+  const committee = changes.at(-1)?.next ?? founders;
   const governors = keysOf(committee, GOVERNOR);
   const yes = yesVotes.filter((vote) => governors.includes(vote.transaction.sender));
   return [`Upgrade to ${nameOf(to)}`, html`${yes.length} of ${governors.length} governors of
