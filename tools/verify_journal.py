@@ -626,7 +626,7 @@ class Store:
 _LAYOUTS = """
 JournalRecord stream:text sequence:u64 previous:hash manifest:text payload:bytes time:u64 link:hash
     correlation:Correlation? cause:EventId?
-Correlation subject:1-3 id:hash
+Correlation subject:1-4 id:hash
 EventId stream:text sequence:u64
 StreamPosition stream:text sequence:u64 link:hash
 JournalAnchor journal:hash? newest:StreamPosition* before:StreamPosition*
@@ -664,13 +664,27 @@ Evidence | first_vote:SignedVote second_vote:SignedVote
     | departed_proposal_chain:ChainId departed_proposal:SignedProposal last_proposal_height:u64
 Offence chain:ChainId? evidence:Evidence
 
+Application key:key rotates:key? signature:signature
+Add application:Application role:1-2
+Remove validator:key
+Replace validator:key application:Application
+SetRole validator:key role:1-2
+Rotate validator:key application:Application
+Leave validator:key
+ValidatorChange | add:Add | remove:Remove | replace:Replace | set_role:SetRole | rotate:Rotate | leave:Leave
+CommitteeChange header:BlockHeader certificate:CommitCertificate next:Committee
+
 TransferPublic recipient:key amount:u64 memo:bytes
 SubmitProposal terms:ProposalTerms
 WithdrawProposal proposal:hash
 CastVote proposal:hash ballot:1-3
 AttestReadiness proposal:hash alpha:hash delta:hash
+ProposeChange change:ValidatorChange
+VoteOnChange id:hash ballot:1-3
+ConfirmSync id:hash block:Anchor
 Transaction chain:ChainId sender:key sequence:u64 | transfer_public:TransferPublic | submit_proposal:SubmitProposal |
-    withdraw_proposal:WithdrawProposal | cast_vote:CastVote | attest_readiness:AttestReadiness
+    withdraw_proposal:WithdrawProposal | cast_vote:CastVote | attest_readiness:AttestReadiness |
+    propose_change:ProposeChange | vote_on_change:VoteOnChange | confirm_sync:ConfirmSync
 SignedTransaction transaction:Transaction signature:signature
 
 Manifest size:u64 chunks:hash*
@@ -679,7 +693,7 @@ SignedAttestation attestation:Attestation signature:signature
 DoubleAttestation first:SignedAttestation second:SignedAttestation
 UpgradeCertificate source:GenesisHeader committee:Committee attestations:SignedAttestation* proposal:hash
     terms:ProposalTerms proposer:key sequence:u64 yes_votes:SignedTransaction* stayers:Committee activation:BlockHeader
-    commit:CommitCertificate
+    commit:CommitCertificate changes:CommitteeChange*
 
 governor.proposal-recorded.1 chain:hash proposal:Proposal
 governor.vote-recorded.1 chain:hash proposal:hash voter:key role:1-2 cast:RecordedBallot
@@ -703,6 +717,18 @@ ratifier.proposal-closed.1 chain:hash proposal:hash height:u64 block:hash govern
 ratifier.proposal-closed.2 chain:hash proposal:hash height:u64 block:hash governors:BallotCount publics:BallotCount
     status:1-5 decision:Decision?
 
+validators.change-requested.1 chain:hash sender:key change:ValidatorChange height:u64
+validators.request-abandoned.1 chain:hash change:ValidatorChange reason:text
+validators.ballot-cast.1 chain:hash id:hash voter:key ballot:1-3
+validators.ballot-abandoned.1 chain:hash id:hash reason:text
+validators.change-proposed.1 chain:hash id:hash height:u64 proposer:key change:ValidatorChange
+validators.ballot-counted.1 chain:hash id:hash height:u64 voter:key ballot:1-3
+validators.sync-confirmed.1 chain:hash id:hash height:u64 block:Anchor
+validators.change-scheduled.1 chain:hash id:hash height:u64 effective_height:u64
+validators.change-closed.1 chain:hash id:hash height:u64 status:1-7
+validators.change-effective.1 chain:hash id:hash height:u64 change:ValidatorChange members:u64
+validators.delta-followed.1 chain:hash id:hash closing_height:u64
+
 genesis.imported.1 pair:GenesisPairId
 genesis.accepted.1 pair:GenesisPairId pinned:u32 attestations:SignedAttestation*
 genesis.attested.1 pair:GenesisPairId attestation:SignedAttestation
@@ -724,7 +750,7 @@ node.condition-started.1 code:text subject:text since_millis:u64 sentence:text v
 node.condition-changed.1 code:text subject:text sentence:text validators:key*
 node.condition-ended.1 code:text subject:text lasted_millis:u64?
 
-Obstacle kind:1-10 subject:text found:text expected:text
+Obstacle kind:1-11 subject:text found:text expected:text
 succession.preflighted.1 proposal:hash source:GenesisPairId target:GenesisPairId activation_height:u64
 succession.activated.1 proposal:hash source:GenesisPairId height:u64 block:hash certificate:UpgradeCertificate
 succession.alpha-genesis-verified.1 proposal:hash alpha:hash
@@ -1008,21 +1034,22 @@ def satisfies_67_percent(yes: int, total: int) -> bool:
 
 def check_certificate(certificate: Value, genesis: Value) -> None:
     """Verifies an upgrade certificate, trusting only the hash of the source chain's Alpha genesis."""
-    source, committee = certificate["source"], certificate["committee"]
+    source, founders = certificate["source"], certificate["committee"]
     genesis_hash = tagged("adn/genesis-header", source.raw)
     chain = chain_id(source["network"], source["generation"], source["kind"], genesis_hash)
     require(genesis_hash == genesis["alpha"], "the certificate is for a different source chain")
     require(source["kind"] == ALPHA, "the source is not an Alpha chain")
-    require(committee_hash(committee) == source["committee"], "the committee does not match the source genesis")
+    require(committee_hash(founders) == source["committee"], "the committee does not match the source genesis")
     check_attestations(certificate, genesis, chain)
+    committee = check_changes(certificate, chain)
     by = _bytes(1, certificate["proposer"]) + _number(2, certificate["sequence"])
     identity = tagged("adn/proposal", chain, certificate["terms"].raw, by)
     require(identity == certificate["proposal"], "the proposal's id does not match its terms")
     require(certificate["proposer"] in keys_of(committee), "the proposer is not a committee member")
     check_terms(certificate["terms"], source, genesis_hash)
-    yes = check_votes(certificate, chain)
+    yes = check_votes(certificate, committee, chain)
     check_approval(certificate["terms"], committee, yes)
-    check_activation(certificate, chain)
+    check_activation(certificate, committee, chain)
 
 
 def check_attestations(certificate: Value, genesis: Value, chain: bytes) -> None:
@@ -1039,6 +1066,22 @@ def check_attestations(certificate: Value, genesis: Value, chain: bytes) -> None
         require(genuine, "an attestation has an invalid signature")
     require(len(answers) == 1, "the attestations disagree")
     require(satisfies_67_percent(len(signers), len(governors)), "too few governors attested the source")
+
+
+def check_changes(certificate: Value, chain: bytes) -> Value:
+    """Follows the validator changes from the genesis committee, and returns the committee that voted."""
+    committee, height = certificate["committee"], 0
+    for change in certificate["changes"]:
+        block = change["header"]
+        name = f"the validator change in block {block['height']}"
+        require(block["chain"].raw == chain, f"{name} is from a different chain")
+        require(height < block["height"] < certificate["terms"]["activation_height"], f"{name} is out of order")
+        require(block["upgrade"] is None, f"{name} is an upgrade")
+        require(block["committee"] == committee_hash(committee), f"{name} starts from a different committee")
+        require(block["next_committee"] == committee_hash(change["next"]), f"{name} names a different next committee")
+        check_commit(name, block, change["certificate"], committee, chain)
+        committee, height = change["next"], block["height"]
+    return committee
 
 
 def check_terms(terms: Value, source: Value, genesis_hash: bytes) -> None:
@@ -1072,10 +1115,10 @@ def check_terms(terms: Value, source: Value, genesis_hash: bytes) -> None:
     require(len(inherits) == 1, "only one of the two target chains inherits its accounts")
 
 
-def check_votes(certificate: Value, chain: bytes) -> list[bytes]:
+def check_votes(certificate: Value, committee: Value, chain: bytes) -> list[bytes]:
     """Checks the Yes votes and returns the voters' keys. All other members must be listed as remaining."""
     yes = [vote["transaction"]["sender"] for vote in certificate["yes_votes"]]
-    members = certificate["committee"]["members"]
+    members = committee["members"]
     require(yes == sorted(set(yes)), "Yes votes are not sorted by key, or repeat a key")
     require(set(yes) <= {member["key"] for member in members}, "a Yes vote is from a non-member")
     for vote in certificate["yes_votes"]:
@@ -1107,27 +1150,32 @@ def check_approval(terms: Value, committee: Value, yes: list[bytes]) -> None:
     require(enough, "too few governors of the target committee voted Yes")
 
 
-def check_activation(certificate: Value, chain: bytes) -> None:
+def check_activation(certificate: Value, committee: Value, chain: bytes) -> None:
     """Checks that the activation block names the proposal and the remaining validators, and that a quorum signed it."""
-    block, commit, committee = certificate["activation"], certificate["commit"], certificate["committee"]
-    members = keys_of(committee)
+    block = certificate["activation"]
     require(block["chain"].raw == chain, "the activation block is from a different chain")
     require(block["height"] == certificate["terms"]["activation_height"], "the activation block's height is wrong")
     require(block["upgrade"] == certificate["proposal"], "the activation block names a different upgrade")
-    require(block["committee"] == certificate["source"]["committee"], "the activation block's committee is wrong")
+    require(block["committee"] == committee_hash(committee), "the activation block's committee is wrong")
     require(block["next_committee"] == committee_hash(certificate["stayers"]), "the block's next committee is wrong")
     require(block["inherited"] is None, "the activation block names inherited accounts, as only block 1 may")
-    require(block["proposer"] in members, "the activation block's proposer is not a committee member")
+    require(block["proposer"] in keys_of(committee), "the activation block's proposer is not a committee member")
+    check_commit("the activation block", block, certificate["commit"], committee, chain)
+
+
+def check_commit(name: str, block: Value, commit: Value, committee: Value, chain: bytes) -> None:
+    """Checks that more than two thirds of the committee precommitted the block, which errors call `name`."""
+    members = keys_of(committee)
     named = (commit["height"], commit["value"]) == (block["height"], tagged("adn/block-header", block.raw))
     require(named, "the commit certificate is for a different block")
     signers = [one["validator"] for one in commit["signatures"]]
     require(signers == sorted(set(signers)) and set(signers) <= set(members), "signers are unsorted or not members")
-    require(3 * len(signers) > 2 * len(members), "the activation block has too few signatures")
+    require(3 * len(signers) > 2 * len(members), f"{name} has too few signatures")
     start = _number(1, PRECOMMIT) + _number(2, commit["height"]) + _number(3, commit["round"])
     start += _bytes(4, commit["value"])
     for one in commit["signatures"]:
         genuine = signed("precommit", chain, start + _bytes(5, one["validator"]), one["validator"], one["signature"])
-        require(genuine, "the activation block has an invalid signature")
+        require(genuine, f"{name} has an invalid signature")
 
 
 # --- the journal ------------------------------------------------------------------------------------------------------
@@ -1331,7 +1379,9 @@ def read_checkpoints(path: Path, key: bytes, report: Report) -> list[Checkpoint]
 
 MAPPING = 1
 FIRST_STREAM = 10
-KNOWN_STREAMS = ("node", "genesis", "governor", "ratifier", "succession", "evidence-alpha", "evidence-delta")
+KNOWN_STREAMS = (
+    "node", "genesis", "governor", "ratifier", "validators", "succession", "evidence-alpha", "evidence-delta",
+)
 ANCHOR_SLOT = 16384
 
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.cli.Typed;
@@ -25,6 +26,7 @@ import org.alphadelta.core.Vectors;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
@@ -143,6 +145,36 @@ class SecondVerifierIT {
         """;
     assertThat(SecondVerifier.lines(program, cases.toString()))
         .containsExactly("ok", "refused", "refused", "ok");
+  }
+
+  @Test
+  void theSecondVerifierAcceptsAnUpgradeAfterValidatorChangesOnlyIfEachIsProven() {
+    List<String> certificates = new ArrayList<>();
+    certificates.add(ChangedUpgrade.CERTIFICATE.canonical().hex());
+    ChangedUpgrade.brokenChanges()
+        .forEach(
+            changes ->
+                certificates.add(
+                    Records.with(ChangedUpgrade.CERTIFICATE, "changes", changes)
+                        .canonical()
+                        .hex()));
+    String program =
+        """
+        from verify_journal import Malformed, check_certificate, decode
+        genesis = decode("GenesisPairId", bytes.fromhex(sys.stdin.readline()))
+        for line in sys.stdin:
+            try:
+                check_certificate(decode("UpgradeCertificate", bytes.fromhex(line)), genesis)
+                print("ok")
+            except Malformed:
+                print("refused")
+        """;
+    String source = ChangedUpgrade.SOURCE.id().canonical().hex();
+    List<String> verdicts =
+        SecondVerifier.lines(program, source + "\n" + String.join("\n", certificates));
+
+    assertThat(verdicts).hasSameSizeAs(certificates).startsWith("ok");
+    assertThat(verdicts.subList(1, verdicts.size())).containsOnly("refused");
   }
 
   /**

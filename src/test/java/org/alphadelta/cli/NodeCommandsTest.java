@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.GenesisApi.AttestationJson;
@@ -36,12 +38,14 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.harness.Directories;
@@ -164,11 +168,17 @@ class NodeCommandsTest {
     GenesisPair target = Pairs.successor(source, 3, 7);
     TestChains chains = Pairs.chains(source);
     Hash id = Pairs.propose(chains, 1, Pairs.terms(source, target, 40));
+    Proposal open = chains.alpha.state().governance().proposal(id).orElseThrow();
     serveGenesis(source);
     node.on("POST /v1/admin/votes", 202, "{\"id\":\"" + ID + "\"}")
+        .on("GET /v1/proposals/" + ID, ProposalJson.of(open))
         .on(
-            "GET /v1/proposals/" + ID,
-            ProposalJson.of(chains.alpha.state().governance().proposal(id).orElseThrow()));
+            "GET /testnet/alpha/committee/latest?generation=0",
+            new CommitteeAtJson(
+                ChainIdJson.of(chains.alpha.chain()),
+                open.createdAtHeight(),
+                CommitteeJson.of(NetworkId.TESTNET, source.committee()),
+                source.committee().canonical()));
 
     Cli.Outcome early = run("proposal vote ID yes --yes --home HOME").exitsWith(0);
     assertThat(early.errLines().getFirst()).contains("DROPS ALL BALANCES");
