@@ -70,6 +70,8 @@ class HelpExamplesIT {
           3,
           "adn proposal submit",
           3,
+          "adn keys new-validator",
+          3,
           "adn upgrade retry",
           3,
           "adn upgrade preflight",
