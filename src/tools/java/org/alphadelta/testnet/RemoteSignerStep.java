@@ -51,7 +51,7 @@ final class RemoteSignerStep {
     this.validator = machines.getFirst();
     this.watch = run.watch(network.founders());
     run.begin(STEP, "The key of " + validator + " moves into SoftHSM, behind a remote signer");
-    this.host = validator.home().getParent().resolveSibling("signer-host").toAbsolutePath();
+    this.host = validator.home().toAbsolutePath().resolve("../../signer-host").normalize();
     this.signer = new SignerSetup(host.resolve("signer"), run.runner().setup(STEP).adn());
     importKey();
     for (Participant machine : machines) {
