@@ -35,6 +35,7 @@ class ValidatorCommandsIT {
           Json.read(type(sole, "list", "-o", "json").exitsWith(0).out(), ValidatorsJson.class);
       CommitteeMemberJson member = now.alpha().orElseThrow().validators().getFirst();
       assertThat(member.identity()).hasToString(sole.address()).isNotEqualTo(member.address());
+      assertThat(type(sole, "list").exitsWith(0).out()).contains(member.address() + " (this node)");
       assertThat(type(sole, "history").exitsWith(0).out().lines()).hasSize(2);
       assertThat(type(sole, "history", "--limit", "1").exitsWith(0).out().lines()).hasSize(1);
 

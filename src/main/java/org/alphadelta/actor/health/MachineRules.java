@@ -63,7 +63,11 @@ public final class MachineRules {
     return requests.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Condition.of(ConditionCode.APPROVAL_NEEDED, NODE, now, requests.getLast())
+            Condition.of(
+                    ConditionCode.APPROVAL_NEEDED,
+                    NODE,
+                    now,
+                    requests.getLast().replaceFirst("[.]$", ""))
                 .with("requests", requests.size()));
   }
 

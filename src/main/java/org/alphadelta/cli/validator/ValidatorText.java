@@ -13,6 +13,7 @@ import org.alphadelta.api.json.ValidatorApi.CommitteeMemberJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.cli.Quantities;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.Ballot;
@@ -24,12 +25,13 @@ final class ValidatorText {
 
   private ValidatorText() {}
 
-  static List<String> validators(ValidatorsJson all, ValidatorNames names) {
+  static List<String> validators(ValidatorsJson all, ValidatorNames configured) {
     if (all.alpha().isEmpty()) {
       return List.of("The node has not started its chains yet.");
     }
     ChainValidatorsJson alpha = all.alpha().get();
     List<CommitteeMemberJson> members = alpha.validators();
+    ValidatorNames names = configured.following(key -> currentKey(key, members));
     long governors = members.stream().filter(member -> member.role() == Role.GOVERNOR).count();
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -55,6 +57,14 @@ final class ValidatorText {
     return lines;
   }
 
+  private static PublicKey currentKey(PublicKey first, List<CommitteeMemberJson> members) {
+    return members.stream()
+        .filter(member -> member.identity().key().equals(first))
+        .map(CommitteeMemberJson::key)
+        .findFirst()
+        .orElse(first);
+  }
+
   private static List<String> roles(ChainValidatorsJson chain) {
     return Json.list(chain.validators(), member -> member.key().hex() + member.role());
   }
@@ -67,7 +77,9 @@ final class ValidatorText {
         member.role(),
         member.since(),
         member.lastSeen().map(height -> "last signed " + height).orElse("has not signed recently"),
-        member.identity().equals(member.address()) ? "" : ", first key " + member.identity());
+        member.identity().equals(member.address())
+            ? ""
+            : ", first key " + member.identity().key().brief());
   }
 
   private static String size(long members, long governors, String tolerates) {
