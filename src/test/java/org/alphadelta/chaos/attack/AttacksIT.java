@@ -57,7 +57,17 @@ class AttacksIT {
             Stream.concat(Stream.of(read("liar")), others().stream())
                 .flatMap(text -> ScenarioReader.read("test", text, catalog).rules().stream())
                 .map(Rule::does))
-        .containsAll(catalog.entries().stream().map(CatalogEntry::name).toList());
+        .containsAll(names(catalog.entries(), true));
+    // These cannot run on real processes. `adn chaos simulate --changes` draws them instead.
+    assertThat(names(catalog.entries(), false))
+        .containsExactlyInAnyOrder("departed-key", "both-keys", "rotate-again");
+  }
+
+  private static List<String> names(List<CatalogEntry> entries, boolean real) {
+    return entries.stream()
+        .filter(entry -> entry.runsOn().contains(Mode.REAL) == real)
+        .map(CatalogEntry::name)
+        .toList();
   }
 
   static List<String> others() throws IOException {
