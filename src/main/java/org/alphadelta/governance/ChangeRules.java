@@ -84,9 +84,9 @@ public final class ChangeRules {
   /** Checks that a change can be applied to a committee, whoever asks for it and whenever. */
   public static Optional<Rejection> check(
       ValidatorChange change, Committee committee, ValidatorChanges changes) {
-    Optional<PublicKey> stranger = change.member().filter(key -> !committee.contains(key));
-    if (stranger.isPresent()) {
-      return Optional.of(ChangeRejections.unknownValidator(stranger.get()));
+    Optional<PublicKey> outsider = change.member().filter(key -> !committee.contains(key));
+    if (outsider.isPresent()) {
+      return Optional.of(ChangeRejections.unknownValidator(outsider.get()));
     }
     if (change instanceof ValidatorChange.SetRole set
         && committee.role(set.validator()).orElseThrow() == set.role()) {
