@@ -31,7 +31,8 @@ public record NodeEnvironment(
     Pins pins,
     ProposalBudget budget,
     NodeMetrics metrics,
-    Gateways gateways) {
+    Gateways gateways,
+    OpenStores stores) {
 
   public NodeEnvironment(
       Disk disk,
@@ -48,7 +49,8 @@ public record NodeEnvironment(
         pins,
         ProposalBudget.STANDARD,
         new NodeMetrics(),
-        Gateways.NONE);
+        Gateways.NONE,
+        new OpenStores());
   }
 
   /** Returns the validator's current key. A rotation changes it, so do not keep the result. */
@@ -63,18 +65,21 @@ public record NodeEnvironment(
 
   public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, other, pins, budget, metrics, gateways);
+        disk, home, verifier, checks, other, pins, budget, metrics, gateways, stores);
   }
 
   public NodeEnvironment with(ProposalBudget other) {
-    return new NodeEnvironment(disk, home, verifier, checks, keys, pins, other, metrics, gateways);
+    return new NodeEnvironment(
+        disk, home, verifier, checks, keys, pins, other, metrics, gateways, stores);
   }
 
   public NodeEnvironment with(NodeMetrics other) {
-    return new NodeEnvironment(disk, home, verifier, checks, keys, pins, budget, other, gateways);
+    return new NodeEnvironment(
+        disk, home, verifier, checks, keys, pins, budget, other, gateways, stores);
   }
 
   public NodeEnvironment with(Gateways other) {
-    return new NodeEnvironment(disk, home, verifier, checks, keys, pins, budget, metrics, other);
+    return new NodeEnvironment(
+        disk, home, verifier, checks, keys, pins, budget, metrics, other, stores);
   }
 }

@@ -116,6 +116,15 @@ enum FrameHandling {
   CHANGES_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
   CHANGES_RESPONSE(
       GENESIS, REST, answers(CHANGES_REQUEST, CHANGES_BYTES), checks(1), GENESIS_STORE),
+  /** Consecutive headers are neighbours on disk, so one read yields several. */
+  HEADERS_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(64), GENESIS_STORE),
+  HEADERS_RESPONSE(
+      GENESIS,
+      REST,
+      answers(HEADERS_REQUEST, Limits.HEADERS_BYTES),
+      NOTHING,
+      GENESIS_STORE,
+      BLOCK_FETCHER),
   INHERITANCE_REQUEST(GENESIS, REST, unasked(SMALL_BYTES), reads(4), GENESIS_STORE),
   INHERITANCE_RESPONSE(
       GENESIS, REST, answers(INHERITANCE_REQUEST, INHERITANCE_BYTES), checks(1), GENESIS_STORE),

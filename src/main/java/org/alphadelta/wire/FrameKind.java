@@ -26,6 +26,8 @@ import org.alphadelta.wire.StateMessage.ChangesRequest;
 import org.alphadelta.wire.StateMessage.ChangesResponse;
 import org.alphadelta.wire.StateMessage.ChunkRequest;
 import org.alphadelta.wire.StateMessage.ChunkResponse;
+import org.alphadelta.wire.StateMessage.HeadersRequest;
+import org.alphadelta.wire.StateMessage.HeadersResponse;
 import org.alphadelta.wire.StateMessage.InheritanceRequest;
 import org.alphadelta.wire.StateMessage.InheritanceResponse;
 import org.alphadelta.wire.StateMessage.OutlineRequest;
@@ -133,7 +135,10 @@ public enum FrameKind {
       38, FrameHandling.RECOGNITION, PeerMessage.Recognition.CODEC, PeerMessage.Recognition.class),
   CHANGES_REQUEST(39, FrameHandling.CHANGES_REQUEST, ChangesRequest.CODEC, ChangesRequest.class),
   CHANGES_RESPONSE(
-      40, FrameHandling.CHANGES_RESPONSE, ChangesResponse.CODEC, ChangesResponse.class);
+      40, FrameHandling.CHANGES_RESPONSE, ChangesResponse.CODEC, ChangesResponse.class),
+  HEADERS_REQUEST(41, FrameHandling.HEADERS_REQUEST, HeadersRequest.CODEC, HeadersRequest.class),
+  HEADERS_RESPONSE(
+      42, FrameHandling.HEADERS_RESPONSE, HeadersResponse.CODEC, HeadersResponse.class);
 
   /**
    * The frame kinds by their protobuf field number. The map avoids a linear search for every

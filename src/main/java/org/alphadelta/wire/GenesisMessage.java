@@ -37,6 +37,7 @@ public sealed interface GenesisMessage extends PeerMessage
           StateMessage.ChunkRequest,
           StateMessage.SnapshotRequest,
           StateMessage.ChangesRequest,
+          StateMessage.HeadersRequest,
           StateMessage.InheritanceRequest {}
 
   record AttestationsRequest(NetworkId network, int generation) implements Request {

@@ -16,6 +16,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.ledger.sync.ChangePage;
+import org.alphadelta.ledger.sync.HeaderRange;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
@@ -92,6 +93,9 @@ public final class Limits {
 
   /** The maximum size of a response with one page of validator changes. */
   public static final int CHANGES_BYTES = ChangePage.MAX_BYTES + KIB;
+
+  /** An encoded header takes less than 512 bytes. */
+  public static final int HEADERS_BYTES = HeaderRange.MAX_COUNT * 512 + KIB;
 
   /** The maximum size of a response that proves which accounts a chain inherits. */
   public static final int INHERITANCE_BYTES = Inheritance.MAX_BYTES + KIB;

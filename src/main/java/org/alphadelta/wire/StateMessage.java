@@ -1,14 +1,17 @@
 package org.alphadelta.wire;
 
+import java.util.List;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.sync.ChangePage;
+import org.alphadelta.ledger.sync.HeaderRange;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
@@ -167,6 +170,33 @@ public sealed interface StateMessage extends GenesisMessage {
     public InheritanceResponse {
       Bounds.require(
           content.length() <= Inheritance.MAX_BYTES, "an inheritance's size", content.length());
+    }
+  }
+
+  /** Requests block headers, which nodes never prune. */
+  record HeadersRequest(HeaderRange range) implements StateMessage, Request {
+    public static final Codec<HeadersRequest> CODEC =
+        Codec.of(
+            "headers request",
+            Codec.SMALL_BYTES,
+            Field.of(1, "range", HeaderRange.CODEC, HeadersRequest::range),
+            HeadersRequest::new);
+  }
+
+  /** Carries all headers of the requested range, newest first, or none. */
+  record HeadersResponse(HeaderRange range, List<Header> headers) implements StateMessage {
+    public static final Codec<HeadersResponse> CODEC =
+        Codec.of(
+            "headers response",
+            Limits.HEADERS_BYTES,
+            Field.of(1, "range", HeaderRange.CODEC, HeadersResponse::range),
+            Field.list(2, "headers", HeaderRange.MAX_COUNT, Header.CODEC, HeadersResponse::headers),
+            HeadersResponse::new);
+
+    public HeadersResponse {
+      Bounds.require(
+          headers.size() <= HeaderRange.MAX_COUNT, "a number of headers", headers.size());
+      headers = List.copyOf(headers);
     }
   }
 }

@@ -177,16 +177,19 @@ record OpenChain(
       pruneBacklog(loaded.store(), head.chain());
       Consensus.Blocks blocks =
           blocks(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
-      return new OpenChain(
-          loaded.store(),
-          head.origin(),
-          spawn(
-              Consensus.create(consensus(head.chain(), genesis, blocks), consensusListener),
-              "consensus",
-              head.kind(),
-              "adn-agreement-dispatcher"),
-          blocks,
-          peerSide(head, loaded.store(), blocks));
+      OpenChain chain =
+          new OpenChain(
+              loaded.store(),
+              head.origin(),
+              spawn(
+                  Consensus.create(consensus(head.chain(), genesis, blocks), consensusListener),
+                  "consensus",
+                  head.kind(),
+                  "adn-agreement-dispatcher"),
+              blocks,
+              peerSide(head, loaded.store(), blocks));
+      environment.node().stores().add(head.chain(), loaded.store());
+      return chain;
     }
 
     private void pruneBacklog(LevelBlockStore store, ChainId chain) {

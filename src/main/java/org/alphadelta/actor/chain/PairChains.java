@@ -76,6 +76,7 @@ final class PairChains {
 
   /** Closes the stores, and first waits for one that is still loading. */
   void close() {
+    open.values().forEach(chain -> opener.environment().node().stores().remove(chain.store()));
     for (ChainKind kind : List.of(ChainKind.DELTA, ChainKind.ALPHA)) {
       Optional.ofNullable(loading.get(kind))
           .ifPresentOrElse(

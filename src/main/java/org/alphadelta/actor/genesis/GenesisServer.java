@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.OpenStores;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -35,8 +36,8 @@ import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
 
 /**
- * Serves genesis chunks, attestations, parameter files, upgrade certificates, inherited accounts
- * and state snapshots to peers.
+ * Serves genesis chunks, attestations, parameter files, upgrade certificates, inherited accounts,
+ * block headers and state snapshots to peers.
  *
  * <p>Each connection has at most one response in flight. The next response is read from disk only
  * after the previous response has been written. A peer that requests everything and reads nothing
@@ -78,6 +79,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   private final ParameterStore parameters;
   private final SnapshotFiles snapshots;
   private final StateFiles state;
+  private final OpenStores stores;
   private final InheritanceFiles inheritances;
   private final Map<PeerConnection, Deque<Service>> services = new LinkedHashMap<>();
   private Offer offer = new Offer(Map.of(), List.of(), List.of());
@@ -91,6 +93,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     this.parameters = new ParameterStore(environment.disk(), environment.home());
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
     this.state = snapshots.trees();
+    this.stores = environment.stores();
     this.inheritances = new InheritanceFiles(environment.disk(), environment.home());
   }
 
@@ -156,6 +159,9 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
                   chain ->
                       new StateMessage.ChangesResponse(
                           chain, orEmpty(() -> snapshots.changes().encoded(chain, ask.page()))));
+      case StateMessage.HeadersRequest ask ->
+          Stream.of(ask.range())
+              .map(range -> new StateMessage.HeadersResponse(range, stores.headers(range)));
       case StateMessage.InheritanceRequest ask ->
           Stream.of(ask.chain())
               .map(
