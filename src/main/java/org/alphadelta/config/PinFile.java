@@ -22,6 +22,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Pins;
@@ -31,11 +32,15 @@ import org.alphadelta.ledger.BlockPin;
  * Reads and writes the pin file. It lists the governors, which are the validators that a joining
  * node trusts to vouch for a genesis: {@code {"network": "testnet", "generation": 0, "governors":
  * ["axtest1..."]}}. The generation counts how many times the network's genesis has been replaced.
- * The optional field {@code blocks} holds a {@link BlockPin} for each chain. The file is the node's
- * root of trust, so it is parsed strictly.
+ * The optional field {@code genesis} holds the genesis hash of each chain. With it, the optional
+ * field {@code blocks} holds a {@link BlockPin} for each chain. The file is the node's root of
+ * trust, so it is parsed strictly.
  */
 public final class PinFile {
-  private static final Set<String> FIELDS = Set.of("network", "generation", "governors", "blocks");
+  private static final Set<String> FIELDS =
+      Set.of("network", "generation", "governors", "genesis", "blocks");
+  private static final Set<String> CHAINS =
+      Set.of(ChainKind.ALPHA.label(), ChainKind.DELTA.label());
   private static final Set<String> BLOCK_FIELDS = Set.of("height", "hash", "history", "split");
   private static final long MAX_BYTES = 1 << 20;
   private static final JsonMapper JSON =
@@ -82,6 +87,9 @@ public final class PinFile {
     ArrayNode governors = root.putArray("governors");
     pins.governors().forEach(g -> governors.add(new Address(pins.network(), g).toString()));
     for (ChainKind kind : ChainKind.values()) {
+      pins.genesis()
+          .ifPresent(
+              id -> root.withObjectProperty("genesis").put(kind.label(), id.hash(kind).hex()));
       BlockPin pin = pins.blocks().get(kind);
       if (pin != null) {
         ObjectNode block = root.withObjectProperty("blocks").putObject(kind.label());
@@ -130,10 +138,30 @@ public final class PinFile {
     }
     SortedSet<PublicKey> governors = governors(root, network);
     Map<ChainKind, BlockPin> blocks = root.has("blocks") ? blocks(root.path("blocks")) : Map.of();
+    Optional<GenesisPairId> genesis =
+        network.flatMap(id -> genesis(root, id, generation.intValue()));
     if (!problems.isEmpty() || network.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(new Pins(network.get(), generation.intValue(), governors, blocks));
+    return Optional.of(new Pins(network.get(), generation.intValue(), governors, genesis, blocks));
+  }
+
+  /** Pinned blocks need the genesis, or old founders' keys could attest another one. */
+  private Optional<GenesisPairId> genesis(JsonNode root, NetworkId network, int generation) {
+    JsonNode json = root.path("genesis");
+    if (!json.isObject()) {
+      if (root.has("genesis") || root.has("blocks")) {
+        problem(
+            "genesis",
+            shown(root, "genesis"),
+            "both genesis hashes as 'adn genesis pin' writes them");
+      }
+      return Optional.empty();
+    }
+    requireKnown("genesis.", json, CHAINS);
+    Optional<Hash> alpha = hash("genesis.", json, ChainKind.ALPHA.label());
+    Optional<Hash> delta = hash("genesis.", json, ChainKind.DELTA.label());
+    return alpha.flatMap(a -> delta.map(d -> new GenesisPairId(network, generation, a, d)));
   }
 
   private void requireKnown(String prefix, JsonNode object, Set<String> known) {
@@ -153,7 +181,7 @@ public final class PinFile {
 
   /** Reads a block for both chains. Without its own pin, old keys could still forge Delta. */
   private Map<ChainKind, BlockPin> blocks(JsonNode json) {
-    requireKnown("blocks.", json, Set.of(ChainKind.ALPHA.label(), ChainKind.DELTA.label()));
+    requireKnown("blocks.", json, CHAINS);
     Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
     for (ChainKind kind : ChainKind.values()) {
       String name = "blocks." + kind.label();

@@ -10,30 +10,71 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
 import org.alphadelta.ledger.BlockPin;
 
 /**
  * The content of a pin file: the governors that the operator trusts for one network and generation.
  * A joining node accepts a genesis only if 67 % of them attest it.
  *
+ * @param genesis the only genesis of that generation to accept; empty if the governors decide
  * @param blocks a trusted block for each chain of that generation; empty if none is pinned
  */
 public record Pins(
     NetworkId network,
     int generation,
     SortedSet<PublicKey> governors,
+    Optional<GenesisPairId> genesis,
     Map<ChainKind, BlockPin> blocks) {
-  /** Pins governors, and no blocks. */
+  /** Pins governors only. */
   public Pins(NetworkId network, int generation, SortedSet<PublicKey> governors) {
-    this(network, generation, governors, Map.of());
+    this(network, generation, governors, Optional.empty(), Map.of());
   }
 
   public Pins {
     checkArgument(!governors.isEmpty(), "a pin file must name at least one governor");
     governors = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(governors));
     blocks = Map.copyOf(blocks);
+    checkArgument(
+        genesis.stream().allMatch(id -> id.network() == network && id.generation() == generation),
+        "the pinned genesis must be of the pinned network and generation");
+  }
+
+  /** Pins a genesis and its governors. */
+  public static Pins of(GenesisPair pair) {
+    return of(pair.id(), pair.committee());
+  }
+
+  /** Pins a genesis and the governors among its founders. */
+  public static Pins of(GenesisPairId pair, Committee founders) {
+    return new Pins(
+        pair.network(),
+        pair.generation(),
+        founders.keys(Role.GOVERNOR),
+        Optional.of(pair),
+        Map.of());
+  }
+
+  /** Returns these pins with other pinned blocks. */
+  public Pins withBlocks(Map<ChainKind, BlockPin> pinned) {
+    return new Pins(network, generation, governors, genesis, pinned);
+  }
+
+  /**
+   * Returns false only for a chain of the pinned generation with another than the pinned genesis.
+   */
+  public boolean admits(ChainId chain) {
+    return chain.network() != network
+        || chain.generation() != generation
+        || genesis.stream().allMatch(pinned -> pinned.chain(chain.kind()).equals(chain));
+  }
+
+  /** Returns whether both chains of a pair are admitted; see {@link #admits(ChainId)}. */
+  public boolean admits(GenesisPairId pair) {
+    return admits(pair.chain(ChainKind.ALPHA)) && admits(pair.chain(ChainKind.DELTA));
   }
 
   /** Returns the block that a chain must contain. Chains of other generations have none. */

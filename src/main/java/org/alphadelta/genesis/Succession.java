@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ProposalTerms;
 
 /**
@@ -159,7 +158,6 @@ public sealed interface Succession {
    * A node that trusts the upgrade trusts these governors from then on.
    */
   static Pins successors(ProposalTerms terms) {
-    return new Pins(
-        terms.targetNetwork(), terms.targetGeneration(), terms.successor().keys(Role.GOVERNOR));
+    return Pins.of(UpgradeCertificates.successor(terms), terms.successor());
   }
 }

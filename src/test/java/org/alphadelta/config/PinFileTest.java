@@ -12,11 +12,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.Hashes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Pins;
@@ -45,7 +47,18 @@ class PinFileTest {
     BlockPin plain = new BlockPin(7, Hashes.hash("a"), Hashes.hash("b"), Optional.empty());
     BlockPin split = new BlockPin(9, plain.hash(), plain.history(), Optional.of(Hashes.hash("c")));
     Map<ChainKind, BlockPin> both = Map.of(ChainKind.ALPHA, split, ChainKind.DELTA, plain);
-    Pins pins = new Pins(NetworkId.TESTNET, 1, new TreeSet<>(List.of(ONE)), both);
+    Pins pins =
+        new Pins(
+            NetworkId.TESTNET,
+            1,
+            new TreeSet<>(List.of(ONE)),
+            Optional.of(
+                new GenesisPairId(
+                    NetworkId.TESTNET,
+                    1,
+                    Hash.ofHex("a1".repeat(32)),
+                    Hash.ofHex("d1".repeat(32)))),
+            both);
     String text = PinFile.text(pins);
 
     assertThat(PinFile.read(file(text))).isEqualTo(pins);

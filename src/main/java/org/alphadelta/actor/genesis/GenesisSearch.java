@@ -363,4 +363,12 @@ final class GenesisSearch {
   GenesisFetcher.Progress progress() {
     return GenesisProgress.of(agreement.result(), line.pins().needed(), List.copyOf(unpinned));
   }
+
+  /** Returns the pairs of the pinned generation that enough governors attest, at most two. */
+  List<GenesisPairId> attested() {
+    return line.certificates().isEmpty()
+            && agreement.result() instanceof AttestationTally.Result.Agreed agreed
+        ? List.of(agreed.pair())
+        : List.of();
+  }
 }

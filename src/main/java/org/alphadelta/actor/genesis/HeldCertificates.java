@@ -226,6 +226,7 @@ final class HeldCertificates {
             id.network(),
             id.generation(),
             committee.keys(Role.GOVERNOR),
+            Optional.of(id),
             pinned.areOf(id) ? pinned.blocks() : Map.of());
     return UpgradeCertificates.verify(
             certificate, governors, Optional.of(id), environment.verifier())

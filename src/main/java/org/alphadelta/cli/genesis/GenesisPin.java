@@ -25,7 +25,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.ledger.BlockPin;
@@ -84,12 +83,7 @@ final class GenesisPin extends AdnCommand {
       shown.add(
           new PinnedJson(kind, pin.height(), pin.hash(), latest.header().map(Header::timeMillis)));
     }
-    Pins recent =
-        new Pins(
-            pair.id().network(),
-            pair.id().generation(),
-            pair.committee().keys(Role.GOVERNOR),
-            blocks);
+    Pins recent = Pins.of(pair).withBlocks(blocks);
     HomeFiles.write(file, PinFile.text(recent), false);
     List<String> lines = new ArrayList<>(Json.list(shown, GenesisPin::line));
     lines.add("wrote " + file);
