@@ -639,7 +639,7 @@ GenesisPairId network:0-2 generation:u32 alpha:hash delta:hash
 GenesisHeader network:0-2 generation:u32 kind:1-2 predecessor:hash? parameters:hash committee:hash state_root:hash
     delta_min_alpha_blocks:u64 anchor:Anchor?
 BlockHeader chain:ChainId height:u64 time:u64 previous:hash transaction_root:hash state_root:hash committee:hash
-    next_committee:hash proposer:key upgrade:hash? anchor:Anchor? inherited:hash?
+    next_committee:hash proposer:key upgrade:hash? anchor:Anchor? inherited:hash? epoch:u32
 
 ProposalTerms source_network:0-2 target_network:0-2 target_generation:u32 activation_height:u64 alpha_expected_hash:hash
     alpha_params:cid delta_expected_hash:hash delta_params:cid delta_min_alpha_blocks:u64 min_governor_validators:u32
@@ -1071,11 +1071,12 @@ def check_attestations(certificate: Value, genesis: Value, chain: bytes) -> None
 def check_changes(certificate: Value, chain: bytes) -> Value:
     """Follows the validator changes from the genesis committee, and returns the committee that voted."""
     committee, height = certificate["committee"], 0
-    for change in certificate["changes"]:
+    for epoch, change in enumerate(certificate["changes"]):
         block = change["header"]
         name = f"the validator change in block {block['height']}"
         require(block["chain"].raw == chain, f"{name} is from a different chain")
         require(height < block["height"] < certificate["terms"]["activation_height"], f"{name} is out of order")
+        require(block["epoch"] == epoch, f"{name} has the wrong epoch")
         require(block["upgrade"] is None, f"{name} is an upgrade")
         require(block["committee"] == committee_hash(committee), f"{name} starts from a different committee")
         require(block["next_committee"] == committee_hash(change["next"]), f"{name} names a different next committee")
@@ -1158,6 +1159,7 @@ def check_activation(certificate: Value, committee: Value, chain: bytes) -> None
     require(block["upgrade"] == certificate["proposal"], "the activation block names a different upgrade")
     require(block["committee"] == committee_hash(committee), "the activation block's committee is wrong")
     require(block["next_committee"] == committee_hash(certificate["stayers"]), "the block's next committee is wrong")
+    require(block["epoch"] == len(certificate["changes"]), "the activation block's epoch is wrong")
     require(block["inherited"] is None, "the activation block names inherited accounts, as only block 1 may")
     require(block["proposer"] in keys_of(committee), "the activation block's proposer is not a committee member")
     check_commit("the activation block", block, certificate["commit"], committee, chain)

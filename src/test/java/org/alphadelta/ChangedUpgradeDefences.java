@@ -21,17 +21,6 @@ final class ChangedUpgradeDefences {
                   ".follow(certificate.changes())",
                   ".follow(java.util.List.of())")),
           row(
-              "LATE_UPGRADE_EXECUTED_CHANGE",
-              "actor.genesis.HeldCertificatesTest#aNodeThatExecutedAChangeIgnoresTheOldCommitteeAlsoAfterARestart",
-              edit("actor.genesis.HeldCertificates", "changes.record(pair, change);", "")),
-          row(
-              "LATE_UPGRADE_CERTIFIED_CHANGE",
-              "actor.genesis.HeldCertificatesTest#aNodeOnTheTargetChainsKnowsTheChangesFromItsCertificate",
-              edit(
-                  "store.genesis.LastChanges",
-                  "Stream.concat(executed.stream(), certified).toList()",
-                  "executed")),
-          row(
               "LATE_UPGRADE_HISTORY_FITS",
               "governance.HistoryBudgetTest",
               edit(

@@ -10,6 +10,7 @@ import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.TrustStore;
 
 /**
  * The resources that all actors of a node share.
@@ -17,8 +18,7 @@ import org.alphadelta.store.disk.HomeLayout;
  * @param verifier verifies signatures and caches the valid signatures
  * @param checks verifies the signatures of gossiped data on a background thread
  * @param keys the validator's keys, or empty if this node is not a validator
- * @param pins the operator's trust settings: the network to join and the validators that may vouch
- *     for its genesis
+ * @param trust the pin file, and all that this node has verified from it
  * @param budget limits the resources that an upgrade proposal may use
  * @param gateways supply the parameter files that peers do not
  */
@@ -28,7 +28,7 @@ public record NodeEnvironment(
     SignatureVerifier verifier,
     SignatureChecks checks,
     Optional<ValidatorKeys> keys,
-    Pins pins,
+    TrustStore trust,
     ProposalBudget budget,
     NodeMetrics metrics,
     Gateways gateways,
@@ -46,11 +46,15 @@ public record NodeEnvironment(
         verifier,
         new SignatureChecks(verifier),
         validator.map(ValidatorKeys::of),
-        pins,
+        new TrustStore(disk, home, pins, verifier),
         ProposalBudget.STANDARD,
         new NodeMetrics(),
         Gateways.NONE,
         new OpenStores());
+  }
+
+  public Pins pins() {
+    return trust.pins();
   }
 
   /** Returns the validator's current key. A rotation changes it, so do not keep the result. */
@@ -65,21 +69,21 @@ public record NodeEnvironment(
 
   public NodeEnvironment withKeys(Optional<ValidatorKeys> other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, other, pins, budget, metrics, gateways, stores);
+        disk, home, verifier, checks, other, trust, budget, metrics, gateways, stores);
   }
 
   public NodeEnvironment with(ProposalBudget other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, keys, pins, other, metrics, gateways, stores);
+        disk, home, verifier, checks, keys, trust, other, metrics, gateways, stores);
   }
 
   public NodeEnvironment with(NodeMetrics other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, keys, pins, budget, other, gateways, stores);
+        disk, home, verifier, checks, keys, trust, budget, other, gateways, stores);
   }
 
   public NodeEnvironment with(Gateways other) {
     return new NodeEnvironment(
-        disk, home, verifier, checks, keys, pins, budget, metrics, other, stores);
+        disk, home, verifier, checks, keys, trust, budget, metrics, other, stores);
   }
 }

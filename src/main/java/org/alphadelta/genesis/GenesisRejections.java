@@ -7,9 +7,13 @@ import java.util.stream.Collectors;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.ledger.History;
 
 /**
  * Creates the rejections of genesis blocks, attestations and upgrade certificates. A mismatch in a
@@ -113,6 +117,45 @@ final class GenesisRejections {
   /** Rejects an upgrade certificate with too few attestations or Yes votes. */
   static Rejection certificateTooFew(String part, long have, long needed) {
     return Rejection.of("certificate-too-few", part + " " + have, "at least " + needed);
+  }
+
+  static Rejection untrustedChain(ChainId chain) {
+    return Rejection.of(
+        "chain-untrusted", "No upgrade certificates lead from the pin file to " + chain + ".");
+  }
+
+  /** Rejects a block whose signers had passed the chain on before its height. */
+  static Rejection replaced(Header header, History known) {
+    long last = known.blocks().skip(header.epoch()).findFirst().map(Anchor::height).orElse(0L);
+    return Rejection.of(
+        Trust.REPLACED,
+        lenientFormat(
+            "Block %s of %s is signed by a committee that block %s has replaced.",
+            header.height(), header.chain(), last));
+  }
+
+  /** Rejects a block below a checkpoint, or another block of a checkpoint's height. */
+  static Rejection notCheckpoint(Header header, Anchor checkpoint) {
+    return header.height() == checkpoint.height()
+        ? Rejection.of(
+            "checkpoint-contradicted",
+            lenientFormat(
+                "block %s of %s with hash %s",
+                header.height(), header.chain(), header.hash().brief()),
+            checkpoint.hash().brief())
+        : Rejection.of(
+            Trust.BEFORE_CHECKPOINT,
+            lenientFormat(
+                "Block %s of %s comes before block %s, which is pinned or changes the committee. Keys that have left may have signed it.",
+                header.height(), header.chain(), checkpoint.height()));
+  }
+
+  static Rejection chainsDiffer(Header delta, Anchor anchor) {
+    return Rejection.of(
+        "chains-differ",
+        lenientFormat(
+            "Block %s of %s refers to Alpha block %s, but has not followed Alpha's committee up to there.",
+            delta.height(), delta.chain(), anchor.height()));
   }
 
   private static String briefs(SortedSet<PublicKey> keys) {

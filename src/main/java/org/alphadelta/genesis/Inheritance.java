@@ -128,8 +128,11 @@ public sealed interface Inheritance extends Canonical {
               () ->
                   new ChainTrust(source.chain(), founders, verifier)
                       .follow(changes)
-                      .check(alpha -> alpha.checkSplit(activation)))
-          .or(() -> closing.flatMap(block -> checkClosing(block, verifier)));
+                      .check(
+                          alpha ->
+                              alpha
+                                  .checkSplit(activation)
+                                  .or(() -> closing.flatMap(block -> checkClosing(block, alpha)))));
     }
 
     private Optional<Rejection> checkSource(GenesisHeader heir) {
@@ -144,7 +147,7 @@ public sealed interface Inheritance extends Canonical {
      * The target does not name the source Delta's genesis. The anchor identifies that chain
      * instead, because it holds the hash of the activation block.
      */
-    private Optional<Rejection> checkClosing(SplitProof block, SignatureVerifier verifier) {
+    private Optional<Rejection> checkClosing(SplitProof block, ChainTrust alpha) {
       Header header = block.header();
       Anchor anchor = new Anchor(activation.header().height(), activation.header().hash());
       ChainId delta =
@@ -159,7 +162,7 @@ public sealed interface Inheritance extends Canonical {
                   + " is not the Delta block that closes the upgrade of Alpha block "
                   + anchor.height()
                   + ".")
-          .or(() -> new ChainTrust(delta, committee(), verifier).checkSplit(block));
+          .or(() -> alpha.checkClosing(delta, block));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -15,6 +16,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.History;
 
 /**
  * The content of a pin file: the governors that the operator trusts for one network and generation.
@@ -113,5 +115,20 @@ public record Pins(
    */
   public long needed() {
     return Quorum.governanceNeeded(governors.size());
+  }
+
+  /** Returns whether a chain has the pinned network and generation. */
+  public boolean areOf(ChainId chain) {
+    return chain.network() == network && chain.generation() == generation;
+  }
+
+  /** Checks that a history begins with the pinned genesis and leads to the pinned block. */
+  Optional<Rejection> check(History history) {
+    return admits(history.chain())
+        ? block(history.chain()).flatMap(pin -> pin.check(history))
+        : Optional.of(
+            Rejection.of(
+                BlockPin.CONTRADICTED,
+                "The pin file names another genesis than that of " + history.chain() + "."));
   }
 }

@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.ProposalTerms;
 
@@ -49,6 +51,10 @@ public sealed interface Succession {
      */
     public Pins pins() {
       return last().map(certificate -> successors(certificate.terms())).orElse(pinned);
+    }
+
+    Line then(UpgradeCertificate next) {
+      return new Line(pinned, Stream.concat(certificates.stream(), Stream.of(next)).toList());
     }
 
     /** Returns a series that holds only the first {@code upgrades} upgrades of this one. */
@@ -159,5 +165,16 @@ public sealed interface Succession {
    */
   static Pins successors(ProposalTerms terms) {
     return Pins.of(UpgradeCertificates.successor(terms), terms.successor());
+  }
+
+  /** Sorts certificates by the generation that they upgrade. They need not be valid. */
+  static List<UpgradeCertificate> oldestFirst(Collection<UpgradeCertificate> certificates) {
+    return certificates.stream()
+        .sorted(
+            Comparator.comparing(
+                UpgradeCertificate::source,
+                Comparator.comparing(GenesisHeader::network, Comparator.reverseOrder())
+                    .thenComparingInt(GenesisHeader::generation)))
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package org.alphadelta.genesis;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -16,6 +17,7 @@ import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.SignedTransaction;
 
 /**
@@ -94,6 +96,11 @@ public record UpgradeCertificate(
   /** Returns the committee that voted on the upgrade and certified the activation block. */
   public Committee committee() {
     return changes.isEmpty() ? founders : changes.getLast().next();
+  }
+
+  /** Returns the history that this certificate claims for the source Alpha. */
+  public History history() {
+    return History.of(source.chain(), changes, Optional.of(activation));
   }
 
   @Override

@@ -21,11 +21,13 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.KnownHistories;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
-import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -44,8 +46,8 @@ import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
-import org.alphadelta.store.genesis.LastChanges;
 import org.alphadelta.store.genesis.ParameterStore;
+import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.store.signing.AttestationSlot;
 import org.alphadelta.store.signing.CertificateStore;
@@ -162,16 +164,19 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     if (pinned.network() == pair.network() && pinned.generation() == pair.generation()) {
       return pinned;
     }
-    List<UpgradeCertificate> until =
-        new LastChanges(disk, home)
-            .inForce(new CertificateStore(disk, home).all()).stream()
-                .filter(c -> !c.source().hash().equals(pair.alpha()))
-                .toList();
-    return switch (Succession.longest(pinned, Optional.empty(), until, verifier)) {
-      case Succession.Line line when line.newest().filter(pair::equals).isPresent() -> line.pins();
-      case Succession.Contradiction both -> throw unproven(both.sentence());
-      case Succession.Line line -> throw unproven(noLine(pinned, pair));
-    };
+    TrustStore store = new TrustStore(disk, home, pinned, verifier);
+    Trust trust = store.get();
+    Pins proven =
+        trust
+            .line()
+            .until(pair)
+            .map(Succession.Line::pins)
+            .filter(governors -> governors.admits(pair))
+            .orElseThrow(
+                () -> unproven(trust.dispute().map(Dispute::message).orElse(noLine(pinned, pair))));
+    // The node runs with the returned pins, and must go on serving the certificates before them.
+    store.update(known -> known.running(pair.chain(ChainKind.ALPHA)));
+    return proven;
   }
 
   private static String noLine(Pins pinned, GenesisPairId pair) {
@@ -300,6 +305,8 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
     Stream.concat(earlier.stream(), Stream.of(now))
         .forEach(
             pair -> new SnapshotFiles(disk, home).copy(pair, new SnapshotFiles(disk, archive)));
+    disk.read(home.histories(), KnownHistories.MAX_BYTES)
+        .ifPresent(content -> new AtomicFile(disk, archive.histories()).replace(content));
     copyParameters(archive);
     journal(archive);
     cache(archive).write(new CachedGenesis(last, List.of()));

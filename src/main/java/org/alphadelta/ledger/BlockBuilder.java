@@ -60,6 +60,7 @@ public final class BlockBuilder {
         proposer,
         executed.upgrade(),
         anchor,
-        head.nextInherited());
+        head.nextInherited(),
+        head.nextEpoch());
   }
 }

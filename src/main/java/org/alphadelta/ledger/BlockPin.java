@@ -13,6 +13,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
 
@@ -48,6 +49,26 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
         changes.entrySet().stream().filter(one -> one.getKey() <= height).map(Map.Entry::getValue);
     List<Bytes> parts = Stream.concat(Stream.of(chain.genesis()), blocks).map(Hash::bytes).toList();
     return Sha256.tagged("adn/committee-history", Bytes.join(parts));
+  }
+
+  /**
+   * Checks that a history has exactly the changes, and the split, that precede the pinned block.
+   */
+  public Optional<Rejection> check(History shown) {
+    SortedMap<Long, Hash> changes = new TreeMap<>();
+    shown.changes().forEach(block -> changes.put(block.height(), block.hash()));
+    return checkChanges(shown.chain(), changes)
+        .or(
+            () ->
+                require(
+                    shown
+                        .split()
+                        .filter(block -> block.height() <= height)
+                        .map(Anchor::hash)
+                        .equals(split),
+                    "The history of %s omits or invents an upgrade before the pinned block %s.",
+                    shown.chain(),
+                    height));
   }
 
   /** Checks that the followed validator changes lead to the pinned block. */

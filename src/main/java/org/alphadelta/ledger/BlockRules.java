@@ -68,6 +68,7 @@ public final class BlockRules {
         .or(() -> same("inherited", header.inherited(), head.nextInherited()))
         .or(() -> checkTime(head, header))
         .or(() -> same("committee", header.committee(), head.committee().hash()))
+        .or(() -> same("epoch", header.epoch(), head.nextEpoch()))
         .or(
             () ->
                 head.committee().contains(header.proposer())

@@ -141,6 +141,11 @@ public record ChainHead(
     return height + 1;
   }
 
+  /** Returns the {@link Header#epoch} of the next block. */
+  public int nextEpoch() {
+    return committees.successors().size();
+  }
+
   /** Returns what the next block must have in {@link Header#inherited}. */
   public Optional<Hash> nextInherited() {
     return height == 0 ? origin.inherited() : Optional.empty();

@@ -21,9 +21,8 @@ import org.alphadelta.core.chain.Member;
 import org.pcollections.TreePMap;
 
 /**
- * Decides who may certify what, at which height, for everybody who trusts a chain's genesis but
- * does not execute its blocks: a node that joins from a snapshot, and the verifiers of state proofs
- * and upgrade certificates. Values are immutable. Each check returns empty on success.
+ * Verifies the signatures of one claimed history of a chain, without executing its blocks. Values
+ * are immutable. Each check returns empty on success.
  *
  * <ol>
  *   <li>The genesis committee certifies every block up to the first {@link CommitteeChange}, which
@@ -37,8 +36,9 @@ import org.pcollections.TreePMap;
  *       state stay as they were certified at the split.
  * </ol>
  *
- * <p>A change that is withheld cannot be noticed. A quorum of an earlier committee can therefore
- * still sign a history of its own; see "What an old pin file assumes" in docs/security-model.md.
+ * <p>Keys that have left can sign a history that passes all these checks. Callers must therefore
+ * put the resulting {@link #history} to {@code genesis.Trust}, which compares it with all else that
+ * is known.
  */
 public final class ChainTrust {
   /** The rejection code for a block whose committee no known change or split leads to. */
@@ -113,6 +113,18 @@ public final class ChainTrust {
     return changes;
   }
 
+  /** Returns the history of the followed changes. The caller must have verified {@code split}. */
+  public History history(Optional<SplitProof> split) {
+    History followed =
+        new History(
+            chain,
+            changes.entrySet().stream()
+                .map(one -> new Anchor(one.getKey(), one.getValue()))
+                .toList(),
+            Optional.empty());
+    return split.map(SplitProof::header).map(followed::with).orElse(followed);
+  }
+
   /**
    * Verifies the changes that come after those already followed, oldest first. A long list may be
    * followed in several calls.
@@ -157,7 +169,8 @@ public final class ChainTrust {
                     passes,
                     "change-wrong",
                     "Block %s does not change one validator to give the claimed committee.",
-                    header.height()));
+                    header.height()))
+        .or(() -> checkEpoch(header, changes.size()));
   }
 
   /**
@@ -174,6 +187,11 @@ public final class ChainTrust {
   /** Verifies that the newest committee passed the chain to {@code stayers} in this block. */
   public Optional<Rejection> checkSplit(
       Header header, CommitCertificate certificate, Committee stayers) {
+    return checkSplit(header, certificate, stayers, changes.size());
+  }
+
+  private Optional<Rejection> checkSplit(
+      Header header, CommitCertificate certificate, Committee stayers, int epoch) {
     boolean splits =
         header.nextCommittee().equals(stayers.hash())
             && !stayers.equals(committees.current())
@@ -187,13 +205,25 @@ public final class ChainTrust {
                     "split-wrong",
                     "Block %s does not pass the chain to the claimed committee.",
                     header.height()))
-        .or(() -> checkCertified(header, certificate, committees.current()));
+        .or(() -> checkCertified(header, certificate, committees.current()))
+        .or(() -> checkEpoch(header, epoch));
   }
 
   /** Verifies the block of a split, and that the proof's tree roots are the state after it. */
   public Optional<Rejection> checkSplit(SplitProof split) {
     return checkSplit(split.header(), split.certificate(), split.stayers())
         .or(() -> checkTrees(split.header(), split.trees()));
+  }
+
+  /**
+   * Verifies the split of a Delta that has made the same changes as this Alpha, without their
+   * proofs.
+   */
+  public Optional<Rejection> checkClosing(ChainId delta, SplitProof closing) {
+    ChainTrust last = new ChainTrust(delta, committees.current(), verifier);
+    return last.checkSplit(
+            closing.header(), closing.certificate(), closing.stayers(), changes.size())
+        .or(() -> last.checkTrees(closing.header(), closing.trees()));
   }
 
   /**
@@ -206,7 +236,8 @@ public final class ChainTrust {
     return checkChain(header)
         .or(() -> split.isPresent() ? checkAgainst(split.get(), header) : checkKnown(header))
         .or(() -> checkAgainstChanges(header))
-        .or(() -> checkCertified(header, certificate, committee(header.height(), split)));
+        .or(() -> checkCertified(header, certificate, committee(header.height(), split)))
+        .or(() -> checkEpoch(header, epoch(header.height(), split)));
   }
 
   /**
@@ -227,6 +258,20 @@ public final class ChainTrust {
 
   private static Optional<SplitProof> before(long height, Optional<SplitProof> split) {
     return split.filter(at -> at.header().height() < height);
+  }
+
+  private int epoch(long height, Optional<SplitProof> split) {
+    return changes.headMap(height).size() + (before(height, split).isPresent() ? 1 : 0);
+  }
+
+  private static Optional<Rejection> checkEpoch(Header header, int epoch) {
+    return require(
+        header.epoch() == epoch,
+        "wrong-epoch",
+        "Block %s follows %s changes of the committee, but %s were shown.",
+        header.height(),
+        header.epoch(),
+        epoch);
   }
 
   private Optional<Rejection> checkChain(Header header) {

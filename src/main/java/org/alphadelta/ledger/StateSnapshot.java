@@ -47,6 +47,11 @@ public record StateSnapshot(CertifiedBlock block, List<Hash> trees, Optional<Spl
     return block.block().header();
   }
 
+  /** Returns the claimed number of validator changes up to and including this block. */
+  public int changes() {
+    return split.map(at -> at.header().epoch()).orElse(header().nextEpoch());
+  }
+
   /**
    * Verifies the snapshot, and returns empty if a node may start from it. {@code trust} must have
    * followed the chain's validator changes at least up to the snapshot. The snapshot must also name

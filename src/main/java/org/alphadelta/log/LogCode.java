@@ -95,12 +95,12 @@ public enum LogCode {
   GENESIS_ATTESTED_TWICE(WARN, MANY, "A governor has attested two different genesis pairs."),
   GENESIS_CACHE_DAMAGED(WARN, FEW, "The cached genesis is damaged, and is fetched again."),
   GENESIS_CACHE_QUARANTINED(INFO, ALL, "A cached genesis was moved to quarantine."),
-  GENESIS_CERTIFICATE_OUTDATED(
-      WARN, ONCE, "An upgrade certificate omits a known validator change."),
-  GENESIS_PIN_MISSING(WARN, FEW, "Peers show no history with the block in the pin file."),
-  GENESIS_HISTORIES_DIFFER(
-      ERROR, ONCE, "Peers prove contradicting validator changes. Pin a recent block."),
-  GENESIS_OLD_CONTRADICTION(WARN, ONCE, "Retired keys have signed contradicting certificates."),
+
+  GENESIS_CERTIFICATE_INVALID(WARN, FEW, "An upgrade certificate does not verify."),
+  GENESIS_RIVAL_CERTIFICATE(
+      WARN,
+      FEW,
+      "The pin file or the node's chains rule out a validly signed upgrade certificate."),
 
   // Governance
   GOVERNANCE_PROPOSAL_RECORDED(INFO, ALL, "A block holds a new upgrade proposal."),

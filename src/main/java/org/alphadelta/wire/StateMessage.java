@@ -93,27 +93,17 @@ public sealed interface StateMessage extends GenesisMessage {
    * Carries an encoded {@link PairSnapshot}, and the number of validator changes that the sender
    * can prove for each chain. Those may be newer than the snapshot, and are stated without one too.
    */
-  record SnapshotResponse(Bytes content, int alphaChanges, int deltaChanges)
-      implements StateMessage {
+  record SnapshotResponse(Bytes content) implements StateMessage {
     public static final Codec<SnapshotResponse> CODEC =
         Codec.of(
             "snapshot response",
             Limits.SNAPSHOT_BYTES,
             Field.of(1, "content", FieldType.BYTES, SnapshotResponse::content),
-            Field.of(2, "alpha_changes", FieldType.UINT32, SnapshotResponse::alphaChanges),
-            Field.of(3, "delta_changes", FieldType.UINT32, SnapshotResponse::deltaChanges),
             SnapshotResponse::new);
-
-    /** Creates the response for chains whose validators have never changed. */
-    public SnapshotResponse(Bytes content) {
-      this(content, 0, 0);
-    }
 
     public SnapshotResponse {
       Bounds.require(
           content.length() <= PairSnapshot.MAX_BYTES, "a snapshot's size", content.length());
-      int fewest = Math.min(alphaChanges, deltaChanges);
-      Bounds.require(fewest >= 0, "a number of changes", fewest);
     }
   }
 

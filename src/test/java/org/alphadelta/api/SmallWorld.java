@@ -224,7 +224,8 @@ final class SmallWorld {
             Actors.v(1),
             Optional.empty(),
             anchor,
-            Optional.empty());
+            Optional.empty(),
+            0);
     List<PublicKey> keys = signers.stream().map(Actors::v).toList();
     return TestChains.certify(chain(kind), new Block(header, transactions), keys);
   }

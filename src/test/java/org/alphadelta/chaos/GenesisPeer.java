@@ -31,6 +31,7 @@ import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
 import org.alphadelta.wire.Wanted;
 
 /**
@@ -89,6 +90,9 @@ public final class GenesisPeer implements AutoCloseable {
         return Optional.of(
             new GenesisMessage.GenesisChunk(
                 ask.pair().alpha(), ask.chain(), ask.index(), content.slice(from, to)));
+      }
+      if (message instanceof StateMessage.ChangesRequest ask) {
+        return Optional.of(new StateMessage.ChangesResponse(ask.chain(), Bytes.EMPTY));
       }
       return message instanceof GenesisMessage.AttestationsRequest
           ? Optional.of(new GenesisMessage.Attestations(attestations))

@@ -59,10 +59,7 @@ public final class SocketJoiner implements AutoCloseable {
     kit.spawn(
         GenesisFetcher.create(
             new GenesisFetcher.Joiner(
-                environment,
-                new FollowRule(true, Optional.empty(), network -> true),
-                snapshots,
-                true),
+                environment, new FollowRule(true, Optional.empty(), network -> true), snapshots, 1),
             ActorSystemRun.JOURNALING,
             new GenesisFetcher.Links(node.getRef(), connections, store)),
         "genesis");

@@ -86,7 +86,7 @@ class UpgradeAfterChangesTest {
     assertThat(decoded.changes()).hasSize(5);
     assertThat(decoded.committee()).isEqualTo(VOTERS);
     assertThat(verdict(decoded))
-        .isEqualTo(new UpgradeVerdict.Verified(SOURCE.id(), TARGET.id(), Pairs.pins(TARGET)));
+        .isEqualTo(new UpgradeVerdict.Verified(SOURCE.id(), TARGET.id(), Pins.of(TARGET)));
   }
 
   @ParameterizedTest(name = "{index}")

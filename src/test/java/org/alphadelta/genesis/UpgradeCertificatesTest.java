@@ -122,7 +122,8 @@ class UpgradeCertificatesTest {
             proposer,
             Optional.of(id),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            0);
 
     UpgradeCertificate certificate =
         UpgradeCertificates.assemble(

@@ -220,7 +220,8 @@ class DeltaAnchorTest {
             head.committee().keys().get(0),
             selection.executed().upgrade(),
             Optional.of(alpha.anchor()),
-            head.nextInherited()),
+            head.nextInherited(),
+            head.nextEpoch()),
         List.of());
   }
 

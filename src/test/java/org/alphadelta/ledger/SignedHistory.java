@@ -27,7 +27,10 @@ public record SignedHistory(Block model, Committee founders, List<CommitteeChang
 
   /** Returns the history in which the present committee passes the chain to these governors. */
   public SignedHistory to(Integer... governors) {
-    Committee next = Actors.committee(List.of(governors), List.of());
+    return to(Actors.committee(List.of(governors), List.of()));
+  }
+
+  public SignedHistory to(Committee next) {
     CertifiedBlock block = block(STEP * (changes.size() + 1L), next);
     List<CommitteeChange> longer = new ArrayList<>(changes);
     longer.add(new CommitteeChange(block.block().header(), block.certificate(), next));
@@ -41,6 +44,7 @@ public record SignedHistory(Block model, Committee founders, List<CommitteeChang
 
   private CertifiedBlock block(long height, Committee next) {
     Header header = with(with(model.header(), "height", height), "committee", committee().hash());
+    header = with(header, "epoch", changes.size());
     Block block = new Block(with(header, "nextCommittee", next.hash()), model.transactions());
     return TestChains.certify(header.chain(), block, committee().keys());
   }

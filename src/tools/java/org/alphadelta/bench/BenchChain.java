@@ -163,7 +163,8 @@ final class BenchChain {
             head.committee().keys().getFirst(),
             Optional.empty(),
             Optional.empty(),
-            head.nextInherited());
+            head.nextInherited(),
+            head.nextEpoch());
     return new Block(header, transfers);
   }
 }

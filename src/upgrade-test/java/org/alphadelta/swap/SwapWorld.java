@@ -230,7 +230,8 @@ final class SwapWorld {
             key(1).publicKey(),
             Optional.of(approved.id()),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            0);
     List<VoteSignature> signatures =
         List.of(1, 2, 3, 4).stream().map(v -> precommit(header, key(v))).toList();
     return UpgradeCertificates.assemble(

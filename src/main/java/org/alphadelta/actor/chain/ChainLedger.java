@@ -35,6 +35,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.BuiltBlock;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.OwnSignatures;
@@ -43,6 +44,7 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.DiskMetrics;
 import org.alphadelta.metrics.NodeMetrics;
+import org.alphadelta.store.genesis.TrustStore;
 
 /**
  * Owns one chain's blocks and state. It builds and validates blocks for consensus, and executes and
@@ -148,6 +150,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final ActorRef<Notification> pair;
   private final Function<Committee, Optional<PublicKey>> selfIn;
   private final Optional<BlockPin> pin;
+  private final TrustStore trust;
   private final BlockExecutor executor;
   private final OwnSignatures own;
 
@@ -184,12 +187,14 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.pair = pair;
     this.selfIn = environment::selfIn;
     this.pin = environment.node().pins().block(head.chain());
+    this.trust = environment.node().trust();
     this.executor = new BlockExecutor(alpha, verifier);
     this.own = new OwnSignatures(environment::holds);
     this.signedHeight = own.newest(store, head.height());
     if (isAgainstPin(pin.flatMap(pinned -> pinned.checkStore(head.chain(), store)))) {
       return; // without a head, the pair neither signs nor serves clients
     }
+    recordHistory();
     timers.startTimerWithFixedDelay(new RetryDue(), RETRY_EVERY);
     tell(
         List.of(),
@@ -322,11 +327,21 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
     shared.share(head.chain(), applied.block());
     store(applied);
+    if (header.endsEpoch() || header.height() == 1) {
+      recordHistory();
+    }
     executor.advanced(head);
     if (!own.in(applied.block().certificate()).isEmpty()) {
       signedHeight = head.height();
     }
     tell(applied.block().block().transactions(), shown);
+  }
+
+  /** Lets this chain rule out rival histories, of itself and of the upgrades that led to it. */
+  private void recordHistory() {
+    History executed = History.of(head.chain(), store);
+    trust.update(
+        known -> (head.height() > 0 ? known.running(head.chain()) : known).executed(executed));
   }
 
   /** Stops the node if its history contradicts the pin file, and returns whether it does. */

@@ -168,7 +168,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
       return;
     }
     try {
-      files.changes().write(head.chain(), view.store().changes());
+      files.changes().write(head.chain(), view.store().changes(), view.store().split());
       offeredChanges.put(head.kind(), last);
     } catch (IllegalArgumentException | StoreDamage | DiskFailure unfinished) {
       LogCode.STORAGE_SNAPSHOT_SKIPPED.log(

@@ -38,6 +38,12 @@ final class AwaitedState {
 
   void forget() {
     genesis = Optional.empty();
+    searched = Optional.empty();
+  }
+
+  /** Returns the poll that must precede the acceptance of a genesis from peers. */
+  StateFetcher.Command poll(GenesisPair pair) {
+    return new StateFetcher.Search(joiner.poll(pair), false, replyTo);
   }
 
   /**
@@ -45,21 +51,27 @@ final class AwaitedState {
    * can start. If there are any, remembers {@code accepted} so that {@link #genesis} returns it.
    */
   List<StateFetcher.Command> missing(GenesisFetcher.Verified accepted) {
-    List<StateFetcher.Command> missing = missing(accepted.pair());
+    List<StateFetcher.Command> missing = missing(accepted.pair(), accepted.source());
     genesis = missing.isEmpty() ? Optional.empty() : Optional.of(accepted);
     return missing;
   }
 
-  private List<StateFetcher.Command> missing(GenesisPair pair) {
+  private List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
     boolean begun =
         new FileTree(environment.disk(), environment.home().blocks(pair.id(), ChainKind.ALPHA))
             .isUsed();
     if (begun) {
       return List.of();
     }
-    if (joiner.snapshots() && searched.filter(pair.id()::equals).isEmpty()) {
+    // A genesis from peers has had its poll, and founders do not wait for each other.
+    boolean polls =
+        source != GenesisSource.PEERS
+            && joiner.configured() > 0
+            && environment.validatorIn(pair.committee()).isEmpty()
+            && joiner.rule().validator().filter(pair.committee()::contains).isEmpty();
+    if ((joiner.snapshots() || polls) && searched.filter(pair.id()::equals).isEmpty()) {
       searched = Optional.of(pair.id());
-      return List.of(new StateFetcher.Search(pair, joiner.needsPeers(pair), replyTo));
+      return List.of(new StateFetcher.Search(joiner.poll(pair), joiner.snapshots(), replyTo));
     }
     if (files.begin(pair.id()).isPresent()) {
       return List.of();

@@ -1,190 +1,166 @@
 package org.alphadelta.actor.genesis;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
-import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.sync.ChangePage;
-import org.alphadelta.log.LogCode;
+import org.alphadelta.store.genesis.TrustStore;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.StateMessage;
+import org.pcollections.PVector;
+import org.pcollections.TreePVector;
 
 /**
- * Collects the validator changes of one chain from all peers of a joining node, page by page.
- *
- * <p>A peer can withhold changes, so snapshots are judged by the changes of all peers together. One
- * honest peer thus exposes a snapshot that was signed by keys that have left. If the changes of the
- * peers do not form one history, old keys have signed a second one. Only a pinned block can tell
- * which is true: with a pin, the changes of a peer count only if they lead to it.
+ * Reads the validator changes and the split of one chain from peers, page by page, and shows each
+ * peer's verified history to the node's {@link Trust}. A peer can withhold changes, so one honest
+ * peer among many is what matters.
  */
 final class ChangeSearch {
-  /** The most changes that are read from one peer: one an hour for more than ten years. */
-  static final int MAX_CHANGES = 100_000;
+  /**
+   * The limit for the proofs of one history, and for those of all histories that have not reached
+   * the pin, in bytes.
+   */
+  private static final long MAX_BYTES = Math.max(64 << 20, Runtime.getRuntime().maxMemory() / 16);
 
-  private final ChainTrust genesis;
-  private final Optional<BlockPin> pin;
-  private final Map<PeerConnection, Reading> readings = new HashMap<>();
+  /** Verified changes, oldest first, and their encoded size in bytes. */
+  record Proofs(ChainTrust trust, PVector<CommitteeChange> changes, long bytes) {}
 
-  /** Every verified change by its block hash, so that all peers share one copy. */
-  private final Map<Hash, CommitteeChange> verified = new HashMap<>();
+  private final TrustStore trust;
+  private final ChainId chain;
+  private final Proofs none;
+  private final Map<PeerConnection, Proofs> readings = new HashMap<>();
+  private final Set<PeerConnection> asked = new HashSet<>();
+  private Proofs longest;
 
-  /** The changes of all peers that count, by height. */
-  private final NavigableMap<Long, CommitteeChange> merged = new TreeMap<>();
+  ChangeSearch(NodeEnvironment environment, ChainId chain, Committee founders) {
+    this.trust = environment.trust();
+    this.chain = chain;
+    this.none =
+        new Proofs(new ChainTrust(chain, founders, environment.verifier()), TreePVector.empty(), 0);
+    this.longest = none;
+  }
 
-  /** Follows {@link #merged}. It is empty while those changes do not form one history. */
-  private Optional<ChainTrust> trust;
+  /** Returns the proofs of as much of the trusted history as any peer has shown. */
+  Proofs longest() {
+    return longest;
+  }
 
-  /** Whether two peers have proven different changes at one height. */
-  private boolean forked;
-
-  /** What one peer has proven so far, and how many changes it claims to have. */
-  private static final class Reading {
-    ChainTrust trust;
-    int claimed;
-    boolean asked;
-
-    Reading(ChainTrust trust) {
-      this.trust = trust;
+  /** Asks a peer for what it has not shown yet, unless it owes a page. */
+  void ask(PeerConnection peer) {
+    if (asked.add(peer)) {
+      peer.send(
+          new StateMessage.ChangesRequest(
+              chain, readings.getOrDefault(peer, none).changes().size() / ChangePage.SIZE));
     }
-
-    int count() {
-      return trust.changes().size();
-    }
-  }
-
-  ChangeSearch(ChainTrust genesis, Optional<BlockPin> pin) {
-    this.genesis = genesis;
-    this.pin = pin;
-    this.trust = Optional.of(genesis).filter(this::leadsToPin);
-  }
-
-  /** Returns the history, unless peers contradict each other or none has led to the pin yet. */
-  Optional<ChainTrust> trust() {
-    return trust;
-  }
-
-  /** Returns the changes of {@link #trust} up to a height, oldest first. */
-  List<CommitteeChange> upTo(long height) {
-    return List.copyOf(merged.headMap(height, true).values());
-  }
-
-  /** Notes how many changes a peer claims to have, and asks for those that it has not shown. */
-  void claimed(PeerConnection from, int count) {
-    Reading reading = readings.computeIfAbsent(from, peer -> new Reading(genesis));
-    reading.claimed = Math.min(count, MAX_CHANGES);
-    ask(from, reading);
   }
 
   /** Returns whether a peer owes a page. */
   boolean awaits(PeerConnection peer) {
-    Reading reading = readings.get(peer);
-    return reading != null && reading.asked;
+    return asked.contains(peer);
   }
 
-  /** Returns whether the history includes all that this peer has shown. */
-  boolean counts(PeerConnection peer) {
-    Reading reading = readings.get(peer);
-    return reading != null && !reading.asked && leadsToPin(reading.trust);
-  }
-
-  /**
-   * Handles a page that the peer {@linkplain #awaits owes}. Returns the reason to drop the peer.
-   */
+  /** Handles a page if the peer owes one. Returns the reason to drop the peer. */
   Optional<Rejection> take(PeerConnection from, Bytes content) {
-    Reading reading = readings.get(from);
-    if (reading == null || !reading.asked) {
+    if (!asked.remove(from)) {
       return Optional.empty();
     }
     return switch (ChangePage.CODEC.decode(content)) {
       case Decoded.Malformed<ChangePage>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<ChangePage>(ChangePage page) -> take(from, reading, page.changes());
+      case Decoded.Ok<ChangePage>(ChangePage page) -> take(from, page);
     };
   }
 
-  private Optional<Rejection> take(
-      PeerConnection from, Reading reading, List<CommitteeChange> page) {
-    int first = reading.count() - reading.count() % ChangePage.SIZE;
-    if (page.size() < Math.min(ChangePage.SIZE, reading.claimed - first)) {
-      // Short pages would let a peer delay the search once for each change.
-      return Optional.of(
-          Rejection.of("changes-withheld", "The peer lacks validator changes that it claimed."));
-    }
+  private Optional<Rejection> take(PeerConnection from, ChangePage page) {
+    Proofs before = readings.getOrDefault(from, none);
     List<CommitteeChange> added =
-        page.stream()
-            .skip(reading.count() % ChangePage.SIZE)
-            .map(change -> verified.getOrDefault(change.header().hash(), change))
+        page.changes().stream()
+            .skip(before.changes().size() % ChangePage.SIZE)
+            .map(this::shared)
             .toList();
-    return reading
-        .trust
+    long bytes =
+        before.bytes() + added.stream().mapToLong(change -> change.canonical().length()).sum();
+    if (bytes > MAX_BYTES || before.changes().size() + added.size() > History.MAX_CHANGES) {
+      return Optional.of(
+          Rejection.of(
+              "changes-too-many",
+              "The validator changes exceed this node's limit. If they are true, raise its heap."));
+    }
+    return before
+        .trust()
         .follow(added)
         .check(
-            longer -> {
-              added.forEach(change -> verified.put(change.header().hash(), change));
-              reading.trust = longer;
-              reading.asked = false;
-              ask(from, reading);
-              if (!reading.asked) {
-                merge(from, longer);
-              }
-              return Optional.empty();
-            });
+            longer ->
+                page.split()
+                    .flatMap(longer::checkSplit)
+                    .or(
+                        () ->
+                            show(
+                                from,
+                                new Proofs(longer, before.changes().plusAll(added), bytes),
+                                page)));
   }
 
-  private void ask(PeerConnection peer, Reading reading) {
-    if (!reading.asked && reading.count() < reading.claimed) {
-      reading.asked = true;
-      peer.send(
-          new StateMessage.ChangesRequest(genesis.chain(), reading.count() / ChangePage.SIZE));
-    }
+  /** Lets all peers that show a change share one copy of it. */
+  private CommitteeChange shared(CommitteeChange change) {
+    int index = change.header().epoch();
+    return index < longest.changes().size()
+            && longest.changes().get(index).header().equals(change.header())
+        ? longest.changes().get(index)
+        : change;
   }
 
-  private void merge(PeerConnection from, ChainTrust shown) {
-    if (!leadsToPin(shown)) {
-      LogCode.GENESIS_PIN_MISSING.log(
-          "the validator changes of {} from {} do not lead to the pinned block",
-          genesis.chain(),
-          from.address());
-      return;
+  private Optional<Rejection> show(PeerConnection from, Proofs proofs, ChangePage page) {
+    History shown = proofs.trust().history(page.split());
+    Trust now = trust.update(known -> known.shown(shown));
+    Optional<History> trusted = now.history(chain);
+    if (trusted.filter(shown::contradicts).isPresent()) {
+      return now.rulesOut(shown);
     }
-    int before = merged.size();
-    for (Hash block : shown.changes().values()) {
-      CommitteeChange change = Objects.requireNonNull(verified.get(block));
-      forked |= !merged.computeIfAbsent(change.header().height(), at -> change).equals(change);
+    if (trusted.isPresent() && proofs.changes().size() > longest.changes().size()) {
+      longest = proofs;
     }
-    if (forked) {
-      trust = Optional.empty();
-    } else if (merged.size() == shown.changes().size()) {
-      trust = Optional.of(shown);
-    } else if (merged.size() > before) {
-      trust =
-          genesis.follow(new ArrayList<>(merged.values()))
-                  instanceof ChainTrust.Followed.Proven(ChainTrust all)
-              ? Optional.of(all)
-              : Optional.empty();
+    readings.put(from, proofs);
+    if (trusted.isEmpty()) {
+      forgetLargest();
     }
+    if (!page.isLast() && now.dispute(chain).isEmpty() && readings.containsKey(from)) {
+      ask(from);
+    }
+    return Optional.empty();
   }
 
-  /** Returns whether the peers have proven changes that do not form one history. */
-  boolean isContradicted() {
-    return trust.isEmpty() && !merged.isEmpty();
-  }
-
-  private boolean leadsToPin(ChainTrust shown) {
-    return pin.flatMap(block -> block.checkChanges(shown)).isEmpty();
+  /** Old keys can invent any number of changes below the pin. Untrusted peers give way first. */
+  private void forgetLargest() {
+    if (readings.values().stream().mapToLong(Proofs::bytes).sum() > MAX_BYTES) {
+      readings.entrySet().stream()
+          .filter(one -> one.getValue().bytes() > 0)
+          .max(
+              Comparator.comparing(
+                      (Map.Entry<PeerConnection, Proofs> one) ->
+                          one.getKey().inbound() || one.getKey().peerClass() == PeerClass.STRANGER)
+                  .thenComparingLong(one -> one.getValue().bytes()))
+          .map(Map.Entry::getKey)
+          .ifPresent(this::closed);
+    }
   }
 
   void closed(PeerConnection connection) {
     readings.remove(connection);
+    asked.remove(connection);
   }
 }

@@ -11,8 +11,8 @@ import org.alphadelta.genesis.CachedGenesisCheck;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Succession;
-import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
@@ -34,21 +34,29 @@ final class FollowedSuccession {
   }
 
   /**
-   * Evaluates the stored upgrade certificates and returns whether this node should now join a later
-   * generation of the network. Conflicting certificates are ignored here, because {@link
-   * GenesisStore} reports them and the node then stops.
+   * Returns whether this node should now join another generation. That is an earlier one if a
+   * certificate has been ruled out or disputed.
    */
-  boolean follow(List<UpgradeCertificate> held) {
-    if (Succession.longest(environment.pins(), Optional.empty(), held, environment.verifier())
-        instanceof Succession.Line line) {
-      proven = line;
-      Succession.Line next = rule.joined(line, this::holds, this::works);
-      if (next.certificates().size() > joined.certificates().size()) {
-        joined = next;
-        return true;
-      }
+  boolean follow() {
+    proven = durable(environment.trust().get().line());
+    Optional<GenesisPairId> before = joined.newest();
+    Succession.Line next = rule.joined(proven, this::holds, this::works);
+    if (next.certificates().size() >= joined.certificates().size()
+        || !proven.certificates().containsAll(joined.certificates())) {
+      joined = next;
     }
-    return false;
+    return !joined.newest().equals(before);
+  }
+
+  /** After a restart, only the certificates on disk can justify the cached genesis. */
+  private Succession.Line durable(Succession.Line line) {
+    CertificateStore files = new CertificateStore(environment.disk(), environment.home());
+    return line.first(
+        (int)
+            line.certificates().stream()
+                .map(files::path)
+                .takeWhile(environment.disk()::exists)
+                .count());
   }
 
   private boolean holds(PublicKey key) {

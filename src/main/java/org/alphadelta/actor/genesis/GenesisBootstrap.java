@@ -23,6 +23,7 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.DoubleAttestation;
@@ -32,10 +33,9 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.Succession;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.genesis.ChunkFiles;
-import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 
@@ -65,7 +65,7 @@ final class GenesisBootstrap {
   private final FollowedSuccession succession;
   private final GenesisSearch search;
   private final GenesisAcceptance acceptance;
-  private final ActorRef<GenesisStore.CertificatesHeld> certificates;
+
   private final AwaitedState state;
   private final ActorRef<InheritanceFound> inheritances;
 
@@ -76,11 +76,8 @@ final class GenesisBootstrap {
   private boolean begun;
   private boolean verified;
 
-  /**
-   * Whether the node has already started chains from a genesis, even one that an upgrade has since
-   * replaced.
-   */
-  private boolean running;
+  /** The newest pair that the node has been told to run. */
+  private Optional<GenesisPairId> running = Optional.empty();
 
   /**
    * Whether the running snapshot search ({@link #findState}) is for chains that this validator
@@ -88,12 +85,8 @@ final class GenesisBootstrap {
    */
   private boolean forUpgraded;
 
-  /**
-   * Whether the genesis store is verifying upgrade certificates from a peer. The search for a
-   * genesis pauses meanwhile, because the certificates may show that an upgrade has replaced that
-   * genesis.
-   */
-  private boolean verifyingCertificates;
+  /** A downloaded genesis. Accepting it is final, so peers are first polled for rival histories. */
+  private Optional<GenesisCandidate> polled = Optional.empty();
 
   /** A verified genesis that waits for the remote signer's attestation. */
   private Optional<GenesisCandidate> postponed = Optional.empty();
@@ -109,10 +102,7 @@ final class GenesisBootstrap {
         new GenesisSearch(
             environment.pins(), new ChunkFiles(environment.disk(), environment.home()), HEAP_BYTES);
     this.acceptance = new GenesisAcceptance(environment, succession);
-    this.certificates =
-        context.messageAdapter(
-            GenesisStore.CertificatesHeld.class,
-            held -> new GenesisFetcher.Certified(held.certificates()));
+
     this.state =
         new AwaitedState(
             joiner,
@@ -126,19 +116,16 @@ final class GenesisBootstrap {
                 context.messageAdapter(
                     GenesisStore.ContradictionFound.class,
                     found -> new GenesisFetcher.Accuse(found.evidence()))));
-    askCertificates();
-  }
-
-  /**
-   * Subscribes to the upgrade certificates in {@link GenesisStore}. The first reply already
-   * includes any valid certificates that this actor submitted before the call.
-   */
-  void askCertificates() {
-    links.genesisStore().tell(new GenesisStore.FollowCertificates(certificates));
+    links
+        .genesisStore()
+        .tell(
+            new GenesisStore.FollowCertificates(
+                context.messageAdapter(
+                    GenesisStore.CertificatesHeld.class, held -> new GenesisFetcher.Certified())));
   }
 
   Step tick(GenesisState journal) {
-    if (verified || verifyingCertificates) {
+    if (verified || polled.isPresent()) {
       return Step.NONE;
     }
     return postponed.isPresent() ? accept(journal, postponed.get()) : found(journal, search.tick());
@@ -156,7 +143,7 @@ final class GenesisBootstrap {
     heirs.put(find.pair().id().chain(find.kind()), find.replyTo());
     dial();
     FindInheritance own = new FindInheritance(find.pair(), find.kind(), inheritances);
-    links.genesisStore().tell(new GenesisStore.FetchState(new StateFetcher.Inherit(own)));
+    fetchState(new StateFetcher.Inherit(own));
   }
 
   void inherited(InheritanceFound found) {
@@ -176,7 +163,10 @@ final class GenesisBootstrap {
 
   Step begin(GenesisState journal) {
     begun = true;
-    succession.follow(new CertificateStore(environment.disk(), environment.home()).all());
+    journal
+        .accepted(environment.pins().network(), environment.pins().generation())
+        .ifPresent(event -> environment.trust().update(known -> known.accepted(event.pair())));
+    succession.follow();
     search.begin(succession.joined(), journal.contradictions().all());
     accused(journal);
     Optional<HeapShortage> shortage = HeapShortage.of(acceptance.size(), HEAP_BYTES);
@@ -197,21 +187,31 @@ final class GenesisBootstrap {
   }
 
   /**
-   * Handles a new list of stored upgrade certificates. If they prove a later generation of the
-   * network, the search for a genesis restarts for that generation, even if the node is already
-   * running chains.
+   * Restarts the search if the certificates now lead to another generation, even if the node
+   * already runs chains.
    */
-  Step certified(GenesisState journal, List<UpgradeCertificate> held) {
-    verifyingCertificates = false;
-    if (succession.follow(held) && begun) {
-      search.begin(succession.joined(), journal.contradictions().all());
-      verified = false;
-      forUpgraded = false;
-      postponed = Optional.empty();
-      state.forget();
-      fetch("upgrade certificates lead to " + succession.joined().newest().orElseThrow());
+  Step certified(GenesisState journal) {
+    return begun && succession.follow() ? Step.run(() -> retarget(journal)) : Step.NONE;
+  }
+
+  private void retarget(GenesisState journal) {
+    Succession.Line line = succession.joined();
+    search.begin(line, journal.contradictions().all());
+    forUpgraded = false;
+    polled = Optional.empty();
+    postponed = Optional.empty();
+    state.forget();
+    verified = running.filter(pair -> !line.pins().retires(pair)).isPresent();
+    if (verified) {
+      rest();
+      links.node().tell(new GenesisFetcher.Searched());
+    } else {
+      fetchState(new StateFetcher.EndSearch());
+      fetch(
+          line.newest()
+              .map(pair -> "upgrade certificates lead to " + pair)
+              .orElse("an upgrade certificate is no longer trusted"));
     }
-    return verified || !begun ? Step.NONE : found(journal, search.proceed());
   }
 
   private void fetch(String why) {
@@ -242,13 +242,11 @@ final class GenesisBootstrap {
           check(received, attestations.attestations());
           return Step.NONE;
         }
-        received.done();
-        if (received.message() instanceof GenesisMessage.Certificates found
-            && !found.certificates().isEmpty()) {
-          verifyingCertificates = true;
-          links.genesisStore().tell(new GenesisStore.Certified(found.certificates()));
-          askCertificates();
+        if (received.message() instanceof GenesisMessage.Certificates) {
+          links.genesisStore().tell(new GenesisStore.Offered(received));
+          return Step.NONE;
         }
+        received.done();
         if (!verified && received.message() instanceof GenesisMessage.GenesisChunk chunk) {
           return found(journal, search.take(received.connection(), chunk));
         }
@@ -282,6 +280,7 @@ final class GenesisBootstrap {
     }
     List<AttestationTally.Added> heard =
         search.count(from, checked.result().valid(), environment.verifier());
+    search.attested().forEach(pair -> environment.trust().update(known -> known.attested(pair)));
     heard.stream()
         .flatMap(h -> h.rejection().stream())
         .forEach(
@@ -290,8 +289,7 @@ final class GenesisBootstrap {
                     "ignoring an attestation: {}", r.sentence()));
     links.node().tell(search.progress());
     List<DoubleAttestation> evidence = heard.stream().flatMap(h -> h.evidence().stream()).toList();
-    GenesisSearch.Found found =
-        verifyingCertificates ? new GenesisSearch.Nothing() : search.proceed();
+    GenesisSearch.Found found = search.proceed();
     return evidence.isEmpty() ? found(journal, found) : accuse(journal, evidence);
   }
 
@@ -317,9 +315,10 @@ final class GenesisBootstrap {
       case GenesisSearch.NoRoom(HeapShortage shortage) -> links.node().tell(new TooLarge(shortage));
       case GenesisSearch.Contradicted(String reason) -> links.node().tell(new Contradicted(reason));
       case GenesisSearch.Whole whole -> {
-        return verifyingCertificates
-            ? Step.NONE // the next tick finds it again
-            : accept(journal, GenesisCandidate.ofPeers(whole, succession.check()));
+        if (polled.isEmpty() && postponed.isEmpty()) {
+          polled = Optional.of(GenesisCandidate.ofPeers(whole, succession.check()));
+          fetchState(state.poll(whole.pair()));
+        }
       }
     }
     return Step.NONE;
@@ -352,6 +351,9 @@ final class GenesisBootstrap {
   private void verified(Verified genesis) {
     verified = true;
     search.finished();
+    if (genesis.source() == GenesisSource.IMPORT) {
+      environment.trust().update(known -> known.accepted(genesis.pair().id()));
+    }
     boolean waiting = state.genesis().isPresent();
     List<StateFetcher.Command> missing = state.missing(genesis);
     if (missing.isEmpty()) {
@@ -359,10 +361,29 @@ final class GenesisBootstrap {
     } else if (!waiting) {
       fetch("the initial state is missing");
     }
-    missing.forEach(one -> links.genesisStore().tell(new GenesisStore.FetchState(one)));
+    missing.forEach(this::fetchState);
   }
 
-  void fetched(StateFetcher.Fetched fetched) {
+  private void fetchState(StateFetcher.Command wanted) {
+    links.genesisStore().tell(new GenesisStore.FetchState(wanted));
+  }
+
+  Step fetched(GenesisState journal, StateFetcher.Fetched fetched) {
+    Optional<GenesisCandidate> candidate =
+        polled.filter(one -> one.pair().id().alpha().equals(fetched.root()));
+    if (candidate.isEmpty()) {
+      return Step.run(() -> stateFetched(fetched));
+    }
+    polled = Optional.empty();
+    if (succession.follow()) {
+      return Step.run(() -> retarget(journal));
+    }
+    return environment.trust().get().dispute(candidate.get().pair().id()).isEmpty()
+        ? accept(journal, candidate.get())
+        : Step.NONE;
+  }
+
+  private void stateFetched(StateFetcher.Fetched fetched) {
     fetched
         .unusable()
         .ifPresent(
@@ -376,14 +397,19 @@ final class GenesisBootstrap {
   }
 
   private void announce(Verified genesis) {
-    timers.cancel(new GenesisFetcher.TickDue());
-    stopDialingIfIdle();
+    rest();
     if (forUpgraded) {
       links.node().tell(new GenesisFetcher.Searched());
     } else {
-      links.node().tell(running ? new GenesisFetcher.Followed(genesis) : genesis);
+      links.node().tell(running.isPresent() ? new GenesisFetcher.Followed(genesis) : genesis);
     }
     forUpgraded = false;
-    running = true;
+    running = Optional.of(genesis.pair().id());
+  }
+
+  private void rest() {
+    timers.cancel(new GenesisFetcher.TickDue());
+    fetchState(new StateFetcher.EndSearch());
+    stopDialingIfIdle();
   }
 }

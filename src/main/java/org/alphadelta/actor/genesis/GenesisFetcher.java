@@ -27,7 +27,6 @@ import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 
@@ -40,12 +39,13 @@ import org.alphadelta.journal.Streams;
  * <pre>
  * starting       -> searching       the cache is empty, damaged or outdated
  * starting       -> accepted        the cache is valid
- * searching      -> accepted        the attested pair is downloaded and journaled
+ * searching      -> polling         the attested pair is downloaded
+ * polling        -> accepted        no peer has contradicted its history in time
  * accepted       -> awaiting state  a snapshot or the genesis accounts must be fetched
  * accepted       -> done            the initial state is present; the node is notified
  * awaiting state -> done            the download has finished
  * done           -> awaiting state  an upgraded chain needs a snapshot ({@link FindState})
- * any later one  -> searching       a new upgrade certificate proves a later generation
+ * any later one  -> searching       the certificates in use lead to another generation
  * </pre>
  *
  * <p>This actor journals the decisions, and {@link GenesisBootstrap} makes them.
@@ -94,8 +94,8 @@ public final class GenesisFetcher
 
   record TickDue() implements Command {}
 
-  /** The complete list of stored upgrade certificates. */
-  record Certified(List<UpgradeCertificate> certificates) implements Command {}
+  /** The upgrade certificates in use have changed. */
+  record Certified() implements Command {}
 
   /** A download of the accepted genesis's initial state has finished. */
   record StateFetched(StateFetcher.Fetched fetched) implements Command {}
@@ -169,16 +169,18 @@ public final class GenesisFetcher
    * @param rule decides which of the network's successive genesis pairs to join (each upgrade
    *     creates a new one)
    * @param snapshots whether to start from a peer's state snapshot if one is available
-   * @param dials whether the operator has configured any peers
+   * @param configured the number of peers that the operator has configured
    */
   public record Joiner(
-      NodeEnvironment environment, FollowRule rule, boolean snapshots, boolean dials) {
+      NodeEnvironment environment, FollowRule rule, boolean snapshots, int configured) {
     /**
-     * Returns whether the search for a state snapshot must wait until a peer has connected. It need
-     * not wait if no peers are configured, or if this validator is the only committee member.
+     * Returns the poll for a pair's history. Before a snapshot, it waits until a peer has
+     * connected, unless none is configured or this validator is the only founder.
      */
-    boolean needsPeers(GenesisPair pair) {
-      return dials && !pair.committee().keys().equals(rule.validator().stream().toList());
+    HistorySearch.Poll poll(GenesisPair pair) {
+      boolean alone =
+          configured == 0 || pair.committee().keys().equals(rule.validator().stream().toList());
+      return new HistorySearch.Poll(pair, configured, snapshots && !alone);
     }
   }
 
@@ -213,14 +215,14 @@ public final class GenesisFetcher
         switch (command) {
           case Begin begin -> bootstrap.begin(state);
           case TickDue due -> bootstrap.tick(state);
-          case Swapped swapped -> Step.run(bootstrap::askCertificates);
+          case Swapped swapped -> bootstrap.certified(state);
           case FindState(GenesisPair upgraded) -> Step.run(() -> bootstrap.findState(upgraded));
           case FindInheritance find -> Step.run(() -> bootstrap.findInheritance(find));
           case Inherited(InheritanceFound found) -> Step.run(() -> bootstrap.inherited(found));
-          case Certified held -> bootstrap.certified(state, held.certificates());
+          case Certified held -> bootstrap.certified(state);
           case Event event -> bootstrap.onEvent(state, event.event());
           case Checked(CheckedAttestations checked) -> bootstrap.checked(state, checked);
-          case StateFetched done -> Step.run(() -> bootstrap.fetched(done.fetched()));
+          case StateFetched done -> bootstrap.fetched(state, done.fetched());
           case Accuse found -> bootstrap.verifyAndAccuse(state, found.evidence());
         };
     // The lambda keeps this actor's name in stack traces, by which fault injection finds it.

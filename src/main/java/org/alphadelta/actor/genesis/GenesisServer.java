@@ -20,7 +20,6 @@ import org.alphadelta.actor.OpenStores;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -185,13 +184,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   }
 
   private StateMessage.SnapshotResponse snapshot(GenesisPairId pair) {
-    return orElse(
-        () ->
-            new StateMessage.SnapshotResponse(
-                snapshots.offered(pair).orElse(Bytes.EMPTY),
-                snapshots.changes().count(pair.chain(ChainKind.ALPHA)),
-                snapshots.changes().count(pair.chain(ChainKind.DELTA))),
-        new StateMessage.SnapshotResponse(Bytes.EMPTY));
+    return new StateMessage.SnapshotResponse(orEmpty(() -> snapshots.offered(pair)));
   }
 
   private List<GenesisMessage.Attestations> attestations(GenesisMessage.AttestationsRequest ask) {

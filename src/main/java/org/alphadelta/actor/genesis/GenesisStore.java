@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,18 +28,19 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.LastChange;
 import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
@@ -65,19 +65,17 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   public record Certified(List<UpgradeCertificate> certificates) implements Command {}
 
+  /** Certificates that reached the search for a genesis. The store acknowledges their message. */
+  record Offered(PeerConnection.Received message) implements Command {}
+
   /**
    * Asks peers for the certificate of the upgrade that replaced the chain pair {@code source}. The
    * request goes to that chain pair's committee members and to all peers that this node dialed.
    */
   public record FindSuccessor(GenesisPairId source) implements Command {}
 
-  /**
-   * Reports the newest validator change of a pair's Alpha chain.
-   *
-   * @param height the last height of the committee before {@code committee}
-   */
-  public record CommitteeChanged(GenesisPairId pair, long height, Committee committee)
-      implements Command {}
+  /** Reports the newest committee of a pair's Alpha chain. */
+  public record CommitteeChanged(GenesisPairId pair, Committee committee) implements Command {}
 
   /**
    * Lists the proposals whose files this node needs, replacing the previous list. The store fetches
@@ -147,6 +145,17 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** Two valid upgrade certificates of the pinned or a later generation conflict. Both are kept. */
   public record CertificatesContradict(String reason) implements Notification {}
 
+  /**
+   * A valid certificate contradicts an upgrade that this node knows only from another certificate.
+   */
+  public record Contested(Rejection difference) implements Notification {}
+
+  /**
+   * Names the history or the state that this node lacks to join its chains; empty if it lacks
+   * neither.
+   */
+  public record Awaiting(Optional<String> what) implements Notification {}
+
   /** The replies to {@link Track}. */
   public sealed interface Report extends LocalMessage {}
 
@@ -183,6 +192,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final GatewayRequests gateways;
   private final ProposalFiles files;
   private final HeldCertificates certificates;
+  private final TrustStore trust;
   private final AttestationPool pool;
   private final GenesisGossip gossip;
   private final SignatureChecks checks;
@@ -191,6 +201,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
 
   private final Set<ActorRef<CertificatesHeld>> certificateFollowers = new LinkedHashSet<>();
   private final Set<ActorRef<ContradictionFound>> contradictionFollowers = new LinkedHashSet<>();
+
+  /** The certificates that the subscribers were last sent. */
+  private List<UpgradeCertificate> announced = List.of();
+
+  private Optional<String> contradiction = Optional.empty();
 
   public static Behavior<Command> create(
       NodeEnvironment environment, ActorRef<Peers.Command> peers, ActorRef<Notification> node) {
@@ -213,13 +228,17 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     this.pool = new AttestationPool(environment);
     this.gossip = new GenesisGossip(pool, this::offer, this::accuse);
     Executor cores = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
-    this.fetcher = spawn(StateFetcher.create(environment, cores), "state-fetcher");
+    this.fetcher =
+        spawn(
+            StateFetcher.create(environment, cores, what -> node.tell(new Awaiting(what))),
+            "state-fetcher");
     this.files =
         new ProposalFiles(
             environment,
             requests,
             fetcher,
             context.messageAdapter(StateFetcher.Checked.class, AccountsChecked::new));
+    this.trust = environment.trust();
     this.certificates = new HeldCertificates(environment);
     this.server = spawn(GenesisServer.create(environment), "server");
     timers.startTimerWithFixedDelay(new FetchDue(), FETCH_EVERY);
@@ -231,6 +250,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
             Recipient.of(Destination.GENESIS_STORE, self, Event::new),
             found -> self.tell(new Certified(found))));
     announceCertificates();
+    writeCertificates();
   }
 
   private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
@@ -253,13 +273,15 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     switch (command) {
       case Event event -> onEvent(event.event());
       case Hold hold -> {
+        trust.update(known -> known.accepted(hold.pair().id()));
         gossip.hold(hold);
         updateFiles(() -> files.keep(hold.pair()));
       }
       case Certified certified -> certified(certified.certificates());
+      case Offered(PeerConnection.Received message) -> received(message);
       case FindSuccessor(GenesisPairId source) ->
           pool.ofAlpha(source.alpha()).ifPresent(gossip::findSuccessor);
-      case CommitteeChanged changed -> toleratingDiskFailure(() -> changed(changed));
+      case CommitteeChanged changed -> gossip.changed(changed.pair(), changed.committee());
       case Checked(CheckedAttestations checked) -> gossip.checked(checked);
       case Contradicted known -> gossip.publish(known.evidence());
       case Track track -> updateFiles(() -> files.track(track));
@@ -325,8 +347,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           received.done();
         }
         case GenesisMessage.Certificates found -> {
-          certified(found.certificates());
-          if (found.certificates().stream().anyMatch(one -> certificates.isForged(one, pool))) {
+          if (!certified(found.certificates())) {
             received
                 .connection()
                 .close(GoodbyeReason.MISBEHAVED, "an upgrade certificate is invalid");
@@ -402,35 +423,44 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     contradictionFollowers.forEach(to -> to.tell(new ContradictionFound(found)));
   }
 
-  private void certified(List<UpgradeCertificate> found) {
-    for (UpgradeCertificate certificate : found) {
-      if (certificates.keep(certificate, pool)) {
-        offer();
-        writeCertificates();
+  /** Returns false if a certificate for a served pair is invalid, which no honest peer sends. */
+  private boolean certified(List<UpgradeCertificate> found) {
+    for (UpgradeCertificate certificate : Succession.oldestFirst(found)) {
+      switch (certificates.keep(certificate)) {
+        case Trust.Verdict.New kept -> {
+          offer();
+          writeCertificates();
+        }
+        case Trust.Verdict.RuledOut rival ->
+            certificates.contested().ifPresent(why -> node.tell(new Contested(why)));
+        case Trust.Verdict.Invalid(Rejection why) -> {
+          LogCode.GENESIS_CERTIFICATE_INVALID.log(
+              "ignoring an upgrade certificate of {}: {}",
+              certificate.source().chain(),
+              why.sentence());
+          if (pool.ofAlpha(certificate.source().hash()).isPresent()) {
+            return false;
+          }
+        }
+        case Trust.Verdict.Ignored ignored -> {}
       }
     }
+    return true;
   }
 
-  private void changed(CommitteeChanged now) {
-    gossip.changed(now.pair(), now.committee());
-    LastChange change =
-        new LastChange(now.pair().chain(ChainKind.ALPHA), now.height(), now.committee().hash());
-    if (certificates.changed(now.pair(), change)) {
+  /** Also runs on each tick, because other actors can rule a certificate out or dispute it. */
+  private void writeCertificates() {
+    if (certificates.mustWrite()) {
+      certificates.write();
+    } else {
+      toleratingDiskFailure(certificates::write);
+    }
+    if (!certificates.all().equals(announced)) {
       announceCertificates();
     }
-  }
-
-  private void writeCertificates() {
-    Runnable writing =
-        () -> {
-          if (certificates.write()) {
-            announceCertificates();
-          }
-        };
-    if (certificates.mustWrite()) {
-      writing.run();
-    } else {
-      toleratingDiskFailure(writing);
+    if (contradiction.isEmpty()) {
+      contradiction = certificates.contradiction();
+      contradiction.ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
     }
   }
 
@@ -440,14 +470,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     peers.tell(new Peers.Explain(held));
     fetcher.tell(new StateFetcher.Certified(certificates.proven()));
     certificateFollowers.forEach(to -> to.tell(new CertificatesHeld(held)));
-    List<Path> evidence = certificates.evidence();
-    if (!evidence.isEmpty()) {
-      LogCode.GENESIS_OLD_CONTRADICTION.log(
-          "keys of a generation before the pinned one have signed contradicting upgrade"
-              + " certificates; ignored and kept as evidence: {}",
-          evidence);
-    }
-    certificates.contradiction().ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
+    announced = held;
   }
 
   private static <T> void follow(Set<ActorRef<T>> followers, ActorRef<T> one) {

@@ -2,261 +2,150 @@ package org.alphadelta.actor.genesis;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.Role;
-import org.alphadelta.genesis.LastChange;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.genesis.Succession;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.genesis.GenesisFiles;
-import org.alphadelta.store.genesis.GenesisSummary;
-import org.alphadelta.store.genesis.LastChanges;
+import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.store.signing.CertificateStore;
 
 /**
- * Verifies and stores upgrade certificates, each of which proves that an upgrade was approved. A
- * certificate is verified against the governors (the validators whose votes approve upgrades) of
- * the old chain. This node reads those governors from a genesis that it serves. Otherwise it starts
- * from the governors that the operator trusts, and follows the certificates of earlier upgrades.
- *
- * <p>The keys of a generation below the pinned one are <em>retired</em> and may have leaked. If
- * they certify a second upgrade of their chain, the certificate is stored as evidence, and is
- * neither used nor served.
- *
- * <p>A certificate that omits a known validator change is ignored; see {@link LastChanges}.
+ * Puts upgrade certificates to the node's {@link Trust}, and stores them according to its verdict.
  */
 final class HeldCertificates {
-  /** The most certificates that are stored for one retired generation. */
-  static final int MAX_PER_RETIRED_GENERATION = 4;
+  /** The most certificates that are kept as evidence. */
+  static final int MAX_EVIDENCE = 8;
 
   private final NodeEnvironment environment;
+  private final TrustStore trust;
   private final CertificateStore files;
-  private final LastChanges changes;
-  private List<UpgradeCertificate> held;
+  private final CertificateStore evidence;
 
   /** Verified certificates that have not been written to disk yet. */
   private final List<UpgradeCertificate> unwritten = new ArrayList<>();
 
-  /** The certificates in {@link #held} and {@link #unwritten} that are only evidence. */
-  private final List<UpgradeCertificate> evidence = new ArrayList<>();
+  private Optional<Rejection> contested = Optional.empty();
 
   HeldCertificates(NodeEnvironment environment) {
     this.environment = environment;
+    this.trust = environment.trust();
     this.files = new CertificateStore(environment.disk(), environment.home());
-    this.changes = new LastChanges(environment.disk(), environment.home());
-    this.held = changes.inForce(files.all());
-    setEvidenceAside();
+    this.evidence = CertificateStore.ofEvidence(environment.disk(), environment.home());
   }
 
-  /**
-   * Durably notes a validator change, and drops the certificates that omit it. Returns whether
-   * there were any.
-   */
-  boolean changed(GenesisPairId pair, LastChange change) {
-    List<UpgradeCertificate> outdated = known().filter(change::isMissingFrom).toList();
-    held = held.stream().filter(one -> !outdated.contains(one)).toList();
-    unwritten.removeAll(outdated);
-    changes.record(pair, change);
-    return !outdated.isEmpty();
-  }
-
-  private boolean isOutdated(UpgradeCertificate certificate) {
-    return changes.known(proven()).stream().anyMatch(change -> change.isMissingFrom(certificate));
-  }
-
-  /** Returns the certificates that are on disk, except mere evidence. */
+  /** Returns the certificates in use that are on disk. */
   List<UpgradeCertificate> all() {
-    return held.stream().filter(one -> !isEvidence(one)).toList();
+    return proven().stream().filter(one -> !unwritten.contains(one)).toList();
   }
 
   /**
-   * Returns all verified upgrade certificates, except mere evidence, even if not on disk yet. An
-   * unwritten certificate is safe to use: the upgrade actor journals its own copy, and peers verify
-   * every certificate that they receive.
+   * Returns the certificates in use. An unwritten certificate is safe to use: the upgrade actor
+   * journals its own copy, and peers verify every certificate that they receive.
    */
   List<UpgradeCertificate> proven() {
-    return known().filter(one -> !isEvidence(one)).toList();
+    return trust.get().certificates();
   }
 
-  /** Returns the files with certificates by which retired keys contradict an upgrade. */
-  List<Path> evidence() {
-    return held.stream().filter(this::isEvidence).map(files::path).toList();
-  }
-
-  private Stream<UpgradeCertificate> known() {
-    return Stream.concat(held.stream(), unwritten.stream());
-  }
-
-  private boolean isEvidence(UpgradeCertificate certificate) {
-    return evidence.stream().anyMatch(one -> UpgradeCertificates.isSame(one, certificate));
-  }
-
-  private List<UpgradeCertificate> rivals(UpgradeCertificate certificate) {
-    return known().filter(one -> UpgradeCertificates.contradict(one, certificate)).toList();
-  }
-
-  /**
-   * Settles each dispute within a retired generation. The first certificate that leads to a genesis
-   * in this home stays in use, and all others become evidence.
-   */
-  private void setEvidenceAside() {
-    List<UpgradeCertificate> disputed =
-        proven().stream().filter(one -> isRetired(one) && !rivals(one).isEmpty()).toList();
-    if (disputed.isEmpty()) {
-      return;
-    }
-    List<GenesisPairId> own =
-        GenesisFiles.read(environment.disk(), environment.home()).pairs().stream()
-            .map(GenesisSummary::pair)
-            .toList();
-    List<UpgradeCertificate> used = new ArrayList<>();
-    for (UpgradeCertificate one : disputed) {
-      boolean isOwn =
-          own.contains(UpgradeCertificates.successor(one.terms()))
-              && used.stream().noneMatch(other -> UpgradeCertificates.contradict(one, other));
-      (isOwn ? used : evidence).add(one);
-    }
-  }
-
-  private boolean isRetired(UpgradeCertificate certificate) {
-    return environment.pins().retires(certificate.source().chain());
-  }
-
-  /**
-   * Verifies an upgrade certificate and queues it for {@link #write}. Returns false if it is
-   * already known, if it cannot be verified against any governors that this node knows, or if there
-   * is enough evidence against its retired signers.
-   */
-  boolean keep(UpgradeCertificate certificate, AttestationPool pairs) {
-    // Skip the signature checks for a known certificate.
-    if (known().anyMatch(one -> UpgradeCertificates.isSame(one, certificate))) {
-      return false;
-    }
-    if (isOutdated(certificate)) {
-      LogCode.GENESIS_CERTIFICATE_OUTDATED.log(
-          "ignoring an upgrade certificate of {} that omits a validator change; an earlier"
-              + " committee may have forged it",
-          certificate.source().chain());
-      return false;
-    }
-    boolean valid =
-        isRetired(certificate)
-            ? isWantedOfRetired(certificate, pairs)
-            : isOfHeldPair(certificate, pairs) || isOnLine(certificate, pairs);
-    if (valid) {
+  /** Judges a certificate. A new one is queued for {@link #write}. */
+  Trust.Verdict keep(UpgradeCertificate certificate) {
+    Trust.Verdict verdict = trust.get().judge(certificate, environment.verifier());
+    if (verdict instanceof Trust.Verdict.New) {
       unwritten.add(certificate);
-      setEvidenceAside();
+      trust.update(known -> known.certified(certificate));
     }
-    return valid;
+    return verdict instanceof Trust.Verdict.RuledOut out ? keepEvidence(certificate, out) : verdict;
   }
 
-  /** The governors of a retired generation are known from its genesis or its certificates. */
-  private boolean isWantedOfRetired(UpgradeCertificate certificate, AttestationPool pairs) {
-    List<UpgradeCertificate> rivals = rivals(certificate);
-    if (rivals.isEmpty()) {
-      return isOfHeldPair(certificate, pairs);
+  /** Spends signature checks only while they can add something. */
+  private Trust.Verdict keepEvidence(UpgradeCertificate rival, Trust.Verdict.RuledOut verdict) {
+    Disk disk = environment.disk();
+    boolean wanted =
+        !disk.exists(evidence.path(rival))
+            && disk.list(environment.home().rivalCertificates()).size() < MAX_EVIDENCE;
+    boolean contests =
+        contested.isEmpty()
+            && verdict.why().code().equals(Trust.OWN_CONTRADICTED)
+            && !trust.pins().retires(rival.source().chain())
+            && !disk.exists(environment.home().genesis(UpgradeCertificates.source(rival)));
+    if (!wanted && !contests) {
+      return verdict;
     }
-    UpgradeCertificate rival = rivals.getFirst();
-    return rivals.size() < MAX_PER_RETIRED_GENERATION
-        && verifies(certificate, UpgradeCertificates.source(rival), rival.founders());
+    if (UpgradeCertificates.verify(rival, verdict.governors(), environment.verifier())
+        instanceof UpgradeVerdict.Refused(Rejection why)) {
+      return new Trust.Verdict.Invalid(why);
+    }
+    if (contests) {
+      contested = Optional.of(verdict.why());
+    }
+    if (wanted) {
+      writeEvidence(rival, verdict.why());
+    }
+    return verdict;
+  }
+
+  private void writeEvidence(UpgradeCertificate rival, Rejection why) {
+    try {
+      evidence.keep(rival);
+      LogCode.GENESIS_RIVAL_CERTIFICATE.log(
+          "ignoring an upgrade certificate ({}); kept as evidence in {}",
+          why.sentence(),
+          evidence.path(rival));
+    } catch (DiskFailure failure) {
+      LogCode.STORAGE_WRITE_FAILED.log(
+          "cannot keep a rival upgrade certificate: {}", failure.getMessage());
+    }
   }
 
   /**
-   * Returns whether the node must stop if {@link #write} fails to save the queued upgrade
-   * certificates. It must stop if it has never started a chain, because without the certificates it
-   * could start from an outdated genesis. It must also stop if two certificates conflict, because
-   * the conflict would otherwise go unreported.
+   * Returns how a valid rival differs from an upgrade that this node followed without running its
+   * source chains.
+   */
+  Optional<Rejection> contested() {
+    return contested;
+  }
+
+  /**
+   * Returns whether the node must stop if {@link #write} fails. It must stop if it has never
+   * started a chain, because without the certificates it could start from an outdated genesis. It
+   * must also stop if two certificates conflict.
    */
   boolean mustWrite() {
     return !unwritten.isEmpty()
         && (!environment.disk().exists(environment.home().current())
-            || UpgradeCertificates.contradiction(proven()).isPresent());
+            || trust.get().contradiction().isPresent());
   }
 
   /**
-   * Writes the queued certificates. Returns false if none was queued.
+   * Writes the queued certificates, and any histories that an earlier write has failed to store.
    *
    * @throws DiskFailure if a write fails; the next call retries it
    */
-  boolean write() {
-    if (unwritten.isEmpty()) {
-      return false;
-    }
+  void write() {
     unwritten.forEach(files::keep);
-    held = changes.inForce(files.all());
     unwritten.clear();
-    return true;
+    trust.update(UnaryOperator.identity());
   }
 
   /**
-   * Returns whether a certificate claims to upgrade a pair that this node serves, and is invalid.
-   * No honest peer sends such a certificate, because it would have verified it against the same
-   * governors.
+   * Returns a message for the operator if two certificates conflict, and nothing rules out either.
    */
-  boolean isForged(UpgradeCertificate certificate, AttestationPool pairs) {
-    return proven().stream().noneMatch(h -> UpgradeCertificates.isSame(h, certificate))
-        && pairs.ofAlpha(certificate.source().hash()).isPresent()
-        && !isOutdated(certificate)
-        && !isOfHeldPair(certificate, pairs);
-  }
-
-  private boolean isOfHeldPair(UpgradeCertificate certificate, AttestationPool pairs) {
-    return pairs
-        .ofAlpha(certificate.source().hash())
-        .filter(source -> verifies(certificate, source.id(), source.committee()))
-        .isPresent();
-  }
-
-  private boolean verifies(UpgradeCertificate certificate, GenesisPairId id, Committee committee) {
-    Pins pinned = environment.pins();
-    var governors =
-        new Pins(
-            id.network(),
-            id.generation(),
-            committee.keys(Role.GOVERNOR),
-            Optional.of(id),
-            pinned.areOf(id) ? pinned.blocks() : Map.of());
-    return UpgradeCertificates.verify(
-            certificate, governors, Optional.of(id), environment.verifier())
-        instanceof UpgradeVerdict.Verified;
-  }
-
-  /**
-   * Returns whether a certificate belongs to the sequence of upgrades that starts at the genesis
-   * that the operator trusts. Also returns true for a valid certificate that conflicts with one in
-   * that sequence, so that the caller keeps it as evidence.
-   */
-  private boolean isOnLine(UpgradeCertificate certificate, AttestationPool pairs) {
-    List<UpgradeCertificate> all = new ArrayList<>(proven());
-    all.add(certificate);
-    Pins pins = environment.pins();
-    Optional<GenesisPairId> source = pairs.ids().stream().filter(pins::areOf).findFirst();
-    return switch (Succession.longest(pins, source, all, environment.verifier())) {
-      case Succession.Line line -> line.certificates().contains(certificate);
-      case Succession.Contradiction both ->
-          both.one().equals(certificate) || both.other().equals(certificate);
-    };
-  }
-
-  /** Returns a message for the operator if two stored certificates in use conflict. */
   Optional<String> contradiction() {
-    return UpgradeCertificates.contradiction(all())
+    return trust
+        .get()
+        .contradiction()
         .map(
             both ->
                 lenientFormat(
-                    "%s; both are kept, in %s and %s",
+                    "%s; both are kept, in %s and %s; run 'adn genesis pin' against a node that you trust, and restart with that pin file",
                     both.sentence(), files.path(both.one()), files.path(both.other())));
   }
 }

@@ -1,5 +1,9 @@
 package org.alphadelta.actor.genesis;
 
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,32 +12,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.ledger.ChainTrust;
-import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.sync.PairSnapshot;
 import org.alphadelta.ledger.tree.StatePart;
-import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.StateMessage;
 
 /**
  * Finds and downloads a state snapshot from which a new node can start. It asks peers for their
- * snapshots and picks the newest one with valid commit certificates. A peer's validator changes are
- * read before its snapshot, and every snapshot must fit the changes of all peers ({@link
- * ChangeSearch}). The search does not end while those contradict each other or the pinned blocks.
+ * snapshots and picks the newest one that passes the {@link OfferCheck}. It runs only while the
+ * {@link HistorySearch} has a trusted history.
  *
  * <p>If the download stalls, for example because peers have moved on to a newer snapshot, the
  * search restarts and reuses unchanged chunks. A peer whose snapshot stalled gets a lower priority,
@@ -60,25 +59,32 @@ final class SnapshotSearch {
 
   private static final int MAX_DOUBLINGS = 5;
 
-  private final NodeEnvironment environment;
+  /**
+   * After this many offers that brought no data, a peer is no longer heard. Nor is any untrusted
+   * peer that connects later.
+   */
+  static final int MAX_EMPTY_OFFERS = 3;
+
   private final SnapshotFiles files;
   private final GenesisPair pair;
-  private final boolean needsPeers;
+  private final HistorySearch history;
+  private final OfferCheck check;
+  private final BiConsumer<PeerConnection, Rejection> drop;
   private final Set<PeerConnection> unanswered = new HashSet<>();
   private final Map<PublicKey, Integer> givenUp = new HashMap<>();
 
   /** For each connection, the number of snapshots that were abandoned before it opened. */
   private final Map<PeerConnection, Integer> openedAfter = new HashMap<>();
 
-  private final ChangeSearch alpha;
-  private final ChangeSearch delta;
+  /** The number of abandoned offers that brought no data, by the peer's address. */
+  private final Multiset<String> emptyOffers = HashMultiset.create();
 
   /**
-   * The peers whose validator changes must be read before a snapshot is chosen, with the ticks
-   * since their last page. Only peers that answered in time are among them.
+   * The peers to ask again, once they have shown the validator changes that their snapshot needs.
    */
-  private final Map<PeerConnection, Integer> proving = new HashMap<>();
+  private final Set<PeerConnection> ahead = new HashSet<>();
 
+  private boolean begun;
   private int abandoned;
   private Optional<Offer> best = Optional.empty();
   private List<StateDownload> downloads = List.of();
@@ -95,139 +101,103 @@ final class SnapshotSearch {
    */
   private boolean chosen;
 
-  /** Whether validator changes that arrived after the best offer have refuted it. */
-  private boolean outdated;
+  /** Whether the present download, or else the last one, has made progress. */
+  private boolean fruitful;
+
+  /** The chosen snapshot's block that is not yet linked to a checkpoint. */
+  private Optional<Header> unlinked = Optional.empty();
 
   private int ticks;
   private long arrived;
 
-  private record Offer(PairSnapshot snapshot, PublicKey from, int distrust) {
+  private record Offer(PairSnapshot snapshot, PeerConnection from, int distrust) {
     long height() {
       return snapshot.alpha().header().height();
     }
   }
 
   /**
-   * Creates a search. If {@code needsPeers} is true, its timeouts do not run while no peer is
-   * connected.
+   * Creates a search. {@code drop} disconnects a peer whose snapshot proves false some time after
+   * its offer.
    */
-  SnapshotSearch(NodeEnvironment environment, GenesisPair pair, boolean needsPeers) {
-    this.needsPeers = needsPeers;
-    this.environment = environment;
+  SnapshotSearch(
+      NodeEnvironment environment,
+      GenesisPair pair,
+      HistorySearch history,
+      BiConsumer<PeerConnection, Rejection> drop) {
     this.files = new SnapshotFiles(environment.disk(), environment.home());
     this.pair = pair;
-    this.alpha = changesOf(pair.id().chain(ChainKind.ALPHA));
-    this.delta = changesOf(pair.id().chain(ChainKind.DELTA));
-  }
-
-  private ChangeSearch changesOf(ChainId chain) {
-    return new ChangeSearch(
-        new ChainTrust(chain, pair.committee(), environment.verifier()),
-        environment.pins().block(chain));
+    this.history = history;
+    this.drop = drop;
+    this.check = new OfferCheck(environment.trust(), pair.id(), history);
   }
 
   void ask(Collection<PeerConnection> peers) {
-    unanswered.addAll(peers);
-    peers.forEach(peer -> openedAfter.putIfAbsent(peer, abandoned));
-    peers.forEach(peer -> peer.send(new StateMessage.SnapshotRequest(pair.id())));
+    for (PeerConnection peer : peers) {
+      if (begun && isHeard(peer)) {
+        unanswered.add(peer);
+        openedAfter.putIfAbsent(peer, abandoned);
+        peer.send(new StateMessage.SnapshotRequest(pair.id()));
+      }
+    }
+  }
+
+  private boolean isHeard(PeerConnection peer) {
+    boolean known =
+        openedAfter.containsKey(peer)
+            || (!peer.inbound() && peer.peerClass() != PeerClass.STRANGER);
+    return (known ? emptyOffers.count(peer.address()) : emptyOffers.size()) < MAX_EMPTY_OFFERS;
   }
 
   /**
-   * Handles a peer's reply that describes the state snapshot that it can serve. Returns the reason
-   * if the reply is invalid and the peer should be dropped. Only one reply is read per request.
+   * Handles a peer's offer of a snapshot. Returns the reason if it is false and the peer should be
+   * dropped. Only one offer is read per request.
    */
   Optional<Rejection> offered(PeerConnection from, StateMessage.SnapshotResponse response) {
-    if (!unanswered.remove(from)) {
+    if (!unanswered.remove(from) || response.content().isEmpty() || chosen) {
       return Optional.empty();
     }
-    alpha.claimed(from, response.alphaChanges());
-    delta.claimed(from, response.deltaChanges());
-    if (owesChanges(from)) {
-      // The snapshot is requested again afterwards, so that no unverified snapshot is kept.
-      if (!chosen && ticks < OFFER_TIMEOUT_TICKS) {
-        proving.putIfAbsent(from, 0);
-      }
-      return Optional.empty();
-    }
-    proving.remove(from);
-    Bytes content = response.content();
-    if (content.isEmpty()
-        || chosen
-        || !hasHistory()
-        || !alpha.counts(from)
-        || !delta.counts(from)) {
-      return Optional.empty();
-    }
-    return switch (PairSnapshot.CODEC.decode(content)) {
+    return switch (PairSnapshot.CODEC.decode(response.content())) {
       case Decoded.Malformed<PairSnapshot>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<PairSnapshot>(PairSnapshot snapshot) -> {
-        Optional<Rejection> wrong = check(snapshot);
-        int distrust = openedAfter.getOrDefault(from, 0) + givenUp.getOrDefault(from.nodeKey(), 0);
-        Offer offer = new Offer(snapshot, from.nodeKey(), distrust);
-        if (wrong.isEmpty() && best.filter(other -> !isBetter(offer, other)).isEmpty()) {
-          best = Optional.of(offer);
-          ticks = Math.clamp(ticks, OFFER_TIMEOUT_TICKS - CHOICE_TICKS, OFFER_TIMEOUT_TICKS);
-        }
-        yield wrong;
-      }
+      case Decoded.Ok<PairSnapshot>(PairSnapshot snapshot) -> offered(from, snapshot);
     };
   }
 
-  /** Handles a page of validator changes. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> take(PeerConnection from, StateMessage.ChangesResponse page) {
-    ChangeSearch changes = page.chain().kind() == ChainKind.ALPHA ? alpha : delta;
-    if (!changes.awaits(from)) {
+  private Optional<Rejection> offered(PeerConnection from, PairSnapshot snapshot) {
+    if (check.isAhead(snapshot)) {
+      history.ask(from);
+      ahead.add(from);
       return Optional.empty();
     }
-    Optional<Rejection> wrong = changes.take(from, page.content());
-    proving.replace(from, 0);
-    if (!changes.awaits(from)) {
-      outdated |=
-          best.filter(offer -> !hasHistory() || check(offer.snapshot()).isPresent()).isPresent();
-    }
-    if (wrong.isEmpty() && !owesChanges(from)) {
-      ask(List.of(from));
+    Optional<Rejection> wrong = check.verify(snapshot);
+    Offer offer =
+        new Offer(
+            snapshot,
+            from,
+            openedAfter.getOrDefault(from, 0) + givenUp.getOrDefault(from.nodeKey(), 0));
+    if (wrong.isEmpty() && best.filter(other -> !isBetter(offer, other)).isEmpty()) {
+      best = Optional.of(offer);
+      ticks = Math.clamp(ticks, OFFER_TIMEOUT_TICKS - CHOICE_TICKS, OFFER_TIMEOUT_TICKS);
     }
     return wrong;
   }
 
-  private boolean owesChanges(PeerConnection peer) {
-    return alpha.awaits(peer) || delta.awaits(peer);
-  }
-
-  private boolean hasHistory() {
-    return alpha.trust().isPresent() && delta.trust().isPresent();
-  }
-
-  private Optional<Rejection> check(PairSnapshot snapshot) {
-    return snapshot
-        .check(alpha.trust().orElseThrow(), delta.trust().orElseThrow())
-        .or(() -> checkPinned(snapshot.alpha()))
-        .or(() -> checkPinned(snapshot.delta()));
-  }
-
-  /**
-   * A snapshot below the pinned block may pass. The ledger then checks the pin when it gets there.
-   */
-  private Optional<Rejection> checkPinned(StateSnapshot snapshot) {
-    return environment
-        .pins()
-        .block(snapshot.header().chain())
-        .flatMap(
-            pin -> pin.checkHeader(snapshot.header(), snapshot.split().map(SplitProof::header)));
-  }
-
-  private void explainWait() {
-    if (alpha.isContradicted() || delta.isContradicted()) {
-      LogCode.GENESIS_HISTORIES_DIFFER.log(
-          "peers prove contradicting validator changes of {}, so old keys have signed a false"
-              + " history; run 'adn genesis pin' against a node that you trust, and restart with"
-              + " that pin file",
-          pair.id());
-    } else {
-      LogCode.GENESIS_PIN_MISSING.log(
-          "waiting for a peer whose validator changes lead to the pinned blocks of {}", pair.id());
-    }
+  /** Names what the search still lacks, for the operator. */
+  String missing() {
+    return unlinked
+        .map(
+            header ->
+                lenientFormat(
+                    "the headers that prove the snapshot's block %s of %s",
+                    header.height(), header.chain()))
+        .or(
+            () ->
+                best.map(
+                    offer ->
+                        lenientFormat(
+                            "the state of the snapshot at Alpha height %s, which %s offers",
+                            offer.height(), offer.from().address())))
+        .orElse("a peer's offer of a snapshot");
   }
 
   private static boolean isBetter(Offer one, Offer other) {
@@ -241,50 +211,69 @@ final class SnapshotSearch {
    * Advances time by one tick. Returns whether the search has ended, with or without a snapshot.
    */
   boolean tick(Collection<PeerConnection> peers) {
-    if (peers.isEmpty() && needsPeers) {
-      // Keep waiting, because a chain that has started from its genesis never searches again.
-      return false;
-    }
-    if (outdated) {
-      abandon(peers);
+    if (!begun) {
+      begun = true;
+      ask(peers);
     }
     ticks++;
-    proving.replaceAll((peer, silent) -> silent + 1);
-    proving.values().removeIf(silent -> silent > OFFER_TIMEOUT_TICKS);
-    if (!proving.isEmpty()) {
-      return false;
-    }
-    if (!hasHistory()) {
-      if (ticks >= OFFER_TIMEOUT_TICKS) {
-        explainWait();
-        ticks = 0;
-        ask(peers.stream().filter(peer -> !unanswered.contains(peer)).toList());
-      }
-      return false;
-    }
     if (!chosen) {
-      boolean late = best.isEmpty() && !givenUp.isEmpty() && !unanswered.isEmpty();
-      return ticks >= (late ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS) && !isFound();
+      return choose(peers);
     }
-    downloads.forEach(download -> download.tick(peers));
+    Offer offer = best.orElseThrow();
+    switch (check.judge(offer.snapshot())) {
+      case OfferCheck.Refuted(Rejection why) -> {
+        drop.accept(offer.from(), why);
+        fruitful = false;
+        abandon(peers);
+        return false;
+      }
+      case OfferCheck.Unlinked(Header header) -> {
+        unlinked = Optional.of(header);
+        ticks = check.tick(peers) ? 0 : ticks;
+      }
+      case OfferCheck.Proven proven -> {
+        unlinked = Optional.empty();
+        downloads.forEach(download -> download.tick(peers));
+      }
+    }
+    abandonIfStalled(peers);
+    return isComplete(peers);
+  }
+
+  /** Returns whether the time for offers has ended without one. */
+  private boolean choose(Collection<PeerConnection> peers) {
+    if (ticks % (CHOICE_TICKS / 2) == 0) {
+      List<PeerConnection> ready = ahead.stream().filter(peer -> !history.awaits(peer)).toList();
+      ready.forEach(ahead::remove);
+      ask(ready);
+    }
+    boolean late = best.isEmpty() && fruitful && !unanswered.isEmpty();
+    return ticks >= (late ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS) && !isFound();
+  }
+
+  private void abandonIfStalled(Collection<PeerConnection> peers) {
     long now = arrived();
     if (now - arrived >= StateDownload.LITTLE_BYTES) {
       arrived = now;
       ticks = 0;
+      fruitful = true;
     } else if (ticks >= stallTimeout(now > arrived) && !hasAll()) {
+      // A trickle may be the fault of this node's own link, until the timeout has stopped growing.
+      fruitful |= now > arrived && abandoned <= MAX_DOUBLINGS;
       abandon(peers);
     }
-    return isComplete(peers);
   }
 
   private void abandon(Collection<PeerConnection> peers) {
     earlier = downloads;
     abandoned++;
-    best.ifPresent(offer -> givenUp.merge(offer.from(), 1, Integer::sum));
+    PeerConnection from = best.orElseThrow().from();
+    givenUp.merge(from.nodeKey(), 1, Integer::sum);
+    emptyOffers.add(from.address(), fruitful ? 0 : 1);
     best = Optional.empty();
     downloads = List.of();
     chosen = false;
-    outdated = false;
+    unlinked = Optional.empty();
     ticks = 0;
     ask(peers);
   }
@@ -295,7 +284,7 @@ final class SnapshotSearch {
    * the same peer, because this node's own connection may be the bottleneck.
    */
   private int stallTimeout(boolean moves) {
-    int before = best.map(offer -> givenUp.getOrDefault(offer.from(), 0)).orElse(0);
+    int before = best.map(offer -> givenUp.getOrDefault(offer.from().nodeKey(), 0)).orElse(0);
     return moves ? STALLED_TICKS << Math.min(before, MAX_DOUBLINGS) : STALLED_TICKS;
   }
 
@@ -312,6 +301,7 @@ final class SnapshotSearch {
                     .toList());
     ticks = 0;
     arrived = arrived();
+    fruitful = false;
     chosen = best.isPresent();
     return chosen;
   }
@@ -342,19 +332,18 @@ final class SnapshotSearch {
     boolean complete = hasAll();
     if (complete) {
       PairSnapshot snapshot = best.orElseThrow().snapshot();
-      keepChanges(alpha, snapshot.alpha().header());
-      keepChanges(delta, snapshot.delta().header());
+      for (StateSnapshot one : List.of(snapshot.alpha(), snapshot.delta())) {
+        files.changes().write(one.header().chain(), check.changesUpTo(one), one.split());
+      }
       files.beginWith(pair.id(), snapshot);
     }
     return complete;
   }
 
-  private void keepChanges(ChangeSearch changes, Header last) {
-    files.changes().write(last.chain(), changes.upTo(last.height()));
-  }
-
   private boolean hasAll() {
-    return chosen && downloads.stream().allMatch(one -> one.complete().isPresent());
+    return chosen
+        && unlinked.isEmpty()
+        && downloads.stream().allMatch(one -> one.complete().isPresent());
   }
 
   /**
@@ -366,12 +355,16 @@ final class SnapshotSearch {
     return download(tree).flatMap(download -> download.take(from, answer, peers));
   }
 
+  /** Handles block headers. Returns the reason if the peer should be dropped. */
+  Optional<Rejection> take(PeerConnection from, StateMessage.HeadersResponse headers) {
+    return check.take(from, headers);
+  }
+
   void closed(PeerConnection connection) {
     unanswered.remove(connection);
     openedAfter.remove(connection);
-    proving.remove(connection);
-    alpha.closed(connection);
-    delta.closed(connection);
+    ahead.remove(connection);
+    check.closed(connection);
     Stream.concat(downloads.stream(), earlier.stream()).forEach(one -> one.closed(connection));
   }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.actor.LocalMessage;
@@ -28,7 +29,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.ChunkRequests;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.log.LogCode;
@@ -52,11 +52,15 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Fetch(AccountsRoot accounts, ActorRef<Fetched> replyTo) implements Command {}
 
   /**
-   * Finds and fetches a snapshot of a chain pair. The reply is {@link Fetched}, even if no snapshot
-   * was found.
+   * Polls peers for the history of a chain pair, and then fetches a snapshot if {@code snapshot} is
+   * true. It replaces any earlier search. The reply is {@link Fetched}, even if no snapshot was
+   * found.
    */
-  record Search(GenesisPair pair, boolean needsPeers, ActorRef<Fetched> replyTo)
+  record Search(HistorySearch.Poll poll, boolean snapshot, ActorRef<Fetched> replyTo)
       implements Command {}
+
+  /** No further {@link Search} follows, and a running one is no longer needed. */
+  record EndSearch() implements Command {}
 
   /**
    * Replaces the list of accounts to download for proposals. Other downloads for proposals are
@@ -134,6 +138,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   private final SnapshotFiles snapshots;
   private final StateFiles files;
   private final InheritanceDownloads inheritances;
+  private final HistorySearch history;
+  private final Consumer<Optional<String>> awaiting;
   private final TimerScheduler<Command> timers;
   private final Map<Hash, AccountsDownload> downloads = new LinkedHashMap<>();
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
@@ -158,22 +164,32 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private int verifying;
   private Optional<SnapshotSearch> snapshot = Optional.empty();
-  private Runnable searched = () -> {};
+  private Optional<Search> joining = Optional.empty();
+  private Optional<String> missing = Optional.empty();
 
-  /** Creates the actor. It verifies chunks on the threads of {@code cores}. */
-  static Behavior<Command> create(NodeEnvironment environment, Executor cores) {
+  /**
+   * Creates the actor. It verifies chunks on the threads of {@code cores}.
+   *
+   * @param awaiting receives what a joining node lacks, whenever that changes
+   */
+  static Behavior<Command> create(
+      NodeEnvironment environment, Executor cores, Consumer<Optional<String>> awaiting) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(timers -> new StateFetcher(context, timers, environment, cores)));
+            Behaviors.withTimers(
+                timers -> new StateFetcher(context, timers, environment, cores, awaiting)));
   }
 
   private StateFetcher(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       NodeEnvironment environment,
-      Executor cores) {
+      Executor cores,
+      Consumer<Optional<String>> awaiting) {
     super(context);
     this.cores = cores;
+    this.awaiting = awaiting;
+    this.history = new HistorySearch(environment);
     this.timers = timers;
     this.environment = environment;
     this.snapshots = new SnapshotFiles(environment.disk(), environment.home());
@@ -194,7 +210,24 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       retryLater(failure);
     }
     updateTimer();
+    report();
     return this;
+  }
+
+  private void report() {
+    Optional<String> now =
+        joining
+            .flatMap(any -> history.missing())
+            .or(() -> snapshot.map(SnapshotSearch::missing))
+            .or(
+                () ->
+                    forGenesis.keySet().stream()
+                        .findFirst()
+                        .map(accounts -> "a peer that serves " + accounts));
+    if (!now.equals(missing)) {
+      missing = now;
+      awaiting.accept(now);
+    }
   }
 
   private void handle(Command command) {
@@ -215,13 +248,23 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case Keep(Hash root) -> keep(root);
       case Answered answered -> answered(answered.message(), answered.answer());
       case Verified verified -> verified(verified);
-      case Search search -> search(search);
+      case Search wanted -> search(wanted);
+      case EndSearch end -> {
+        joining = Optional.empty();
+        snapshot = Optional.empty();
+        history.end(connections);
+      }
       case Inherit(GenesisFetcher.FindInheritance request) ->
           inheritances.find(request, connections);
-      case Certified(List<UpgradeCertificate> held) -> inheritances.certified(held);
+      case Certified(List<UpgradeCertificate> held) -> {
+        inheritances.certified(held);
+        history.update(connections);
+      }
       case Opened(PeerConnection connection) -> {
         if (!badPeers.contains(connection.nodeKey())) {
+          history.update(connections);
           connections.add(connection);
+          history.opened(connection);
           snapshot.ifPresent(search -> search.ask(List.of(connection)));
           inheritances.opened(connection);
         }
@@ -320,18 +363,26 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void search(Search wanted) {
-    SnapshotSearch begun = new SnapshotSearch(environment, wanted.pair(), wanted.needsPeers());
-    begun.ask(connections);
-    snapshot = Optional.of(begun);
-    Fetched end = new Fetched(wanted.pair().id().alpha(), Optional.empty());
-    searched = () -> wanted.replyTo().tell(end);
+    joining = Optional.of(wanted);
+    history.begin(wanted.poll(), connections);
+    snapshot =
+        wanted.snapshot()
+            ? Optional.of(
+                new SnapshotSearch(environment, wanted.poll().pair(), history, this::disconnect))
+            : Optional.empty();
   }
 
   private void tick() {
     downloads.values().forEach(download -> download.tick(sources(download)));
-    if (snapshot.filter(search -> search.tick(connections)).isPresent()) {
+    if (joining.isPresent()
+        && history.tick(connections)
+        && snapshot.map(one -> one.tick(connections)).orElse(true)) {
+      joining
+          .get()
+          .replyTo()
+          .tell(new Fetched(joining.get().poll().pair().id().alpha(), Optional.empty()));
+      joining = Optional.empty();
       snapshot = Optional.empty();
-      searched.run();
     }
     if (!timers.isTimerActive(new RetryDue())) {
       inheritances.tick(connections);
@@ -339,7 +390,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void updateTimer() {
-    if (downloads.isEmpty() && snapshot.isEmpty() && sweepDue.isEmpty() && inheritances.isIdle()) {
+    if (downloads.isEmpty() && joining.isEmpty() && sweepDue.isEmpty() && inheritances.isIdle()) {
       timers.cancel(new TickDue());
     } else if (!timers.isTimerActive(new TickDue())) {
       timers.startTimerWithFixedDelay(new TickDue(), TICK);
@@ -348,6 +399,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private void closed(PeerConnection connection) {
     connections.remove(connection);
+    history.closed(connection);
     snapshot.ifPresent(search -> search.closed(connection));
     inheritances.closed(connection);
     downloads.values().forEach(download -> download.closed(connection));
@@ -365,8 +417,9 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
               new StateAnswer.Chunk(chunk.part(), chunk.content(), Optional.empty()));
       case StateMessage.SnapshotResponse offer ->
           handle(message, () -> snapshot.flatMap(search -> search.offered(from, offer)));
-      case StateMessage.ChangesResponse page ->
-          handle(message, () -> snapshot.flatMap(search -> search.take(from, page)));
+      case StateMessage.ChangesResponse page -> handle(message, () -> history.take(from, page));
+      case StateMessage.HeadersResponse headers ->
+          handle(message, () -> snapshot.flatMap(search -> search.take(from, headers)));
       case StateMessage.InheritanceResponse offer ->
           handle(message, () -> inheritances.offered(from, offer));
       case StateMessage request -> message.done();

@@ -89,9 +89,7 @@ final class GovernorDuties {
       reported.put(chain.chain(), first);
       links
           .genesisStore()
-          .tell(
-              new GenesisStore.CommitteeChanged(
-                  chain.pair(), first - 1, chain.committees().at(first)));
+          .tell(new GenesisStore.CommitteeChanged(chain.pair(), chain.committees().at(first)));
     }
   }
 

@@ -7,8 +7,10 @@ import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.GovernanceState;
 
@@ -28,6 +30,7 @@ public record Facts(
     NetworkId network,
     Optional<PublicKey> self,
     Optional<Search> search,
+    Joining joining,
     List<Chain> chains,
     Peers peers,
     Upgrades upgrades,
@@ -45,6 +48,19 @@ public record Facts(
    * @param unpinned governors outside the pin file whose attestations peers offer; not verified
    */
   public record Search(Pins pins, long have, String progress, List<PublicKey> unpinned) {}
+
+  /**
+   * What keeps this node from joining its chains, or casts doubt on them.
+   *
+   * @param missing what the node needs from its peers, other than the attestations of {@link
+   *     Search}
+   * @param contested how a valid certificate differs from the one that this node has followed
+   */
+  public record Joining(
+      Optional<String> missing, Optional<Dispute> dispute, Optional<Rejection> contested) {
+    public static final Joining DONE =
+        new Joining(Optional.empty(), Optional.empty(), Optional.empty());
+  }
 
   /**
    * An open chain.

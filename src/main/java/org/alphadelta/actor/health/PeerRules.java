@@ -15,6 +15,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.genesis.Pins;
 
 /** The conditions of a node's connections, and of its search for a genesis. */
@@ -26,8 +27,50 @@ final class PeerRules {
         facts
             .search()
             .filter(s -> facts.peers().connected() > 0 && s.have() < s.pins().needed())
+            .filter(s -> joining(facts).isEmpty())
             .map(s -> search(facts, s));
-    return Stream.of(alone(facts), search, withoutQuorum(facts)).flatMap(Optional::stream);
+    return Stream.of(alone(facts), search, joining(facts), contested(facts), withoutQuorum(facts))
+        .flatMap(Optional::stream);
+  }
+
+  private static Optional<Condition> joining(Facts facts) {
+    return facts
+        .joining()
+        .dispute()
+        .map(
+            dispute ->
+                ofNode(
+                    facts,
+                    ConditionCode.HISTORIES_DIFFER,
+                    dispute.message() + "; this node trusts neither"))
+        .or(
+            () ->
+                facts
+                    .joining()
+                    .missing()
+                    .map(
+                        what ->
+                            ofNode(
+                                facts,
+                                ConditionCode.JOIN_INCOMPLETE,
+                                "this node cannot join yet: it waits for " + what)));
+  }
+
+  private static Optional<Condition> contested(Facts facts) {
+    return facts
+        .joining()
+        .contested()
+        .map(
+            why ->
+                ofNode(
+                    facts,
+                    ConditionCode.HISTORY_CONTESTED,
+                    "a validly signed upgrade certificate contradicts the one that this node followed: "
+                        + why.message()));
+  }
+
+  private static Condition ofNode(Facts facts, ConditionCode code, String sentence) {
+    return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
   }
 
   /** Returns the committees from which this node expects the next blocks of its current chains. */

@@ -25,7 +25,6 @@ import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.signing.CertificateStore;
 
 /**
  * Gets the accounts that a pair inherits, first Alpha's and then Delta's, and creates the stores
@@ -133,11 +132,10 @@ final class Inheritor extends AbstractOnMessageBehavior<Inheritor.Command> {
     pausedTicks = Math.max(0, pausedTicks - 1);
     if (activationHeight.isEmpty() && reported.isPresent()) {
       activationHeight =
-          new CertificateStore(node.disk(), node.home())
-              .all().stream()
-                  .filter(upgrade -> upgrade.terms().alphaExpectedHash().equals(pair.id().alpha()))
-                  .map(upgrade -> upgrade.activation().height())
-                  .findFirst();
+          node.trust().get().certificates().stream()
+              .filter(upgrade -> upgrade.terms().alphaExpectedHash().equals(pair.id().alpha()))
+              .map(upgrade -> upgrade.activation().height())
+              .findFirst();
     }
   }
 

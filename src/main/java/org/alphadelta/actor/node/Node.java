@@ -31,6 +31,7 @@ import org.alphadelta.actor.peer.PeerLog;
 import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -342,6 +343,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private void onGenesisStore(GenesisStore.Notification notification) {
     switch (notification) {
+      case GenesisStore.Contested(Rejection difference) -> board.contested(difference);
+      case GenesisStore.Awaiting(Optional<String> what) -> board.awaiting(what);
       case GenesisStore.CertificatesContradict contradict ->
           setup.stop().accept(new Stop(ExitCode.SAFETY_STOP, contradict.reason()));
     }

@@ -102,7 +102,7 @@ record NodeChildren(
                 setup.environment(),
                 setup.follow(),
                 setup.chains().retention().blocks() > 0,
-                !setup.peers().peers().isEmpty()),
+                setup.peers().peers().size()),
             setup.journaling(),
             links),
         "genesis");

@@ -121,7 +121,7 @@ final class PairLauncher {
     boolean mayVote =
         environment.validatorIn(start.pair().committee()).isPresent()
             || (environment.keys().isPresent()
-                && environment.disk().exists(environment.home().lastChange(id.directory())));
+                && environment.trust().get().checkpoint(id.chain(ChainKind.ALPHA), 1).isPresent());
     pointer.pointAtUnless(to -> start.keepsPointer(to, mayVote), id);
     for (GenesisPair pair : start.predecessors().reversed()) {
       open(pair, gate.attestations(pair.id()), true);

@@ -25,6 +25,7 @@ import org.alphadelta.actor.peer.UpgradeAnnouncements;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -51,6 +52,8 @@ final class StatusBoard {
       new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of());
   private Optional<GenesisFetcher.Verified> accepted = Optional.empty();
   private boolean searching;
+  private Optional<String> missing = Optional.empty();
+  private Optional<Rejection> contested = Optional.empty();
   private List<PublicKey> unpinned = List.of();
   private List<String> aboutProposals = List.of();
   private NodePhase phase = NodePhase.UNKNOWN;
@@ -192,6 +195,7 @@ final class StatusBoard {
         current.isEmpty() && searching
             ? Optional.of(new Facts.Search(pins, genesis.have(), genesis.sentence(), unpinned))
             : Optional.empty(),
+        joining(current),
         chains.values().stream().map(chain -> facts.chain(chain, current)).toList(),
         facts.peers(connections, current),
         upgrades(connections.upgrade(), current),
@@ -200,6 +204,26 @@ final class StatusBoard {
         offenders.now(),
         facts.machine(),
         facts.seat());
+  }
+
+  void awaiting(Optional<String> what) {
+    missing = what;
+  }
+
+  void contested(Rejection difference) {
+    contested = Optional.of(difference);
+  }
+
+  private Facts.Joining joining(Optional<GenesisPairId> current) {
+    Optional<String> ofGenesis =
+        phase == NodePhase.FETCHING
+            ? Optional.of("a peer that serves the attested genesis")
+            : current.map(
+                pair -> "attestations of the genesis after the upgrade: " + genesis.sentence());
+    return new Facts.Joining(
+        missing.or(() -> ofGenesis.filter(any -> searching)),
+        setup.environment().trust().get().dispute(),
+        contested);
   }
 
   private Facts.Upgrades upgrades(

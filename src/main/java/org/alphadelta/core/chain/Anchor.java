@@ -8,8 +8,8 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /**
- * A reference from a block of the Delta chain to a final block of the Alpha chain. Delta's genesis
- * refers to Alpha's genesis, at height 0.
+ * The height and hash of a final block. Each Delta block refers to an Alpha block in this way.
+ * Delta's genesis refers to Alpha's genesis, at height 0.
  */
 public record Anchor(long height, Hash hash) implements Canonical {
   public static final Codec<Anchor> CODEC =
@@ -24,6 +24,10 @@ public record Anchor(long height, Hash hash) implements Canonical {
     if (height < 0) {
       throw new IllegalArgumentException("a height must not be negative, found " + height);
     }
+  }
+
+  public static Anchor of(Header header) {
+    return new Anchor(header.height(), header.hash());
   }
 
   @Override

@@ -30,6 +30,11 @@ public record ChainId(NetworkId network, int generation, ChainKind kind, Hash ge
     }
   }
 
+  /** Returns whether two ids differ at most in their genesis. */
+  public boolean hasPlaceOf(ChainId other) {
+    return network == other.network && generation == other.generation && kind == other.kind;
+  }
+
   @Override
   public Bytes canonical() {
     return CODEC.encode(this);

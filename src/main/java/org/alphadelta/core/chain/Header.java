@@ -21,6 +21,8 @@ import org.alphadelta.core.codec.FieldType;
  * @param anchor the Alpha block that this block refers to; present only for Delta
  * @param inherited the root of the accounts tree that the chain took over from its predecessor;
  *     present exactly in block 1 of a chain that {@linkplain GenesisHeader#inherits inherits}
+ * @param epoch the number of earlier blocks that changed the committee. It keeps anybody from
+ *     omitting a change from a history, or inserting one.
  */
 public record Header(
     ChainId chain,
@@ -34,7 +36,8 @@ public record Header(
     PublicKey proposer,
     Optional<Hash> upgrade,
     Optional<Anchor> anchor,
-    Optional<Hash> inherited)
+    Optional<Hash> inherited,
+    int epoch)
     implements Canonical {
   public static final Codec<Header> CODEC =
       Codec.of(
@@ -52,6 +55,7 @@ public record Header(
           Field.optional(10, "upgrade", FieldType.HASH, Header::upgrade),
           Field.optional(11, "anchor", Anchor.CODEC, Header::anchor),
           Field.optional(12, "inherited", FieldType.HASH, Header::inherited),
+          Field.of(13, "epoch", FieldType.UINT32, Header::epoch),
           Header::new);
 
   public Header {
@@ -69,10 +73,23 @@ public record Header(
               + " with "
               + anchor);
     }
+    if (epoch < 0) {
+      throw new IllegalArgumentException("an epoch must not be negative, found " + epoch);
+    }
     if (inherited.isPresent() && height != 1) {
       throw new IllegalArgumentException(
           "only block 1 may name inherited accounts, found them at height " + height);
     }
+  }
+
+  /** Returns whether this block is the last of its committee: a validator change or a split. */
+  public boolean endsEpoch() {
+    return !nextCommittee.equals(committee);
+  }
+
+  /** Returns the epoch of the next block. */
+  public int nextEpoch() {
+    return endsEpoch() ? epoch + 1 : epoch;
   }
 
   /** Returns the block hash, which votes and certificates refer to. */

@@ -331,6 +331,34 @@ public abstract class Codec<T> {
         List.of(a, b, c, d, e, f, g, h, i, j, k, l));
   }
 
+  /** Creates a codec for a type with 13 fields. */
+  public static <T, A, B, C, D, E, F, G, H, I, J, K, L, M> Codec<T> of(
+      String type,
+      int cap,
+      Field<T, A> a,
+      Field<T, B> b,
+      Field<T, C> c,
+      Field<T, D> d,
+      Field<T, E> e,
+      Field<T, F> f,
+      Field<T, G> g,
+      Field<T, H> h,
+      Field<T, I> i,
+      Field<T, J> j,
+      Field<T, K> k,
+      Field<T, L> l,
+      Field<T, M> m,
+      Constructors.Of13<T, A, B, C, D, E, F, G, H, I, J, K, L, M> make) {
+    return made(
+        type,
+        cap,
+        r ->
+            make.of(
+                r.of(a), r.of(b), r.of(c), r.of(d), r.of(e), r.of(f), r.of(g), r.of(h), r.of(i),
+                r.of(j), r.of(k), r.of(l), r.of(m)),
+        List.of(a, b, c, d, e, f, g, h, i, j, k, l, m));
+  }
+
   /** Creates a codec for a type with 15 fields. */
   public static <T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O> Codec<T> of(
       String type,

@@ -85,6 +85,12 @@ public final class Constructors {
     T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k, L l);
   }
 
+  /** A constructor with 13 arguments. */
+  @FunctionalInterface
+  public interface Of13<T, A, B, C, D, E, F, G, H, I, J, K, L, M> {
+    T of(A a, B b, C c, D d, E e, F f, G g, H h, I i, J j, K k, L l, M m);
+  }
+
   /** A constructor with 15 arguments. */
   @FunctionalInterface
   public interface Of15<T, A, B, C, D, E, F, G, H, I, J, K, L, M, N, O> {

@@ -139,6 +139,27 @@ public enum ConditionCode implements Labeled {
       "The node has peers, but too few of the pinned governors attest the same genesis.",
       "Check the generation in the pin file, and that the pinned governors have started their"
           + " nodes."),
+  JOIN_INCOMPLETE(
+      WARNING,
+      10,
+      0,
+      "joining",
+      "The node lacks a genesis, a history or a state that its peers must supply.",
+      "Wait if a large download is under way. Otherwise add a peer that has it, and check the pin file."),
+  HISTORIES_DIFFER(
+      CRITICAL,
+      0,
+      0,
+      "joining",
+      "Keys that the pin file trusts have signed two histories, so the node follows neither.",
+      "Run 'adn genesis pin' against a node that you trust, and restart with that pin file."),
+  HISTORY_CONTESTED(
+      WARNING,
+      0,
+      0,
+      "joining",
+      "Old keys have signed a rival of an upgrade that the node knows only from its certificate. The node stays on its chains.",
+      "Run 'adn genesis pin' against another node that you trust, and restart with that pin file."),
   INHERITANCE_AWAITED(
       WARNING,
       3,

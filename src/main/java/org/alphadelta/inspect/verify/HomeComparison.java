@@ -24,11 +24,12 @@ import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
-import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorEvent.ParametersPinned;
@@ -41,13 +42,14 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
-import org.alphadelta.store.genesis.LastChanges;
+import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.SigningFolder;
 
@@ -180,20 +182,14 @@ final class HomeComparison implements SemanticCheck {
   }
 
   /**
-   * Compares the journal with the stored certificates. Retired keys may have certified a second
-   * upgrade of their chain, so it is enough that one certificate of such a chain agrees.
+   * Compares the journal with the stored certificates, except those that the home has ruled out.
    */
   private void certificates(Objections objections) {
-    List<UpgradeCertificate> all =
-        new LastChanges(new ReadOnlyDisk(), home)
-            .inForce(new CertificateStore(new ReadOnlyDisk(), home).all());
-    for (UpgradeCertificate certificate : all) {
-      boolean isEvidence =
-          pins.filter(trusted -> trusted.retires(certificate.source().chain())).isPresent()
-              && all.stream()
-                  .filter(other -> UpgradeCertificates.contradict(certificate, other))
-                  .anyMatch(other -> governance.against(other).isEmpty());
-      if (!isEvidence) {
+    Disk disk = new ReadOnlyDisk();
+    Optional<Trust> trust =
+        pins.map(pinned -> new TrustStore(disk, home, pinned, Ed25519.verifier()).get());
+    for (UpgradeCertificate certificate : new CertificateStore(disk, home).all()) {
+      if (trust.flatMap(known -> known.rulesOut(certificate.history())).isEmpty()) {
         governance.against(certificate).forEach(o -> objections.wrong(o.event(), o.what()));
       }
     }

@@ -3,17 +3,21 @@ package org.alphadelta.ledger.sync;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.SplitProof;
 
 /**
  * A part of a chain's validator changes, as peers exchange them. Page {@code n} begins with change
- * {@code n * SIZE}, counted from 0. Only the last page has fewer than {@link #SIZE} changes.
+ * {@code n * SIZE}, counted from 0. Only the last page has fewer than {@link #SIZE} changes, and it
+ * alone may hold the split.
  */
-public record ChangePage(List<CommitteeChange> changes) implements Canonical {
+public record ChangePage(List<CommitteeChange> changes, Optional<SplitProof> split)
+    implements Canonical {
   /** A page takes about 11 KB with 4 validators, and about 450 KB with 200. */
   public static final int SIZE = 16;
 
@@ -24,11 +28,26 @@ public record ChangePage(List<CommitteeChange> changes) implements Canonical {
           "change page",
           MAX_BYTES,
           Field.list(1, "changes", SIZE, CommitteeChange.CODEC, ChangePage::changes),
+          Field.optional(2, "split", SplitProof.CODEC, ChangePage::split),
           ChangePage::new);
 
   public ChangePage {
-    checkArgument(changes.size() <= SIZE, "a page holds at most %s changes", SIZE);
+    checkArgument(
+        changes.size() + (split.isPresent() ? 1 : 0) <= SIZE,
+        "a page holds at most %s changes",
+        SIZE);
     changes = List.copyOf(changes);
+  }
+
+  /** Returns one page of a chain's changes. Pages after the last are empty. */
+  public static ChangePage of(List<CommitteeChange> all, Optional<SplitProof> split, int page) {
+    return new ChangePage(
+        all.stream().skip((long) page * SIZE).limit(SIZE).toList(),
+        split.filter(any -> page == all.size() / SIZE));
+  }
+
+  public boolean isLast() {
+    return changes.size() < SIZE;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.alphadelta.ledger.sync;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
@@ -11,6 +13,7 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.tree.StateTree;
 
@@ -46,24 +49,52 @@ public record PairSnapshot(StateSnapshot alpha, StateSnapshot delta) implements 
   }
 
   /**
-   * Verifies the Alpha and Delta snapshots. Also checks that the Delta snapshot's block refers to
-   * an Alpha block at or above the Alpha snapshot's height. Returns empty if a node may start from
-   * these snapshots.
+   * Returns how many validator changes of a chain {@link #check} needs. Delta's anchor may be
+   * beyond Alpha's snapshot.
+   */
+  public int changesNeeded(ChainKind kind) {
+    return Math.max(of(kind).changes(), delta.changes());
+  }
+
+  /**
+   * Verifies the signatures of both snapshots, and that they fit each other. Returns empty on
+   * success.
    */
   public Optional<Rejection> check(ChainTrust ofAlpha, ChainTrust ofDelta) {
-    long anchor = delta.header().anchor().map(Anchor::height).orElse(0L);
-    return alpha
-        .check(ofAlpha)
-        .or(() -> delta.check(ofDelta))
-        .or(
-            () ->
-                anchor >= alpha.header().height()
-                    ? Optional.empty()
-                    : Optional.of(
-                        Rejection.of(
-                            "snapshot-wrong",
-                            "a Delta snapshot anchored at Alpha height " + anchor,
-                            "an anchor at " + alpha.header().height() + " or later")));
+    return alpha.check(ofAlpha).or(() -> delta.check(ofDelta)).or(() -> checkFit(ofAlpha));
+  }
+
+  /**
+   * Delta's anchor is Alpha's block or a later one, and Delta has the committee that Alpha has
+   * after it.
+   */
+  private Optional<Rejection> checkFit(ChainTrust ofAlpha) {
+    Anchor anchor = delta.header().anchor().orElseThrow();
+    Hash beforeSplit =
+        delta
+            .split()
+            .map(split -> split.header().committee())
+            .orElse(delta.header().nextCommittee());
+    boolean fits =
+        (anchor.height() > alpha.header().height() || anchor.equals(Anchor.of(alpha.header())))
+            && beforeSplit.equals(ofAlpha.committees().at(anchor.height() + 1).hash())
+            && alpha.split().filter(split -> !isClosedAt(split)).isEmpty();
+    return fits
+        ? Optional.empty()
+        : Optional.of(
+            Rejection.of(
+                "snapshot-mismatched",
+                lenientFormat(
+                    "The Delta snapshot, which refers to Alpha block %s, does not fit the Alpha snapshot of height %s.",
+                    anchor.height(), alpha.header().height())));
+  }
+
+  private boolean isClosedAt(SplitProof activation) {
+    return delta
+        .split()
+        .filter(closing -> closing.stayers().equals(activation.stayers()))
+        .flatMap(closing -> closing.header().anchor())
+        .equals(Optional.of(Anchor.of(activation.header())));
   }
 
   @Override

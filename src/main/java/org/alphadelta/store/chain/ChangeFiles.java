@@ -1,12 +1,12 @@
 package org.alphadelta.store.chain;
 
-import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.sync.ChangePage;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
@@ -19,10 +19,10 @@ import org.alphadelta.store.disk.HomeLayout;
  */
 public record ChangeFiles(Disk disk, HomeLayout home) {
   /** Makes the files hold exactly these changes. Pages that are already right are not written. */
-  public void write(ChainId chain, List<CommitteeChange> changes) {
+  public void write(ChainId chain, List<CommitteeChange> changes, Optional<SplitProof> split) {
     int page = 0;
-    for (List<CommitteeChange> part : Lists.partition(changes, ChangePage.SIZE)) {
-      Bytes content = new ChangePage(part).canonical();
+    while (page * ChangePage.SIZE < changes.size() + (split.isPresent() ? 1 : 0)) {
+      Bytes content = ChangePage.of(changes, split, page).canonical();
       if (!encoded(chain, page).equals(Optional.of(content))) {
         file(chain, page).replace(content);
       }
@@ -42,10 +42,12 @@ public record ChangeFiles(Disk disk, HomeLayout home) {
     return changes;
   }
 
-  /** Returns the number of changes. It reads only the last page. */
-  public int count(ChainId chain) {
-    int last = pages(chain) - 1;
-    return last < 0 ? 0 : last * ChangePage.SIZE + decoded(chain, last).size();
+  /** Copies the intact pages of a chain to another home. */
+  void copy(ChainId chain, ChangeFiles to) {
+    int pages = pages(chain);
+    for (int page = 0; page < pages; page++) {
+      encoded(chain, page).ifPresent(to.file(chain, page)::replace);
+    }
   }
 
   /** Returns the canonical bytes of a page, or empty if it is missing or damaged. */

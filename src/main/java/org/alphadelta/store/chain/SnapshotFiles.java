@@ -152,7 +152,7 @@ public final class SnapshotFiles {
           .ifPresent(accounts -> trees.copy(accounts.root(), to.trees));
       new InheritanceFiles(disk, home)
           .copy(pair.id().chain(kind), new InheritanceFiles(to.disk, to.home));
-      to.changes().write(pair.id().chain(kind), changes().read(pair.id().chain(kind)));
+      changes().copy(pair.id().chain(kind), to.changes());
     }
     snapshot(pair.id(), OFFERED)
         .ifPresent(

@@ -142,9 +142,14 @@ public record HomeLayout(Path home, Path records) {
     return pair(pair).resolve(genesisName());
   }
 
-  /** Returns the file with the newest validator change of the pair in directory {@code name}. */
-  public Path lastChange(String name) {
-    return chains().resolve(name).resolve("last-change");
+  /** Returns the file with the committee changes that this node knows of all generations. */
+  public Path histories() {
+    return state().resolve("known.histories");
+  }
+
+  /** Returns the directory of the upgrade certificates that are only evidence. */
+  public Path rivalCertificates() {
+    return quarantine().resolve("certificates");
   }
 
   /** Returns the name of the genesis file in a chain pair's directory. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -15,11 +16,10 @@ import org.alphadelta.wire.Limits;
 /**
  * The directory {@code signing/certificates}, which holds every upgrade certificate (proof of an
  * approved upgrade) that this node has accepted. Each file is named by the chain that was upgraded
- * and the block that approved the upgrade. Files are never replaced or deleted. Callers must verify
- * a certificate before storing it.
+ * and the block that approved the upgrade. Files are never deleted. Callers must verify a
+ * certificate before storing it.
  *
- * <p>Certificates for two different blocks of one chain prove a fork. Both are kept, and the caller
- * stops the node unless that chain is older than the pinned generation.
+ * <p>A stored certificate may have been ruled out since. Only {@code Trust} says which ones count.
  */
 public final class CertificateStore {
   /** The maximum size of a certificate file. */
@@ -37,18 +37,30 @@ public final class CertificateStore {
   private final Path directory;
 
   public CertificateStore(Disk disk, HomeLayout home) {
+    this(disk, home.certificates());
+  }
+
+  private CertificateStore(Disk disk, Path directory) {
     this.disk = disk;
-    this.directory = home.certificates();
+    this.directory = directory;
+  }
+
+  /** Returns the store of the certificates that are only evidence. A node never reads them. */
+  public static CertificateStore ofEvidence(Disk disk, HomeLayout home) {
+    return new CertificateStore(disk, home.rivalCertificates());
   }
 
   /**
    * Stores an upgrade certificate durably. Does nothing if a certificate for the same block is
-   * already stored, even one with different signers.
+   * already stored, even one with different signers. The block does not name the source Delta, so a
+   * certificate with another one replaces it.
    */
   public void keep(UpgradeCertificate certificate) {
     Path path = path(certificate);
     synchronized (ONE_WRITER) {
-      if (!disk.exists(path)) {
+      if (!disk.exists(path)
+          || !UpgradeCertificates.source(read(path))
+              .equals(UpgradeCertificates.source(certificate))) {
         file(path).replace(certificate.canonical());
       }
     }

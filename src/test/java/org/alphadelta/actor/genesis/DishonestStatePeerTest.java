@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.Effect;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
-import com.google.common.collect.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +19,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
-import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
@@ -34,7 +32,9 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockPin;
@@ -42,6 +42,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.StateSnapshot;
 import org.alphadelta.ledger.TestChains;
@@ -88,6 +89,7 @@ class DishonestStatePeerTest {
   private final List<Server> servers = new ArrayList<>();
   private final TestInbox<StateFetcher.Fetched> results = TestInbox.create();
   private BehaviorTestKit<StateFetcher.Command> fetcher;
+  private Optional<String> awaited = Optional.empty();
   private Executor cores = Runnable::run;
   private Optional<StateFetcher.Command> tick = Optional.empty();
 
@@ -98,8 +100,10 @@ class DishonestStatePeerTest {
     final List<StateMessage> asked = new ArrayList<>();
     Bytes offer = Bytes.EMPTY;
     List<CommitteeChange> changes = List.of();
+    List<CommitteeChange> deltaChanges = List.of();
     UnaryOperator<StateMessage> lie = UnaryOperator.identity();
     boolean dropped;
+    String reason = "";
 
     Server(String name) {
       connection = FakePeer.connection(inbox.getRef(), name, PeerClass.STRANGER);
@@ -112,9 +116,10 @@ class DishonestStatePeerTest {
       return this;
     }
 
-    /** Offers Alpha's changes, and a snapshot that their last committee has signed. */
+    /** Offers the changes of both chains, and a snapshot that their last committee has signed. */
     Server showing(SignedHistory history, PairSnapshot snapshot) {
       changes = history.changes();
+      deltaChanges = onDelta(history, snapshot.delta().block().block()).changes();
       return offering(snapshot);
     }
 
@@ -138,7 +143,10 @@ class DishonestStatePeerTest {
 
     void serve() {
       for (Peer.Command command : inbox.getAllReceived()) {
-        dropped |= command instanceof Peer.Close;
+        if (command instanceof Peer.Close close) {
+          dropped = true;
+          reason = close.text();
+        }
         if (command instanceof Peer.Send send
             && send.frame().message() instanceof StateMessage request) {
           asked.add(request);
@@ -154,11 +162,16 @@ class DishonestStatePeerTest {
         case ChunkRequest ask ->
             new ChunkResponse(ask.tree(), ask.part(), chunks.get(ask.part()).canonical());
         case ChangesRequest ask -> {
-          List<CommitteeChange> all = ask.chain().kind() == ChainKind.ALPHA ? changes : List.of();
-          var page = new ChangePage(Lists.partition(all, ChangePage.SIZE).get(ask.page()));
+          List<CommitteeChange> all =
+              ask.chain().kind() == ChainKind.ALPHA ? changes : deltaChanges;
+          var page = ChangePage.of(all, Optional.empty(), ask.page());
           yield new ChangesResponse(ask.chain(), page.canonical());
         }
-        default -> new SnapshotResponse(offer, changes.size(), 0);
+        case StateMessage.HeadersRequest ask ->
+            new StateMessage.HeadersResponse(
+                ask.range(),
+                ask.range().read(height -> header(ask.range().chain().kind(), height)));
+        default -> new SnapshotResponse(offer);
       };
     }
   }
@@ -167,7 +180,8 @@ class DishonestStatePeerTest {
   void start() {
     fetcher =
         BehaviorTestKit.create(
-            StateFetcher.create(Pairs.observer(home, PAIR), task -> cores.execute(task)));
+            StateFetcher.create(
+                Pairs.observer(home, PAIR), task -> cores.execute(task), what -> awaited = what));
   }
 
   private void tell(StateFetcher.Command command) {
@@ -287,7 +301,7 @@ class DishonestStatePeerTest {
   }
 
   private void search() {
-    tell(new StateFetcher.Search(PAIR, true, results.getRef()));
+    tell(new StateFetcher.Search(new HistorySearch.Poll(PAIR, 0, true), true, results.getRef()));
   }
 
   private void assertBeginsWith(PairSnapshot snapshot) {
@@ -331,10 +345,48 @@ class DishonestStatePeerTest {
     Block delta = model.delta().block().block();
     Anchor anchor = new Anchor(height, history.block(height).block().hash());
     Header anchored = Records.with(delta.header(), "anchor", Optional.of(anchor));
-    var ofDelta = new SignedHistory(new Block(anchored, delta.transactions()), PAIR.committee());
+    SignedHistory ofDelta = onDelta(history, new Block(anchored, delta.transactions()));
     return new PairSnapshot(
         Records.with(model.alpha(), "block", history.block(height)),
-        Records.with(model.delta(), "block", ofDelta.block(1)));
+        Records.with(model.delta(), "block", ofDelta.block(height)));
+  }
+
+  /** Returns the Delta that makes the same changes as an Alpha. */
+  private static SignedHistory onDelta(SignedHistory alpha, Block model) {
+    SignedHistory delta = new SignedHistory(model, PAIR.committee());
+    for (CommitteeChange change : alpha.changes()) {
+      delta = delta.to(change.next());
+    }
+    return delta;
+  }
+
+  private Optional<Header> header(ChainKind kind, long height) {
+    return (kind == ChainKind.ALPHA ? chains.alphaBlocks : chains.deltaBlocks)
+        .stream().skip(height - 1).findFirst().map(one -> one.block().header());
+  }
+
+  /** Lets a validator really leave both chains, and connects a peer that shows that. */
+  private void afterADeparture(PairSnapshot offered) {
+    Pairs.include(chains, 4, new Payload.ProposeChange(new ValidatorChange.Leave(Actors.v(4))));
+    while (chains.delta.nextEpoch() == 0) {
+      chains.alphaBlock();
+      chains.deltaBlock();
+    }
+    Server honest = new Server("honest").offering(offered);
+    honest.changes =
+        CommitteeChange.of(chains.alphaBlocks.getLast(), chains.alpha.committee()).stream()
+            .toList();
+    honest.deltaChanges =
+        CommitteeChange.of(chains.deltaBlocks.getLast(), chains.delta.committee()).stream()
+            .toList();
+  }
+
+  /** Returns a snapshot whose header the founders have altered and signed again. */
+  private static StateSnapshot resigned(StateSnapshot real, String field, Object value) {
+    Block block =
+        new Block(Records.with(real.header(), field, value), real.block().block().transactions());
+    return Records.with(
+        real, "block", TestChains.certify(real.header().chain(), block, PAIR.committee().keys()));
   }
 
   @Test
@@ -348,19 +400,77 @@ class DishonestStatePeerTest {
 
     assertBeginsWith(signed(model, real, 500));
     assertThat(files().changes().read(chains.alpha.chain())).isEqualTo(real.changes());
-    assertThat(liar.dropped).isTrue();
+    assertThat(liar.reason).startsWith(Trust.REPLACED);
   }
 
   @Test
-  void changesThatAreNewerThanEverySnapshotCountToo() {
-    PairSnapshot model = nextSnapshot();
-    PairSnapshot early = signed(model, founded(model), 5);
-    new Server("liar").offering(signed(model, founded(model), 900));
-    new Server("honest").showing(withoutFounders(model), early);
+  void aSnapshotBelowAChangeCountsOnlyIfHashesLinkItToThatChange() {
+    PairSnapshot early = nextSnapshot();
+    PairSnapshot later = nextSnapshot();
+    Server liar =
+        new Server("liar")
+            .offering(new PairSnapshot(later.alpha(), resigned(later.delta(), "timeMillis", 7L)));
+    afterADeparture(early);
     search();
 
     assertBeginsWith(early);
+    assertThat(liar.reason).startsWith("snapshot-unlinked");
     assertThat(files().changes().read(chains.alpha.chain())).isEmpty();
+  }
+
+  @Test
+  void aTrueAlphaDoesNotVouchForADeltaOfTheFounders() {
+    PairSnapshot early = nextSnapshot();
+    afterADeparture(early);
+    PairSnapshot newest = nextSnapshot();
+    Server liar =
+        new Server("liar")
+            .offering(
+                new PairSnapshot(
+                    newest.alpha(),
+                    resigned(early.delta(), "anchor", newest.delta().header().anchor())));
+    search();
+
+    assertBeginsWith(early);
+    assertThat(liar.reason).startsWith("snapshot-mismatched");
+  }
+
+  @Test
+  void emptyOffersUnderEverNewKeysDoNotKeepANodeFromTheGenesis() {
+    PairSnapshot snapshot = nextSnapshot();
+    new Server("honest, without a snapshot");
+    search();
+    int offers = 0;
+    while (!results.hasMessages() && offers < 20) {
+      Server liar = withholding("liar " + offers++, snapshot);
+      runUntil(
+          () ->
+              results.hasMessages()
+                  || liar.asked.stream().filter(SnapshotRequest.class::isInstance).count() > 1);
+      liar.hangsUp();
+    }
+
+    // The first offer brings the other trees, and the last peer is never asked.
+    assertThat(offers).isEqualTo(SnapshotSearch.MAX_EMPTY_OFFERS + 2);
+    assertThat(result()).isEmpty();
+    assertThat(files().begin(PAIR.id())).isEmpty();
+  }
+
+  @Test
+  void silentPeersThatKeepConnectingDoNotProlongThePoll() {
+    new Server("honest");
+    tell(new StateFetcher.Search(new HistorySearch.Poll(PAIR, 0, true), false, results.getRef()));
+    AtomicInteger ticks = new AtomicInteger();
+
+    runUntil(
+        () -> {
+          servers.remove(new Server("silent " + ticks.incrementAndGet()));
+          return results.hasMessages();
+        });
+
+    assertThat(ticks.get())
+        .isBetween(
+            HistorySearch.PAGE_TICKS, HistorySearch.CONNECT_TICKS + HistorySearch.PAGE_TICKS + 3);
   }
 
   /** That needs no key, so it must not look like a second history. */
@@ -369,11 +479,12 @@ class DishonestStatePeerTest {
     PairSnapshot model = nextSnapshot();
     SignedHistory real = founded(model).to(1, 2, 3, 4, 5).to(1, 2, 3, 4).to(1, 2, 3);
     PairSnapshot snapshot = signed(model, real, 500);
-    new Server("liar").offering(snapshot).changes = real.changes().subList(2, 3);
+    Server liar = new Server("liar").offering(snapshot);
+    liar.changes = real.changes().subList(2, 3);
     new Server("honest").showing(real, snapshot);
     search();
-
     assertBeginsWith(snapshot);
+    assertThat(liar.reason).startsWith("wrong-epoch");
     assertThat(files().changes().read(chains.alpha.chain())).isEqualTo(real.changes());
   }
 
@@ -387,21 +498,32 @@ class DishonestStatePeerTest {
     search();
     assertKeepsSearching();
 
-    restartWith(real.pin(600));
+    assertThat(Pairs.observer(home, PAIR).trust().get().dispute())
+        .as("after a restart")
+        .isPresent();
+
+    restartWith(
+        real.pin(400), onDelta(real, signed(model, real, 500).delta().block().block()).pin(400));
     new Server("liar").showing(forged, signed(model, forged, 900));
     new Server("founders").offering(signed(model, founded(model), 900));
     search();
     assertKeepsSearching();
+    assertThat(awaited.orElseThrow()).contains("pinned block 400");
     new Server("honest").showing(real, signed(model, real, 500));
 
     assertBeginsWith(signed(model, real, 500));
   }
 
-  private void restartWith(BlockPin pin) {
-    NodeEnvironment plain = Pairs.observer(home, PAIR);
-    Pins pins = Records.with(plain.pins(), "blocks", Map.of(ChainKind.ALPHA, pin));
+  private void restartWith(BlockPin alpha, BlockPin delta) {
+
+    Pins pins =
+        Records.with(
+            Pins.of(PAIR), "blocks", Map.of(ChainKind.ALPHA, alpha, ChainKind.DELTA, delta));
     servers.clear();
-    fetcher = BehaviorTestKit.create(StateFetcher.create(Records.with(plain, "pins", pins), cores));
+    fetcher =
+        BehaviorTestKit.create(
+            StateFetcher.create(
+                Pairs.machine(home, pins, Optional.empty()), cores, what -> awaited = what));
   }
 
   private void assertKeepsSearching() {
@@ -614,7 +736,11 @@ class DishonestStatePeerTest {
         new Server("liar")
             .offering(
                 new PairSnapshot(
-                    new StateSnapshot(certified, trees, Optional.empty()), higher.delta()));
+                    new StateSnapshot(certified, trees, Optional.empty()),
+                    resigned(
+                        higher.delta(),
+                        "anchor",
+                        Optional.of(Anchor.of(certified.block().header())))));
     search();
     runUntil(() -> liar.wasAsked(ChunkRequest.class));
     new Server("honest").offering(lower);

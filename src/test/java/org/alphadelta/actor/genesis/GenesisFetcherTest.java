@@ -80,12 +80,10 @@ class GenesisFetcherTest extends RestartedActorTest {
         life.kit.spawn(
             GenesisFetcher.create(
                 new GenesisFetcher.Joiner(
-                    environment,
-                    new FollowRule(true, Optional.empty(), network -> true),
-                    false,
-                    true),
+                    environment, new FollowRule(true, Optional.empty(), network -> true), false, 0),
                 ActorSystemRun.JOURNALING,
-                new GenesisFetcher.Links(node.getRef(), dialer.getRef(), store.getRef())),
+                new GenesisFetcher.Links(
+                    node.getRef(), dialer.getRef(), UnopposedPolls.before(life, store.getRef()))),
             "genesis");
   }
 
@@ -246,19 +244,13 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void downloadsNothingWhileACertificateIsBeingVerified() {
+  void certificatesThatAwaitVerificationDoNotHoldUpTheDownload() {
     needsPeers();
     FakePeer peer = peer("honest");
     peer.hears(AttestationsRequest.class);
-    peer.says(new Certificates(List.of(new Samples(1).of(UpgradeCertificate.class))));
+    peer("noisy").says(new Certificates(List.of(new Samples(1).of(UpgradeCertificate.class))));
+    ActorSystemRun.awaitMessage(store, GenesisStore.Offered.class::isInstance);
     assertThat(says(peer, Pairs.attestations(RIGHT, 1, 5)).agreed()).isTrue();
-    timePasses(1);
-    peer.hearsNothing();
-    store.expectMessageClass(GenesisStore.FollowContradictions.class);
-    store
-        .expectMessageClass(GenesisStore.FollowCertificates.class)
-        .replyTo()
-        .tell(new GenesisStore.CertificatesHeld(List.of()));
     verifiesFrom(peer);
   }
 
@@ -536,16 +528,16 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void conflictingGenesisForAnAcceptedGenerationIsAContradiction() throws IOException {
+  void anAcceptedGenesisRulesOutEveryOtherAfterItsCacheIsLost() throws IOException {
     join();
     life.close();
     Files.delete(environment.home().genesisCache());
     live();
     news(GenesisFetcher.NeedsPeers.class);
-    offers(WRONG, 1, 7);
-    assertThat(news(GenesisFetcher.Contradicted.class).reason())
-        .contains(RIGHT.id().alpha().brief());
-    assertThat(journal()).hasSize(1);
+    news(GenesisFetcher.Progress.class);
+    assertThat(says(peer("old keys"), Pairs.attestations(WRONG, 1, 7)).agreed()).isFalse();
+    offers(RIGHT, 1, 7);
+    assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
   }
 
   @Test

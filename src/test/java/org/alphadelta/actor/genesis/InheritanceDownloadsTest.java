@@ -146,7 +146,8 @@ class InheritanceDownloadsTest {
     servers.clear();
     fetcher =
         BehaviorTestKit.create(
-            StateFetcher.create(Pairs.machine(home, Pairs.pins(TARGET), validator), Runnable::run));
+            StateFetcher.create(
+                Pairs.machine(home, Pairs.pins(TARGET), validator), Runnable::run, what -> {}));
     find(ALPHA);
   }
 

@@ -28,12 +28,13 @@ class SnapshotSearchTest {
         Pairs.observer(home, pair),
         new FollowRule(true, Optional.of(Actors.v(1)), network -> true),
         true,
-        dials);
+        dials ? 1 : 0);
   }
 
   private boolean endsWithoutPeers(GenesisPair pair, boolean dials) {
     GenesisFetcher.Joiner joiner = joiner(pair, dials);
-    SnapshotSearch search = new SnapshotSearch(joiner.environment(), pair, joiner.needsPeers(pair));
+    HistorySearch search = new HistorySearch(joiner.environment());
+    search.begin(joiner.poll(pair), List.of());
     return IntStream.range(0, 1_000).anyMatch(tick -> search.tick(List.of()));
   }
 

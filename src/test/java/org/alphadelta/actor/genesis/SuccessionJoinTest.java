@@ -67,9 +67,9 @@ class SuccessionJoinTest extends RestartedActorTest {
                     environment,
                     new FollowRule(follows, Optional.empty(), network -> true),
                     false,
-                    true),
+                    0),
                 ActorSystemRun.JOURNALING,
-                new GenesisFetcher.Links(node.getRef(), peers, store)),
+                new GenesisFetcher.Links(node.getRef(), peers, UnopposedPolls.before(life, store))),
             "genesis");
   }
 
@@ -84,11 +84,14 @@ class SuccessionJoinTest extends RestartedActorTest {
   }
 
   /** Answers the next requests about a generation, in order. */
-  private static void tells(FakePeer peer, GenesisPair pair, UpgradeCertificate... successors) {
+  private void tells(FakePeer peer, GenesisPair pair, UpgradeCertificate... successors) {
     while (peer.hears(CertificatesRequest.class).generation() != pair.id().generation()) {
       // the earlier certificates are already known
     }
     peer.says(new Certificates(Arrays.asList(successors)));
+    if (follows && successors.length > 0) {
+      return;
+    }
     peer.hears(AttestationsRequest.class);
     peer.says(
         new Attestations(Pairs.attestations(pair, 1, pair.committee().keys(Role.GOVERNOR).size())));

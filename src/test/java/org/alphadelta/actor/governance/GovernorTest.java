@@ -34,7 +34,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.LastChange;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernanceRejections;
@@ -134,10 +133,8 @@ class GovernorTest extends RestartedActorTest {
 
     governor.tell(new Governor.Observe(changed, told.getRef().narrow()));
 
-    long height = LastChange.of(ChangedUpgrade.CERTIFICATE).orElseThrow().height();
     assertThat(ActorSystemRun.awaitMessage(told, GenesisStore.CommitteeChanged.class::isInstance))
-        .isEqualTo(
-            new GenesisStore.CommitteeChanged(changed.pair(), height, ChangedUpgrade.VOTERS));
+        .isEqualTo(new GenesisStore.CommitteeChanged(changed.pair(), ChangedUpgrade.VOTERS));
   }
 
   private void cast(Hash of, Ballot ballot) {

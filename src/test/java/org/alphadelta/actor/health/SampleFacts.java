@@ -12,11 +12,13 @@ import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.Facts.Usage;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Application;
@@ -24,6 +26,7 @@ import org.alphadelta.governance.ChangeProposal;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ValidatorChange;
+import org.alphadelta.ledger.History;
 
 /** The facts of validator 1 of four: healthy, or with the cause of one condition. */
 public final class SampleFacts {
@@ -48,6 +51,7 @@ public final class SampleFacts {
           NetworkId.TESTNET,
           Optional.of(v(1)),
           Optional.empty(),
+          Facts.Joining.DONE,
           List.of(ALPHA),
           new Facts.Peers(3, Set.of(v(2), v(3), v(4)), 3, List.of()),
           new Facts.Upgrades(100, List.of(), Optional.empty(), false, List.of(), Optional.empty()),
@@ -130,6 +134,9 @@ public final class SampleFacts {
       case TOO_FEW_PEERS -> with(with(HEALTHY, "self", Optional.empty()), "peers", NO_PEERS);
       case NO_COMMITTEE_PEERS ->
           with(HEALTHY, "peers", with(HEALTHY.peers(), "validators", Set.of(v(2), v(9))));
+      case JOIN_INCOMPLETE -> joining("missing", "a peer's offer of a snapshot");
+      case HISTORIES_DIFFER -> joining("dispute", dispute());
+      case HISTORY_CONTESTED -> joining("contested", dispute());
       case GENESIS_MISSING -> joiner(List.of());
       case INHERITANCE_AWAITED -> with(HEALTHY, "awaited", Optional.of(AWAITED));
       case NODE_BEHIND -> chain("freshness", new Freshness(Freshness.State.OLD, 60_000));
@@ -169,6 +176,17 @@ public final class SampleFacts {
 
   static Facts upgrades(String component, Object value) {
     return with(HEALTHY, "upgrades", with(HEALTHY.upgrades(), component, value));
+  }
+
+  private static Dispute dispute() {
+    Anchor block = new Anchor(40, UNVOTED.id());
+    return new Dispute(
+        new History(AWAITED.chain(), List.of(block), Optional.empty()),
+        new History(AWAITED.chain(), List.of(), Optional.of(block)));
+  }
+
+  private static Facts joining(String component, Object value) {
+    return with(HEALTHY, "joining", with(Facts.Joining.DONE, component, Optional.of(value)));
   }
 
   private static Facts joiner(List<PublicKey> unpinned) {

@@ -269,7 +269,8 @@ public final class HandMadeRun {
             key("v1"),
             Optional.empty(),
             to,
-            Optional.empty()),
+            Optional.empty(),
+            0),
         List.of(transactions));
   }
 

@@ -119,12 +119,12 @@ class ChainStartTest {
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"))) {
       ChainStart start = new ChainStart(store, snapshots());
       assertThatThrownBy(() -> start.open(pair.id(), pair.alpha())).isInstanceOf(StoreDamage.class);
-      snapshots().changes().write(head.chain(), executed.changes());
+      snapshots().changes().write(head.chain(), executed.changes(), executed.split());
       ChainOrigin origin = start.open(pair.id(), pair.alpha());
 
       assertThat(ChainHead.restore(origin, store).committees()).isEqualTo(head.committees());
       assertThat(store.changes(3, 9)).hasSize(2).isEqualTo(executed.changes(3, 9));
-      assertThat(snapshots().changes().count(head.chain())).isEqualTo(5);
+      assertThat(snapshots().changes().read(head.chain())).hasSize(5);
     }
   }
 

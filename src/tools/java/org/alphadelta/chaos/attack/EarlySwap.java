@@ -128,7 +128,8 @@ final class EarlySwap extends Attack {
             self,
             Optional.of(id),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            0);
     return new UpgradeCertificate(
         genesis,
         source.committee(),

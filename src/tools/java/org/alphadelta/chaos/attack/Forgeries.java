@@ -146,7 +146,8 @@ final class Forgeries {
             proposer,
             Optional.empty(),
             anchor,
-            Optional.empty()),
+            Optional.empty(),
+            0),
         List.of());
   }
 

@@ -98,7 +98,8 @@ final class LyingAlpha extends Attack {
             h.proposer(),
             h.upgrade(),
             Optional.of(anchor),
-            h.inherited()),
+            h.inherited(),
+            h.epoch()),
         block.transactions());
   }
 }

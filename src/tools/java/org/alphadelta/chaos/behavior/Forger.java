@@ -149,7 +149,8 @@ public final class Forger {
             proposer,
             Optional.empty(),
             h.anchor(),
-            Optional.empty()),
+            Optional.empty(),
+            h.nextEpoch()),
         List.of());
   }
 
@@ -168,7 +169,8 @@ public final class Forger {
             h.proposer(),
             h.upgrade(),
             h.anchor(),
-            h.inherited()),
+            h.inherited(),
+            h.epoch()),
         block.transactions());
   }
 }

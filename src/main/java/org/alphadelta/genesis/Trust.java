@@ -1,0 +1,467 @@
+package org.alphadelta.genesis;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.ledger.History;
+
+/**
+ * Everything that a node or a verifier knows about who may certify what. docs/trust.md states the
+ * promise that these rules keep, with the same numbers.
+ *
+ * <ol>
+ *   <li>The pin file decides first, and the node's own chains second. A history that either rules
+ *       out changes nothing.
+ *   <li>Trust passes to a later generation only through a verified upgrade certificate.
+ *   <li>Of all other verified histories the longest counts, whoever has shown it.
+ *   <li>Of two that contradict each other neither counts, and nor does any generation after them.
+ *   <li>A committee that is known to have been replaced certifies no later block.
+ *   <li>Its signatures prove no earlier block either. Such a block counts only if hashes link it to
+ *       a {@link #checkpoint}.
+ *   <li>A Delta block must have followed every change that Alpha made up to its anchor.
+ * </ol>
+ *
+ * <p>Values are immutable. Each check returns empty on success. Callers verify the signatures of a
+ * {@link History} with {@link ChainTrust} before they pass it in.
+ */
+public final class Trust {
+  /** The rejection code for a history that contradicts this node's own chains. */
+  public static final String OWN_CONTRADICTED = "own-chain-contradicted";
+
+  /** The rejection code for a block whose signers had been replaced before its height. */
+  public static final String REPLACED = "committee-replaced";
+
+  /**
+   * The rejection code for a block that only its signatures support, although it precedes a
+   * checkpoint.
+   */
+  public static final String BEFORE_CHECKPOINT = "before-checkpoint";
+
+  private final Pins pins;
+  private final KnownHistories known;
+
+  /** The verified certificates that nothing rules out: one for each generation, and one rival. */
+  private final List<Upgrade> upgrades;
+
+  /** A certificate with the values that are costly to derive from it. */
+  private record Upgrade(
+      UpgradeCertificate certificate, History history, GenesisPairId source, GenesisPairId target) {
+    Upgrade(UpgradeCertificate certificate) {
+      this(
+          certificate,
+          certificate.history(),
+          UpgradeCertificates.source(certificate),
+          UpgradeCertificates.successor(certificate.terms()));
+    }
+
+    boolean isSame(Upgrade other) {
+      return history.equals(other.history) && source.equals(other.source);
+    }
+
+    boolean creates(ChainId chain) {
+      return target.chain(chain.kind()).equals(chain);
+    }
+  }
+
+  /** What an upgrade certificate is worth. */
+  public sealed interface Verdict {
+    /** It is valid, and {@link #certified} adds it. It may still be one side of a dispute. */
+    record New() implements Verdict {}
+
+    /** It is known already, or nothing that is trusted leads to its source. */
+    record Ignored() implements Verdict {}
+
+    /** Rule 1 rules it out. It is evidence if it verifies against {@code governors}. */
+    record RuledOut(Rejection why, Pins governors) implements Verdict {}
+
+    record Invalid(Rejection why) implements Verdict {}
+  }
+
+  private Trust(Pins pins, KnownHistories known, List<Upgrade> upgrades) {
+    this.pins = pins;
+    this.known = known;
+    this.upgrades = upgrades;
+  }
+
+  /** Returns the trust of somebody who knows only a pin file. */
+  public static Trust of(Pins pins) {
+    return new Trust(pins, KnownHistories.NONE, List.of());
+  }
+
+  /**
+   * Judges stored knowledge again, because the pin file may have changed. The order does not
+   * matter.
+   */
+  public static Trust of(
+      Pins pins,
+      KnownHistories stored,
+      Collection<UpgradeCertificate> certificates,
+      SignatureVerifier verifier) {
+    Trust trust = of(pins);
+    for (History own : stored.own()) {
+      trust = trust.executed(own);
+    }
+    return trust.withCertificates(certificates, verifier).shown(stored.shown());
+  }
+
+  public Pins pins() {
+    return pins;
+  }
+
+  public KnownHistories known() {
+    return known;
+  }
+
+  // Rule 1
+
+  /**
+   * Returns why the pin file or the node's own chains exclude a history, or its end before the pin.
+   */
+  public Optional<Rejection> rulesOut(History history) {
+    return pins.check(history).or(() -> checkOwn(history));
+  }
+
+  private Optional<Rejection> checkOwn(History history) {
+    return known.own().stream()
+        .filter(history::contradicts)
+        .findFirst()
+        .map(
+            own ->
+                Rejection.of(
+                    OWN_CONTRADICTED,
+                    history.differenceFrom(own) + " of " + history.chain(),
+                    own.differenceFrom(history) + ", on which this node's chains rest"));
+  }
+
+  private Optional<Rejection> checkSource(Upgrade upgrade) {
+    return rulesOut(upgrade.history())
+        .or(() -> checkGenesis(upgrade.source().chain(ChainKind.DELTA)));
+  }
+
+  private Optional<Rejection> checkGenesis(ChainId chain) {
+    return pins.admits(chain) ? checkOwn(History.of(chain)) : pins.check(History.of(chain));
+  }
+
+  /**
+   * Adds the history of one of this node's chains. Below the pinned block, only its genesis counts.
+   */
+  public Trust executed(History history) {
+    KnownHistories more =
+        known.withOwn(pins.check(history).isEmpty() ? history : History.of(history.chain()));
+    if (!pins.admits(history.chain()) || more.equals(known)) {
+      return this;
+    }
+    Trust trust = new Trust(pins, new KnownHistories(more.own(), List.of()), List.of());
+    for (Upgrade upgrade : upgrades) {
+      trust = trust.with(upgrade);
+    }
+    return trust.shown(known.shown());
+  }
+
+  /** Adds a genesis that this node has accepted for good. */
+  public Trust accepted(GenesisPairId pair) {
+    return executed(History.of(pair.chain(ChainKind.ALPHA)))
+        .executed(History.of(pair.chain(ChainKind.DELTA)));
+  }
+
+  /**
+   * Makes the upgrades that lead to a chain part of the own history, because this node now runs
+   * that chain.
+   */
+  public Trust running(ChainId chain) {
+    return inUse()
+        .filter(upgrade -> upgrade.creates(chain))
+        .findFirst()
+        .map(upgrade -> running(upgrade.history().chain()).confirmed(upgrade.certificate()))
+        .orElse(this);
+  }
+
+  /**
+   * Adds a verified certificate to the own history. The caller knows that its upgrade took place.
+   */
+  public Trust confirmed(UpgradeCertificate certificate) {
+    return executed(certificate.history())
+        .accepted(UpgradeCertificates.source(certificate))
+        .certified(certificate);
+  }
+
+  /** Returns whether this history, or a continuation of it, is part of the node's own. */
+  public boolean isOwn(History history) {
+    return known.own().stream().anyMatch(history::leadsTo);
+  }
+
+  // Rule 2
+
+  /** Judges a certificate from any source. Signatures are checked last. */
+  public Verdict judge(UpgradeCertificate certificate, SignatureVerifier verifier) {
+    ChainId source = certificate.source().chain();
+    if (!reaches(source)) {
+      return new Verdict.Ignored();
+    }
+    if (certificate.attestations().isEmpty()
+        || certificate.founders().keys(Role.GOVERNOR).isEmpty()) {
+      return new Verdict.Invalid(GenesisRejections.certificateTooFew("equal attestations", 0, 1));
+    }
+    Upgrade upgrade = new Upgrade(certificate);
+    Optional<Rejection> excluded = checkSource(upgrade);
+    if (excluded.isPresent()) {
+      return new Verdict.RuledOut(excluded.get(), governors(certificate));
+    }
+    if (!wants(upgrade)) {
+      return new Verdict.Ignored();
+    }
+    return UpgradeCertificates.verify(certificate, governors(certificate), verifier)
+            instanceof UpgradeVerdict.Refused(Rejection why)
+        ? new Verdict.Invalid(why)
+        : new Verdict.New();
+  }
+
+  /** For a chain of this node, the genesis hash already fixes the founders in the certificate. */
+  private Pins governors(UpgradeCertificate certificate) {
+    ChainId source = certificate.source().chain();
+    if (pins.areOf(source)) {
+      return new Pins(pins.network(), pins.generation(), pins.governors());
+    }
+    return upgrades.stream()
+        .filter(upgrade -> upgrade.creates(source))
+        .findFirst()
+        .map(upgrade -> Succession.successors(upgrade.certificate().terms()))
+        .orElseGet(
+            () ->
+                new Pins(
+                    source.network(),
+                    source.generation(),
+                    certificate.founders().keys(Role.GOVERNOR)));
+  }
+
+  private boolean reaches(ChainId chain) {
+    return pins.areOf(chain)
+        || isOwn(History.of(chain))
+        || upgrades.stream().anyMatch(upgrade -> upgrade.creates(chain));
+  }
+
+  /** Keys from before the pinned generation can only repeat what the own history says. */
+  private boolean wants(Upgrade upgrade) {
+    long followed = upgrades.stream().filter(one -> !pins.retires(one.source())).count();
+    long sameGeneration =
+        upgrades.stream()
+            .filter(one -> one.history().chain().hasPlaceOf(upgrade.history().chain()))
+            .count();
+    boolean hasRoom =
+        sameGeneration == 1 || (sameGeneration == 0 && followed < Succession.MAX_UPGRADES);
+    return upgrades.stream().noneMatch(upgrade::isSame)
+        && (isOwn(upgrade.history())
+            ? sameGeneration == 0
+            : hasRoom && !pins.retires(upgrade.source()));
+  }
+
+  /** Adds a certificate that {@link #judge} has found new. */
+  public Trust certified(UpgradeCertificate certificate) {
+    return with(new Upgrade(certificate));
+  }
+
+  private Trust with(Upgrade upgrade) {
+    if (!reaches(upgrade.history().chain())
+        || checkSource(upgrade).isPresent()
+        || !wants(upgrade)) {
+      return this;
+    }
+    List<Upgrade> more =
+        Stream.concat(upgrades.stream(), Stream.of(upgrade))
+            .sorted(Comparator.comparing(Upgrade::source, GenesisPairId.BY_SUCCESSION))
+            .toList();
+    return new Trust(pins, known, more).attested(upgrade.source()).shown(upgrade.history());
+  }
+
+  /** Judges certificates in any order, and adds those that are new. */
+  public Trust withCertificates(
+      Collection<UpgradeCertificate> certificates, SignatureVerifier verifier) {
+    Trust trust = this;
+    for (UpgradeCertificate certificate : Succession.oldestFirst(certificates)) {
+      trust =
+          trust.judge(certificate, verifier) instanceof Verdict.New
+              ? trust.certified(certificate)
+              : trust;
+    }
+    return trust;
+  }
+
+  /** Returns the undisputed certificates, oldest first. Only these may be followed or passed on. */
+  public List<UpgradeCertificate> certificates() {
+    return inUse().map(Upgrade::certificate).toList();
+  }
+
+  /** Returns those {@link #certificates} that the own history does not confirm yet. */
+  public List<UpgradeCertificate> unconfirmed() {
+    return inUse().filter(upgrade -> !isOwn(upgrade.history())).map(Upgrade::certificate).toList();
+  }
+
+  private Stream<Upgrade> inUse() {
+    return upgrades.stream().filter(upgrade -> doubt(upgrade).isEmpty());
+  }
+
+  private Optional<Dispute> doubt(Upgrade upgrade) {
+    return isOwn(upgrade.history()) ? Optional.empty() : dispute(upgrade.source());
+  }
+
+  /**
+   * Returns the undisputed upgrades that lead on from the pinned generation. An own genesis counts
+   * as pinned.
+   */
+  public Succession.Line line() {
+    Optional<GenesisPairId> first = pins.genesis().or(() -> known.ownGenesis(pins));
+    Succession.Line line =
+        new Succession.Line(
+            new Pins(pins.network(), pins.generation(), pins.governors(), first, pins.blocks()),
+            List.of());
+    for (Upgrade upgrade : inUse().toList()) {
+      if (line.pins().areOf(upgrade.source()) && line.pins().admits(upgrade.source())) {
+        line = line.then(upgrade.certificate());
+      }
+    }
+    return line;
+  }
+
+  // Rules 3 and 4
+
+  /** Adds a genesis that 67 % of the pinned governors attest. */
+  public Trust attested(GenesisPairId pair) {
+    return shown(Stream.of(ChainKind.values()).map(pair::chain).map(History::of).toList());
+  }
+
+  /** Adds a verified history from anybody, unless rule 1 or 2 excludes it. */
+  public Trust shown(History history) {
+    return !reaches(history.chain())
+            || pins.retires(history.chain())
+            || rulesOut(history).isPresent()
+        ? this
+        : new Trust(pins, known.withShown(history), upgrades);
+  }
+
+  private Trust shown(List<History> histories) {
+    Trust trust = this;
+    for (History history : histories) {
+      trust = trust.shown(history);
+    }
+    return trust;
+  }
+
+  /**
+   * Returns the longest history of a chain. It is empty during a dispute, and until one leads to
+   * the pinned block.
+   */
+  public Optional<History> history(ChainId chain) {
+    return Stream.concat(known.of(chain).stream(), Stream.of(History.of(chain)))
+        .filter(one -> one.chain().equals(chain))
+        .max(Comparator.comparingInt(History::epoch))
+        .filter(one -> reaches(chain) && dispute(chain).isEmpty() && rulesOut(one).isEmpty());
+  }
+
+  /** Returns the dispute over a chain, or over an upgrade that leads to it. */
+  public Optional<Dispute> dispute(ChainId chain) {
+
+    return upgrades.stream()
+        .filter(upgrade -> upgrade.creates(chain))
+        .findFirst()
+        .flatMap(this::doubt)
+        .or(() -> known.rivals(chain));
+  }
+
+  /** Returns the dispute over either chain of a pair. */
+  public Optional<Dispute> dispute(GenesisPairId pair) {
+    return dispute(pair.chain(ChainKind.ALPHA)).or(() -> known.rivals(pair.chain(ChainKind.DELTA)));
+  }
+
+  /** Returns any dispute, except over chains whose upgrade is part of the own history. */
+  public Optional<Dispute> dispute() {
+    return known.shown().stream()
+        .map(History::chain)
+        .filter(
+            chain ->
+                inUse()
+                    .noneMatch(upgrade -> upgrade.source().chain(chain.kind()).hasPlaceOf(chain)))
+        .flatMap(chain -> dispute(chain).stream())
+        .findFirst();
+  }
+
+  /** Returns the two certificates of a dispute between upgrades. A node must stop and keep both. */
+  public Optional<Succession.Contradiction> contradiction() {
+    for (int i = 1; i < upgrades.size(); i++) {
+      if (upgrades.get(i - 1).history().contradicts(upgrades.get(i).history())) {
+        return Optional.of(
+            new Succession.Contradiction(
+                upgrades.get(i - 1).certificate(), upgrades.get(i).certificate()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  // Rules 5 to 7
+
+  /**
+   * Returns the lowest block at or above a height whose hash is known: a validator change, the
+   * split or the pinned block.
+   */
+  public Optional<Anchor> checkpoint(ChainId chain, long height) {
+    return Stream.concat(
+            pins.block(chain).map(pin -> new Anchor(pin.height(), pin.hash())).stream(),
+            history(chain).stream().flatMap(History::blocks))
+        .filter(block -> block.height() >= height)
+        .min(Comparator.comparingLong(Anchor::height));
+  }
+
+  /**
+   * Checks that a certified header is true. After {@link #BEFORE_CHECKPOINT}, and only then, hash
+   * links can still prove it.
+   *
+   * @param claim the history against which its commit certificate was verified
+   */
+  public Optional<Rejection> check(History claim, Header header) {
+    History whole = claim.with(header);
+    Trust trust = shown(whole);
+    Optional<History> longest = trust.history(header.chain()).filter(whole::leadsTo);
+    if (longest.isEmpty()) {
+      return trust
+          .dispute(header.chain())
+          .map(Rejection.class::cast)
+          .or(() -> rulesOut(whole))
+          .or(() -> Optional.of(GenesisRejections.untrustedChain(header.chain())));
+    }
+    if (header.epoch() != longest.get().epochAfter(header.height() - 1)) {
+      return Optional.of(GenesisRejections.replaced(header, longest.get()));
+    }
+    return header
+        .anchor()
+        .flatMap(anchor -> checkAnchor(header, anchor))
+        .or(
+            () ->
+                trust
+                    .checkpoint(header.chain(), header.height())
+                    .filter(block -> !block.hash().equals(header.hash()))
+                    .map(block -> GenesisRejections.notCheckpoint(header, block)));
+  }
+
+  private Optional<Rejection> checkAnchor(Header delta, Anchor anchor) {
+    ChainId chain = delta.chain();
+    return known.of(chain.network(), chain.generation(), ChainKind.ALPHA).stream()
+        .filter(
+            alpha ->
+                delta.nextEpoch() < alpha.epochAfter(anchor.height())
+                    || alpha
+                        .blocks()
+                        .anyMatch(
+                            block -> block.height() == anchor.height() && !block.equals(anchor)))
+        .findFirst()
+        .map(alpha -> GenesisRejections.chainsDiffer(delta, anchor));
+  }
+}

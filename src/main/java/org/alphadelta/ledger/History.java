@@ -1,0 +1,131 @@
+package org.alphadelta.ledger;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.codec.Field;
+
+/**
+ * The blocks in which the committee of one chain changed, without their proofs. Headers carry their
+ * epoch, so of two true histories one is always the beginning of the other.
+ *
+ * @param changes the blocks of the validator changes, oldest first
+ * @param split the block in which an upgrade took validators away. No change follows it.
+ */
+public record History(ChainId chain, List<Anchor> changes, Optional<Anchor> split)
+    implements Canonical {
+  /** The most changes that a verifier follows: one an hour for more than ten years. */
+  public static final int MAX_CHANGES = 100_000;
+
+  /** The size limit of an encoded history, in bytes. */
+  public static final int MAX_BYTES = 48 * MAX_CHANGES + Codec.SMALL_BYTES;
+
+  public static final Codec<History> CODEC =
+      Codec.of(
+          "history",
+          MAX_BYTES,
+          Field.of(1, "chain", ChainId.CODEC, History::chain),
+          Field.list(2, "changes", MAX_CHANGES, Anchor.CODEC, History::changes),
+          Field.optional(3, "split", Anchor.CODEC, History::split),
+          History::new);
+
+  public History {
+    changes = List.copyOf(changes);
+  }
+
+  /** Returns the history that consists of a chain's genesis alone. */
+  public static History of(ChainId chain) {
+    return new History(chain, List.of(), Optional.empty());
+  }
+
+  /** Returns the history of these proofs. It does not verify them. */
+  public static History of(ChainId chain, List<CommitteeChange> changes, Optional<Header> split) {
+    return new History(
+        chain,
+        changes.stream().map(CommitteeChange::header).map(Anchor::of).toList(),
+        split.map(Anchor::of));
+  }
+
+  /** Returns the history of the blocks in a store. */
+  public static History of(ChainId chain, BlockStore store) {
+    return of(chain, store.changes(), store.split().map(SplitProof::header));
+  }
+
+  /** Adds a verified header if it ends the newest epoch. Any other header adds nothing. */
+  public History with(Header header) {
+    if (!header.endsEpoch() || header.epoch() != changes.size() || split.isPresent()) {
+      return this;
+    }
+    Anchor block = Anchor.of(header);
+    return header.upgrade().isPresent()
+        ? new History(chain, changes, Optional.of(block))
+        : new History(chain, Stream.concat(changes.stream(), Stream.of(block)).toList(), split);
+  }
+
+  /** Returns the changes and then the split. */
+  public Stream<Anchor> blocks() {
+    return Stream.concat(changes.stream(), split.stream());
+  }
+
+  /** Returns the {@link Header#epoch} of the block that follows a height in this history. */
+  public int epochAfter(long height) {
+    return (int) blocks().filter(block -> block.height() <= height).count();
+  }
+
+  /** Returns the epoch of the newest committee. */
+  public int epoch() {
+    return changes.size() + (split.isPresent() ? 1 : 0);
+  }
+
+  /** Returns whether {@code other} equals this history or continues it. */
+  public boolean leadsTo(History other) {
+    return split.isPresent()
+        ? equals(other)
+        : chain.equals(other.chain)
+            && changes.size() <= other.changes.size()
+            && changes.equals(other.changes.subList(0, changes.size()));
+  }
+
+  /**
+   * Returns whether both are of the same network, generation and kind, and only one can be true.
+   */
+  public boolean contradicts(History other) {
+    return chain.hasPlaceOf(other.chain) && !leadsTo(other) && !other.leadsTo(this);
+  }
+
+  /** Describes the first block in which this history differs from one that it contradicts. */
+  public String differenceFrom(History other) {
+    if (!chain.equals(other.chain)) {
+      return "the genesis " + chain.genesis().brief();
+    }
+    Set<Anchor> shared = other.blocks().collect(Collectors.toSet());
+    return blocks()
+        .filter(block -> !shared.contains(block))
+        .findFirst()
+        .map(this::describe)
+        .orElse("fewer changes");
+  }
+
+  private String describe(Anchor block) {
+    return lenientFormat(
+        "%s in block %s (%s)",
+        split.equals(Optional.of(block)) ? "an upgrade" : "a validator change",
+        block.height(),
+        block.hash().brief());
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
+  }
+}
