@@ -24,6 +24,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             WalletDefences.ROWS,
             InheritanceRuleDefences.ROWS,
             InheritanceFetchDefences.ROWS,
+            CheckpointDefences.ROWS,
             InheritanceNodeDefences.ROWS,
             ProposalDefences.ROWS,
             IpfsDefences.ROWS,

@@ -109,12 +109,12 @@ public final class FakePeer {
     }
   }
 
-  /** Asserts that the node closes the connection. */
-  public void isClosed(GoodbyeReason reason) {
+  /** Asserts that the node closes the connection, and returns the text of its goodbye. */
+  public String isClosed(GoodbyeReason reason) {
     while (true) {
       if (next() instanceof Peer.Close close) {
         assertThat(close.reason()).isEqualTo(reason);
-        return;
+        return close.text();
       }
     }
   }

@@ -26,15 +26,19 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.SyncRule;
 import org.alphadelta.ledger.sync.BlockSync;
+import org.alphadelta.ledger.sync.HeaderTrail;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.GaugeShare;
+import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
 
 /**
  * Runs {@link BlockSync} for one chain. It announces the local height to peers, fetches missing
- * blocks, verifies their commit certificates and passes the blocks to the ledger one at a time.
+ * blocks, verifies their commit certificates and passes the blocks to the ledger one at a time. Up
+ * to a checkpoint, {@link CheckpointGuard} must pass each block too.
  */
 public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.Command> {
 
@@ -49,7 +53,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   /**
    * Asks this actor to hold a Delta block that consensus has decided but the ledger cannot apply
-   * yet, because Alpha is behind. The actor passes the block to the ledger again later.
+   * yet, because Alpha is behind, or any decided block up to a checkpoint. The actor passes the
+   * block to the ledger again later.
    */
   record Keep(CertifiedBlock decided) implements Command {}
 
@@ -82,6 +87,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final ActorRef<ChainLedger.Taken> taken;
   private final BlockSync<PeerConnection> sync;
   private final EarlyVerification early;
+  private final TrustStore trust;
+  private final HeaderTrail<PeerConnection> trail;
   private final MemberHeights heights;
   private final GaugeShare lag;
   private ChainHead head;
@@ -92,6 +99,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   /** The height of the block for which this actor awaits the ledger's reply, or 0 if none. */
   private long applyingHeight;
+
+  /** Why {@link CheckpointGuard} holds the next block back, as last reported to the ledger. */
+  private Optional<Freshness.State> held = Optional.empty();
 
   static Behavior<Command> create(
       ChainEnvironment environment,
@@ -125,6 +135,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
     this.sync =
         new BlockSync<>(own, peer -> peer.peerClass() == PeerClass.STRANGER, clock.millis());
+    this.trust = environment.node().trust();
+    this.trail = new HeaderTrail<>(head.chain());
     this.early = new EarlyVerification(verifier, ForkJoinPool.commonPool());
     this.lag = environment.node().metrics().chains().syncLag(head.kind());
     this.heights = environment.settings().heights();
@@ -138,7 +150,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     switch (command) {
       case Event event -> onEvent(event.event());
       case Advanced advanced -> advanced(advanced.head());
-      case Keep keep -> sync.keep(keep.decided());
+      case Keep keep -> {
+        sync.keep(keep.decided());
+        applyNext();
+      }
       case AlphaAdvanced alpha -> applyNext();
       case Taken(ChainLedger.Taken result) -> taken(result.head());
       case Due due -> {
@@ -174,6 +189,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       }
       case PeerConnection.Closed closed -> {
         sync.left(connection);
+        trail.left(connection);
         connection.keys().forEach(memberClocks::left);
       }
       case PeerConnection.Received received -> {
@@ -241,6 +257,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       }
     } else if (message instanceof PeerMessage.BlocksResponse response && sync.awaits(connection)) {
       answered(connection, response);
+    } else if (message instanceof StateMessage.HeadersResponse page) {
+      trail.take(connection, page.range(), page.headers()).ifPresent(why -> drop(connection, why));
+      applyNext();
+      ask();
     }
   }
 
@@ -310,23 +330,55 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  /** Passes the next block to the ledger if its commit certificate is valid. */
+  /** Passes the next block to the ledger if it fits the checkpoints and is certified. */
   private void applyNext() {
-    Optional<CertifiedBlock> next = applyingHeight > 0 ? Optional.empty() : sync.next(head);
-    next.ifPresent(
-        block ->
-            SyncRule.check(head, block, verifier)
-                .ifPresentOrElse(
-                    why -> refused(block, why),
-                    () -> {
-                      applyingHeight = block.block().height();
-                      ledger.tell(new ChainLedger.Take(block, taken));
-                    }));
+    if (applyingHeight == 0) {
+      sync.next(head).ifPresent(this::judge);
+    }
+  }
+
+  private void judge(CertifiedBlock block) {
+    CheckpointGuard.Verdict verdict =
+        CheckpointGuard.judge(trust.get(), trail, head, block.block().header());
+    report(
+        verdict instanceof CheckpointGuard.Held(Freshness.State why)
+            ? Optional.of(why)
+            : Optional.empty());
+    switch (verdict) {
+      case CheckpointGuard.Passed passed ->
+          SyncRule.check(head, block, verifier)
+              .ifPresentOrElse(why -> refused(block, why), () -> apply(block));
+      case CheckpointGuard.Held waiting ->
+          trail
+              .due(sync.peers(), clock.millis())
+              .forEach(ask -> ask.peer().send(new StateMessage.HeadersRequest(ask.range())));
+      case CheckpointGuard.Forged(Rejection why) -> refused(block, why);
+      case CheckpointGuard.AgainstPin(Rejection why) ->
+          ledger.tell(new ChainLedger.PinContradicted(why));
+    }
+  }
+
+  private void report(Optional<Freshness.State> why) {
+    if (!why.equals(held)) {
+      held = why;
+      ledger.tell(new ChainLedger.SyncHeld(head.kind(), why));
+    }
+  }
+
+  private void apply(CertifiedBlock block) {
+    applyingHeight = block.block().height();
+    ledger.tell(new ChainLedger.Take(block, taken));
+  }
+
+  private static void drop(PeerConnection peer, Rejection why) {
+    LogCode.PEER_BAD_DATA.log(
+        "{} ({}) sent invalid data: {}", peer.address(), peer.nodeKey().brief(), why.sentence());
+    peer.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 
   private void refused(CertifiedBlock block, Rejection why) {
     SyncRule.evidence(head, block.certificate(), verifier)
         .forEach(found -> evidence.tell(new Consensus.EvidenceFound(head.kind(), found)));
-    sync.refused(clock.millis()).ifPresent(s -> s.close(GoodbyeReason.MISBEHAVED, why.sentence()));
+    sync.refused(clock.millis()).ifPresent(sender -> drop(sender, why));
   }
 }

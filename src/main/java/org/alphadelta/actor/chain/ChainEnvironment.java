@@ -7,6 +7,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.ledger.ChainHead;
 
 /** The node's shared resources together with the operator's chain settings. */
@@ -36,8 +37,12 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
     return node.validator().map(Signer::publicKey);
   }
 
-  /** Returns whether a chain is still below the block in the pin file, and so may be forged. */
-  boolean isBelowPin(ChainHead head) {
-    return node.pins().block(head.chain()).filter(pin -> head.height() < pin.height()).isPresent();
+  /**
+   * Returns whether a chain is disputed or below a checkpoint, so that its committee may have left.
+   */
+  boolean isUnproven(ChainHead head) {
+    Trust trust = node.trust().get();
+    return trust.dispute(head.chain()).isPresent()
+        || trust.checkpoint(head.chain(), head.nextHeight()).isPresent();
   }
 }

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.SignedVote;
@@ -115,13 +116,19 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       implements Notification {}
 
   /**
-   * Consensus has decided a Delta block, but the ledger cannot apply it yet. This node must first
-   * execute the Alpha block that the Delta block refers to.
+   * Consensus has decided a block that the ledger cannot apply yet. It is a Delta block whose Alpha
+   * block is missing, or only {@link CheckpointGuard} can tell whether it is true.
    */
   record Postponed(ChainKind kind, CertifiedBlock decided) implements Notification {}
 
   /** The estimate of {@link MemberClocks}. The ledger passes it on from {@link BlockFetcher}. */
   record ClockCompared(long aheadMillis) implements Command, Notification {}
+
+  /** Why {@link BlockFetcher} holds the next block back, if it does. The ledger passes this on. */
+  record SyncHeld(ChainKind kind, Optional<Freshness.State> why) implements Command, Notification {}
+
+  /** {@link BlockFetcher} has proof that the stored blocks do not lead to the pinned block. */
+  record PinContradicted(Rejection why) implements Command {}
 
   /** The committee has certified a block that this node finds invalid. The node must stop. */
   record Contradicted(ChainKind kind, String reason) implements Notification {}
@@ -151,6 +158,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private final Function<Committee, Optional<PublicKey>> selfIn;
   private final Optional<BlockPin> pin;
   private final TrustStore trust;
+  private final Predicate<ChainHead> isUnproven;
   private final BlockExecutor executor;
   private final OwnSignatures own;
 
@@ -188,6 +196,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.selfIn = environment::selfIn;
     this.pin = environment.node().pins().block(head.chain());
     this.trust = environment.node().trust();
+    this.isUnproven = environment::isUnproven;
     this.executor = new BlockExecutor(alpha, verifier);
     this.own = new OwnSignatures(environment::holds);
     this.signedHeight = own.newest(store, head.height());
@@ -217,6 +226,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       }
       case AlphaAdvanced advanced -> validateHeld();
       case ClockCompared compared -> pair.tell(compared);
+      case SyncHeld held -> pair.tell(held);
+      case PinContradicted(Rejection why) -> isAgainstPin(Optional.of(why));
       case RetryDue due -> validateHeld();
     }
     return this;
@@ -285,8 +296,10 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     if (decided.certificate().height() != head.nextHeight()) {
       return;
     }
+    // Consensus may have begun this height before the checkpoint became known.
+    boolean trusted = !isUnproven.test(head);
     Optional<LedgerStep.Applied> known = executor.known(head, decided.certificate());
-    if (known.isPresent()) {
+    if (trusted && known.isPresent()) {
       advance(known.get(), List.of());
       return;
     }
@@ -295,7 +308,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
           contradicted("a decided block is malformed: " + malformed.rejection().sentence());
       case Decoded.Ok<Block> ok -> {
         CertifiedBlock block = new CertifiedBlock(ok.value(), decided.certificate());
-        take(block);
+        if (trusted) {
+          take(block);
+        }
         if (head.height() < block.block().height()) {
           pair.tell(new Postponed(kind(), block));
         }

@@ -10,8 +10,10 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.actor.ChildFailures;
 import org.alphadelta.actor.CommandResult;
 import org.alphadelta.actor.LocalMessage;
@@ -148,6 +150,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final PairChains chains;
   private final PairDeparture departure = new PairDeparture();
   private final ChainViews views = new ChainViews();
+
+  /** The chains whose consensus waits for a checkpoint or for the end of a dispute. */
+  private final Set<ChainKind> unproven = EnumSet.noneOf(ChainKind.class);
+
   private final PairMonitor monitor;
   private final RaisedWatermarks watermarks;
   private final PairReports reports;
@@ -300,6 +306,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
         monitor.clockCompared(aheadMillis);
         reports.clock(aheadMillis);
       }
+      case ChainLedger.SyncHeld held -> monitor.syncHeld(held);
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chain(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
       case ChainLedger.Contradicted contradicted ->
@@ -365,7 +372,10 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     now.membership(kind)
         .map(Consensus.Membership::new)
         .ifPresent(keys -> chain(kind).consensus().tell(keys));
-    if (views.get(kind).filter(view -> environment.isBelowPin(view.head())).isEmpty()) {
+    if (views.get(kind).filter(view -> environment.isUnproven(view.head())).isPresent()) {
+      unproven.add(kind);
+    } else {
+      unproven.remove(kind);
       now.next(kind).ifPresent(command -> chain(kind).consensus().tell(command));
     }
   }
@@ -381,7 +391,9 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
   private Committee awaited(ChainKind kind) {
     long height = views.get(ChainKind.ALPHA).map(ChainLedger.View::height).orElse(0L);
-    return departure.isBeyond(height) ? Committee.EMPTY : lifecycle().awaited(kind);
+    return departure.isBeyond(height) || unproven.contains(kind)
+        ? Committee.EMPTY
+        : lifecycle().awaited(kind);
   }
 
   private void closeIfOver() {
@@ -393,6 +405,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void poll() {
+    List.copyOf(unproven).forEach(this::driveConsensus);
     lifecycle()
         .missingKey()
         .ifPresent(

@@ -5,8 +5,9 @@ package org.alphadelta.actor.chain;
  * this node's clock, never on a height that a peer claims.
  *
  * @param ageMillis this node's clock minus the newest block's timestamp; 0 if it does not matter
+ * @param checkpointHeight the next checkpoint that this node has not reached, or 0
  */
-public record Freshness(State state, long ageMillis) {
+public record Freshness(State state, long ageMillis, long checkpointHeight) {
   public enum State {
     /** The newest block is recent, or the chain may not produce its first block yet. */
     CURRENT,
@@ -18,8 +19,14 @@ public record Freshness(State state, long ageMillis) {
     CATCHING_UP,
     /** The newest block's timestamp is in the future, and no block has arrived since the start. */
     UNDATED,
-    /** This node has not reached the block in its pin file, so its blocks may be forged. */
-    BELOW_PIN,
+    /** This node has not reached its pinned block, or a known change of the committee. */
+    BELOW_CHECKPOINT,
+    /** This node lacks the headers that link its next block to the checkpoint. */
+    AWAITS_HEADERS,
+    /** This node's blocks do not lead to a checkpoint that peers have shown. */
+    DIVERGED,
+    /** Peers have proven two histories of the chain. */
+    DISPUTED,
 
     /** This validator has left the chain in an upgrade, and the chain continues without it. */
     LEFT,
@@ -29,8 +36,17 @@ public record Freshness(State state, long ageMillis) {
     ARCHIVED
   }
 
+  public Freshness(State state, long ageMillis) {
+    this(state, ageMillis, 0);
+  }
+
   public static Freshness of(State state) {
     return new Freshness(state, 0);
+  }
+
+  /** Returns whether the chain is disputed or below a checkpoint. */
+  public boolean isUnproven() {
+    return checkpointHeight > 0 || state == State.DISPUTED;
   }
 
   public boolean isCurrent() {
@@ -44,7 +60,7 @@ public record Freshness(State state, long ageMillis) {
    */
   public boolean isBehind(long clockAheadMillis) {
     boolean fastClock = clockAheadMillis > FreshnessCheck.DELAY_MILLIS;
-    return state == State.CATCHING_UP || (state == State.OLD && !fastClock);
+    return isUnproven() || state == State.CATCHING_UP || (state == State.OLD && !fastClock);
   }
 
   /** Returns the freshness of the same chain on a node that does not follow upgrades. */
@@ -65,7 +81,18 @@ public record Freshness(State state, long ageMillis) {
       case CATCHING_UP -> "this node is catching up";
       case UNDATED ->
           "the newest block is dated " + seconds + " s in the future; waiting for a further block";
-      case BELOW_PIN -> "this node has not reached the block in its pin file";
+      case BELOW_CHECKPOINT ->
+          "this node has not reached block "
+              + checkpointHeight
+              + ", which is pinned or changes the committee";
+      case AWAITS_HEADERS ->
+          "this node waits for a peer's headers that link its next block to block "
+              + checkpointHeight;
+      case DIVERGED ->
+          "this node's blocks do not lead to the change of the committee in block "
+              + checkpointHeight
+              + "; pin a recent block";
+      case DISPUTED -> "peers have proven two histories of this chain; pin a recent block";
       case LEFT -> "this validator has left the chain, which continues without it";
       case ENDED -> "an upgrade has ended the chain, and this node does not run its successor yet";
       case ARCHIVED -> "the chain has ended, and this node has its last block";

@@ -22,6 +22,7 @@ final class PairMonitor {
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Liveness> liveness = new EnumMap<>(ChainKind.class);
+  private final Map<ChainKind, Freshness.State> held = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Integer> rounds = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, Long> votedHeights = new EnumMap<>(ChainKind.class);
 
@@ -63,8 +64,8 @@ final class PairMonitor {
    */
   Freshness freshness(ChainLedger.View view, Committee awaited) {
     ChainHead head = view.head();
-    if (environment.isBelowPin(head)) {
-      return Freshness.of(Freshness.State.BELOW_PIN);
+    if (environment.isUnproven(head)) {
+      return unproven(head);
     }
     if (head.concluded()) {
       return Freshness.of(Freshness.State.ENDED);
@@ -75,6 +76,22 @@ final class PairMonitor {
     return awaited.isEmpty()
         ? Freshness.of(Freshness.State.CURRENT) // Delta waits for Alpha's first blocks
         : check(view).of(head.height(), environment.clock().millis() - head.timeMillis());
+  }
+
+  private Freshness unproven(ChainHead head) {
+    long ageMillis = head.height() == 0 ? 0 : environment.clock().millis() - head.timeMillis();
+    Freshness.State state = held.getOrDefault(head.kind(), Freshness.State.BELOW_CHECKPOINT);
+    return environment
+        .node()
+        .trust()
+        .get()
+        .checkpoint(head.chain(), head.nextHeight())
+        .map(block -> new Freshness(state, ageMillis, block.height()))
+        .orElse(new Freshness(Freshness.State.DISPUTED, ageMillis));
+  }
+
+  void syncHeld(ChainLedger.SyncHeld now) {
+    now.why().ifPresentOrElse(why -> held.put(now.kind(), why), () -> held.remove(now.kind()));
   }
 
   /**

@@ -86,16 +86,18 @@ final class ChainRules {
   }
 
   private static Optional<Condition> behind(Facts facts, Chain chain) {
-    if (!chain.current() || chain.liveness().stalled()) {
+    if (!chain.current() || (chain.liveness().stalled() && !chain.freshness().isUnproven())) {
       return Optional.empty();
     }
     Freshness freshness = chain.freshness();
     long ageSeconds = Math.max(0, freshness.ageMillis() - chain.clockAheadMillis()) / 1000;
+    String progress = distance(chain.catchUp(), ageSeconds) + pace(chain.catchUp());
     String sentence;
-    if (freshness.isBehind(chain.clockAheadMillis())) {
-      sentence = distance(chain.catchUp(), ageSeconds) + pace(chain.catchUp());
-    } else if (freshness.state() == Freshness.State.ENDED
-        || freshness.state() == Freshness.State.BELOW_PIN) {
+    if (freshness.isUnproven()) {
+      sentence = freshness.sentence() + (chain.height() > 0 ? "; " + progress : "");
+    } else if (freshness.isBehind(chain.clockAheadMillis())) {
+      sentence = progress;
+    } else if (freshness.state() == Freshness.State.ENDED) {
       sentence = freshness.sentence();
     } else {
       return Optional.empty();

@@ -32,6 +32,9 @@ import org.alphadelta.core.chain.Header;
  * @param <P> a connection; a peer that reconnects counts as a new peer
  */
 public final class HeaderTrail<P> {
+  /** The rejection code for a block that has another hash than the trail proves. */
+  public static final String NOT_ANCESTOR = "not-ancestor";
+
   static final long HEDGE_MILLIS = 250;
 
   /** The time after which a peer that has not responded may be asked again. */
@@ -88,6 +91,19 @@ public final class HeaderTrail<P> {
       goal = Optional.of(height);
     }
     return hash;
+  }
+
+  /** Returns the rejection of a header whose hash is not that of {@link #hashAt}. */
+  public static Rejection notAncestor(Header header, Anchor checkpoint) {
+    return Rejection.of(
+        NOT_ANCESTOR,
+        "Block "
+            + header.height()
+            + " of "
+            + header.chain()
+            + " does not lead to the known block "
+            + checkpoint.height()
+            + ".");
   }
 
   private Optional<Hash> proven(long height) {

@@ -91,7 +91,7 @@ class PinnedLedgerTest {
     for (int report = 0; report < 3; report++) {
       ChainPair.Advanced now = node.expectMessageClass(ChainPair.Advanced.class);
       assertThat(now.view().height()).isZero();
-      assertThat(now.freshness().state()).isEqualTo(Freshness.State.BELOW_PIN);
+      assertThat(now.freshness().state()).isEqualTo(Freshness.State.BELOW_CHECKPOINT);
     }
   }
 
@@ -99,7 +99,7 @@ class PinnedLedgerTest {
   void runsOnceItHasThePinnedBlock() {
     start(pinning(HEIGHT, chains.alpha.hash()));
     assertThat(node.expectMessageClass(ChainPair.Advanced.class).freshness().state())
-        .isNotEqualTo(Freshness.State.BELOW_PIN);
+        .isNotEqualTo(Freshness.State.BELOW_CHECKPOINT);
   }
 
   @Test

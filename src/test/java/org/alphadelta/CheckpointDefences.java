@@ -1,0 +1,37 @@
+package org.alphadelta;
+
+import static org.alphadelta.RemovedDefence.edit;
+import static org.alphadelta.RemovedDefence.row;
+
+import java.util.List;
+
+/** The defences of block sync below a checkpoint. See {@link RemovedDefence}. */
+final class CheckpointDefences {
+  private static final String GUARD = "actor.chain.CheckpointGuard";
+  private static final String SYNC = "actor.chain.CheckpointSyncTest#";
+
+  static final List<RemovedDefence> ROWS =
+      List.of(
+          row(
+              "TRAIL_LINKS",
+              "ledger.sync.HeaderTrailTest#refusesAShortOrUnlinkedPage",
+              edit("ledger.sync.HeaderRange", "!header.hash().equals(expected)", "false")),
+          row(
+              "SYNC_FOLLOWS_TRAIL",
+              SYNC + "dropsAPeerWithBlocksOfADepartedFounder",
+              edit(GUARD, "!proven.get().equals(next.hash())", "false")),
+          row(
+              "SYNC_WAITS_IN_DISPUTE",
+              SYNC + "appliesNothingDuringADispute",
+              edit(GUARD, "trust.dispute(head.chain()).isPresent()", "false")),
+          row(
+              "SYNC_CHECKS_OWN_HEAD",
+              SYNC + "waitsIfItsBlocksDoNotLeadToAShownCheckpoint",
+              edit(GUARD, "next.previous().equals(head.hash())", "true")),
+          row(
+              "NO_DECISION_BELOW_CHECKPOINT",
+              SYNC + "aDecisionBelowACheckpointIsLeftToBlockSync",
+              edit("actor.chain.ChainLedger", "!isUnproven.test(head)", "true")));
+
+  private CheckpointDefences() {}
+}

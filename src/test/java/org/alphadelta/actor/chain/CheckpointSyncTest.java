@@ -1,0 +1,195 @@
+package org.alphadelta.actor.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.Records;
+import org.alphadelta.actor.ActorSystemRun;
+import org.alphadelta.actor.ActorSystemTest;
+import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.LedgerStep;
+import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.HeaderRange;
+import org.alphadelta.ledger.sync.HeaderTrail;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.wire.GoodbyeReason;
+import org.alphadelta.wire.PeerMessage;
+import org.alphadelta.wire.StateMessage;
+import org.junit.jupiter.api.Test;
+
+/** The only founder has left in an upgrade. Its key then signs other blocks, which execute well. */
+class CheckpointSyncTest extends ActorSystemTest {
+  private static final GenesisPair PAIR = Pairs.testnet(1);
+  private static final int SPLIT = 32;
+
+  /** Both histories share the blocks up to this height. */
+  private static final int SHARED = 4;
+
+  private static final TestChains REAL = history(false);
+  private static final TestChains FORGED = history(true);
+
+  private LevelBlockStore store;
+  private NodeEnvironment node;
+  private TestProbe<ChainLedger.Notification> pair;
+  private ActorRef<ChainLedger.Command> ledger;
+  private ActorRef<BlockFetcher.Command> fetcher;
+
+  private static TestChains history(boolean theft) {
+    TestChains chains = Pairs.chains(PAIR);
+    if (theft) {
+      Pairs.include(chains, 1, TestChains.pay(Actors.v(9), 500));
+    }
+    chains.upgrade(
+        Records.with(
+            Pairs.terms(PAIR, Pairs.successor(PAIR, 1, 1), SPLIT), "readinessRequired", false),
+        List.of(1));
+    return chains;
+  }
+
+  private static Header header(TestChains chains, long height) {
+    return chains.alphaBlocks.get((int) height - 1).block().header();
+  }
+
+  private void start(Pins pins, TestChains stored, int height) {
+    life = new ActorSystemRun(home);
+    pair = life.probe();
+    node = Pairs.machine(home, pins, Optional.empty());
+    var environment =
+        new ChainEnvironment(
+            node, Pairs.settings(Actors.v(9), 10, InstantSource.system(), () -> 0));
+    store = openBlockStore();
+    ChainOrigin origin = store.initialize(stored.alpha.origin());
+    StoredAlphaView alpha = new StoredAlphaView(origin, store);
+    ChainHead head = ChainHead.genesis(origin);
+    for (CertifiedBlock block : stored.alphaBlocks.subList(0, height)) {
+      head =
+          ((LedgerStep.Applied) Ledger.apply(head, block, alpha, TestChains.VERIFIER))
+              .storeIn(store);
+    }
+    ledger =
+        life.kit.spawn(
+            ChainLedger.create(
+                environment, new StoredChain(PAIR.alpha(), head, store, alpha), pair.getRef()));
+    pair.expectMessageClass(ChainLedger.Advanced.class);
+    TestProbe<Consensus.EvidenceFound> evidence = life.probe();
+    fetcher = life.kit.spawn(BlockFetcher.create(environment, head, ledger, evidence.getRef()));
+  }
+
+  private void startKnowingTheSplit(TestChains stored, int height) {
+    start(Pairs.pins(PAIR), stored, height);
+    show(REAL);
+  }
+
+  private void show(TestChains chains) {
+    node.trust()
+        .update(trust -> trust.shown(History.of(chains.alpha.chain()).with(header(chains, SPLIT))));
+  }
+
+  private FakePeer sendsBlocks(String name, TestChains chains) {
+    FakePeer peer =
+        new FakePeer(life, name, event -> fetcher.tell(new BlockFetcher.Event(event)))
+            .connects()
+            .says(new PeerMessage.ChainStatus(ChainKind.ALPHA, SPLIT + 1, chains.alpha.hash(), 0));
+    long from = peer.hears(PeerMessage.BlocksRequest.class).from();
+    return peer.says(
+        new PeerMessage.BlocksResponse(
+            ChainKind.ALPHA,
+            chains.alphaBlocks.stream().skip(from - 1).map(CertifiedBlock::canonical).toList()));
+  }
+
+  private void sendsTrueHeaders(FakePeer peer) {
+    isHeld(Freshness.State.AWAITS_HEADERS);
+    HeaderRange range = peer.hears(StateMessage.HeadersRequest.class).range();
+    peer.says(
+        new StateMessage.HeadersResponse(
+            range, range.read(height -> Optional.of(header(REAL, height)))));
+  }
+
+  private void isHeld(Freshness.State why) {
+    pair.expectMessage(new ChainLedger.SyncHeld(ChainKind.ALPHA, Optional.of(why)));
+  }
+
+  private void reachesTheSplit() {
+    pair.awaitAssert(
+        ActorSystemRun.PATIENCE,
+        () -> assertThat(store.header(SPLIT)).hasValue(header(REAL, SPLIT)));
+  }
+
+  @Test
+  void dropsAPeerWithBlocksOfADepartedFounder() {
+    startKnowingTheSplit(REAL, SHARED);
+    FakePeer liar = sendsBlocks("liar", FORGED);
+    sendsTrueHeaders(liar);
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED))
+        .isEqualTo(
+            HeaderTrail.notAncestor(header(FORGED, SHARED + 1), Anchor.of(header(REAL, SPLIT)))
+                .sentence());
+    assertThat(store.height()).isEqualTo(SHARED);
+    sendsBlocks("honest", REAL);
+    reachesTheSplit();
+  }
+
+  @Test
+  void theCheckpointItselfNeedsNoHeaders() {
+    startKnowingTheSplit(REAL, SPLIT - 1);
+    sendsBlocks("honest", REAL);
+    reachesTheSplit();
+  }
+
+  @Test
+  void appliesNothingDuringADispute() {
+    startKnowingTheSplit(REAL, SHARED);
+    show(FORGED);
+    sendsBlocks("liar", FORGED);
+    isHeld(Freshness.State.DISPUTED);
+    assertThat(store.height()).isEqualTo(SHARED);
+  }
+
+  @Test
+  void aDecisionBelowACheckpointIsLeftToBlockSync() {
+    startKnowingTheSplit(REAL, SHARED);
+    CertifiedBlock forged = FORGED.alphaBlocks.get(SHARED);
+    ledger.tell(new ChainLedger.Decided(forged.block().canonical(), forged.certificate()));
+    pair.expectMessage(new ChainLedger.Postponed(ChainKind.ALPHA, forged));
+  }
+
+  @Test
+  void waitsIfItsBlocksDoNotLeadToAShownCheckpoint() {
+    startKnowingTheSplit(FORGED, SHARED + 1);
+    sendsTrueHeaders(sendsBlocks("honest", REAL));
+    isHeld(Freshness.State.DIVERGED);
+  }
+
+  @Test
+  void stopsIfItsBlocksDoNotLeadToThePinnedBlock() {
+    ChainTrust founders = new ChainTrust(REAL.alpha.chain(), PAIR.committee(), TestChains.VERIFIER);
+    BlockPin pin = BlockPin.of(founders, 20, header(REAL, 20).hash(), Optional.empty());
+    Pins named = Records.with(Pairs.pins(PAIR), "genesis", Optional.of(PAIR.id()));
+    start(Records.with(named, "blocks", Map.of(ChainKind.ALPHA, pin)), FORGED, SHARED + 1);
+    sendsTrueHeaders(sendsBlocks("honest", REAL));
+    pair.expectMessageClass(ChainLedger.SyncHeld.class);
+    assertThat(pair.expectMessageClass(ChainLedger.Contradicted.class).reason())
+        .contains("pinned block 20");
+  }
+}
