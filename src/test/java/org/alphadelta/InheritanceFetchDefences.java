@@ -5,10 +5,15 @@ import static org.alphadelta.RemovedDefence.row;
 
 import java.util.List;
 
-/** The defences of serving and fetching inherited accounts. See {@link RemovedDefence}. */
+/**
+ * The defences of inherited accounts, and of an upgrade's imported genesis. See {@link
+ * RemovedDefence}.
+ */
 final class InheritanceFetchDefences {
   private static final String SEARCH = "actor.genesis.InheritanceSearch";
   private static final String FETCHING = "actor.genesis.InheritanceDownloadsTest#";
+  private static final String IMPORT = "actor.genesis.ImportedUpgrade";
+  private static final String IMPORTING = IMPORT + "Test#";
   private static final String SERVING =
       "actor.chain.InheritedTreesTest#missingFilesAreWrittenAfterPruningAndThenOutliveCleanUpsAndAHandover";
 
@@ -25,19 +30,45 @@ final class InheritanceFetchDefences {
           row(
               "HEIR_JOINER_NEEDS_BLOCK_ONE",
               FETCHING + "retiredKeysCannotMisleadAJoiner",
-              edit(SEARCH, "if (!member)", "if (false)")),
+              edit(SEARCH, "(member &&", "(true &&")),
           row(
               "HEIR_FOLLOWS_CERTIFICATE",
               FETCHING + "aMemberDropsAPeerThatContradictsTheUpgradeCertificate",
               edit(SEARCH, "!source.activation().header().equals(upgrade.activation())", "false")),
           row(
-              "HEIR_AWAITS_OBJECTIONS",
-              FETCHING + "aMemberPrefersBlockOneToAFasterProofOfRetiredKeys",
-              edit(SEARCH, "ticks - chosenAt >= OBJECTION_TICKS", "true")),
+              "HEIR_NEEDS_MEMBERS",
+              FETCHING + "aProofOfOldKeysNeedsMoreThanAThirdOfTheNewCommittee",
+              edit(SEARCH, "members.vouchFor(source.root())", "true")),
           row(
-              "HEIR_DISPUTE_NEEDS_MEMBERS",
-              FETCHING + "betweenTwoProofsOfRetiredKeysOnlyAThirdOfTheNewCommitteeDecides",
-              edit(SEARCH, "Quorum.oneHonest(members, committee.size())", "true")),
+              "HEIR_ASKS_TRUST",
+              FETCHING + "aMemberDropsAPeerThatContradictsItsOwnHistory",
+              edit(
+                  SEARCH,
+                  "environment.trust().get().rulesOut(source.history())",
+                  "Optional.empty()")),
+          row(
+              "HEIR_LINKS_BLOCK_ONE",
+              FETCHING + "blockOneMustLeadToTheFirstCheckpoint",
+              edit(SEARCH, "trail.hashAt(1, known).isPresent()", "true")),
+          row(
+              "HEIR_IGNORES_FORMER_MEMBERS",
+              FETCHING + "offersOfFoundersDoNotCountOnceTheCommitteeHasChanged",
+              edit(SEARCH, "&& checkpoint().isEmpty()", "")),
+          row(
+              "IMPORT_AWAITS_UPGRADE",
+              "actor.genesis.GenesisFetcherTest#anImportedUpgradeIsNeitherAcceptedNorAttestedWithoutProof",
+              edit(
+                  "actor.genesis.GenesisBootstrap",
+                  "acceptance.awaitsUpgrade(candidate)",
+                  "false")),
+          row(
+              "IMPORT_NEEDS_MEMBERS",
+              IMPORTING + "aCertificateOfOtherKeysNeedsTheOffersOfAThirdOfTheNewCommittee",
+              edit(IMPORT, "!offered && !isSignedByMembers(certificate)", "false")),
+          row(
+              "IMPORT_NEEDS_ITS_CERTIFICATE",
+              IMPORTING + "theCertificateOfAnotherProposalProvesNothing",
+              edit(IMPORT, ".filter(this::isOfThisUpgrade)", "")),
           row(
               "HEIR_ONE_PROOF_PER_REQUEST",
               FETCHING + "onlyOneProofIsReadPerRequest",

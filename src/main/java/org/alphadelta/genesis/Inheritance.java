@@ -23,6 +23,7 @@ import org.alphadelta.core.codec.Field;
 import org.alphadelta.governance.HistoryBudget;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.SplitProof;
 
 /**
@@ -31,7 +32,8 @@ import org.alphadelta.ledger.SplitProof;
  * <p>The two kinds of proof rest on different keys. {@link FromFirstBlock} is signed by the new
  * committee, and anybody may accept it from a peer. {@link FromSource} is signed by the old
  * committee, whose keys may since have been retired. From a peer, only a member of the new
- * committee should accept it, because block 1 may need that member's vote.
+ * committee should accept it, because block 1 may need that member's vote. That member needs it
+ * from more than a third of the new committee.
  */
 public sealed interface Inheritance extends Canonical {
   /** The size limit of an encoded proof, in bytes. */
@@ -94,6 +96,11 @@ public sealed interface Inheritance extends Canonical {
     /** Returns the committee that certified the last blocks. */
     public Committee committee() {
       return changes.isEmpty() ? founders : changes.getLast().next();
+    }
+
+    /** Returns the history of the source Alpha that this proof claims. */
+    public History history() {
+      return History.of(source.chain(), changes, Optional.of(activation.header()));
     }
 
     private static Codec<FromSource> codec() {

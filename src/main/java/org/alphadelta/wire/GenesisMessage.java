@@ -165,17 +165,33 @@ public sealed interface GenesisMessage extends PeerMessage
    * number of times that the network has received a new genesis). The request contains no genesis
    * hash, because a joining node does not know any yet.
    */
-  record CertificatesRequest(NetworkId network, int generation) implements Request {
+  record CertificatesRequest(NetworkId network, int generation, boolean asTarget)
+      implements Request {
     public static final Codec<CertificatesRequest> CODEC =
         Codec.of(
             "certificates request",
             Codec.SMALL_BYTES,
             Field.of(1, "network", NetworkId.TYPE, CertificatesRequest::network),
             Field.of(2, "generation", FieldType.UINT32, CertificatesRequest::generation),
+            Field.of(3, "as_target", FieldType.BOOL, CertificatesRequest::asTarget),
             CertificatesRequest::new);
 
     public CertificatesRequest {
       Bounds.require(generation >= 0, "a generation", generation);
+    }
+
+    public CertificatesRequest(NetworkId network, int generation) {
+      this(network, generation, false);
+    }
+
+    /**
+     * Returns whether an upgrade starts from this generation or, with {@code asTarget}, creates it.
+     */
+    public boolean matches(UpgradeCertificate upgrade) {
+      return asTarget
+          ? upgrade.terms().targetNetwork() == network
+              && upgrade.terms().targetGeneration() == generation
+          : upgrade.source().network() == network && upgrade.source().generation() == generation;
     }
   }
 

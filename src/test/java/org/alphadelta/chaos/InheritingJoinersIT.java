@@ -15,16 +15,20 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.store.chain.InheritanceFiles;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.store.signing.CertificateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,19 +77,27 @@ class InheritingJoinersIT {
       upgrade.holdBeforeActivation(late);
       network.kill(late);
 
+      importLapsedGenesis(network, newMember);
       // Without the late voter, too few governors attest the genesis for a download.
       pinTarget(newMember);
       HomeSetup.QUIET.importGenesis(directory.resolve("successor"), newMember.home());
       network.start(newMember, KEEPS_BLOCKS);
-      await("an answer", () -> newMember.status().isPresent());
+      awaitsTheUpgrade(newMember);
+      assertThat(attestation(newMember, upgrade.target())).isEmpty();
       upgrade.activate();
       await("pruning", () -> isAt(first, KEPT + 10) && isAt(follower, KEPT + 10));
       await("the new Delta", () -> hasAccounts(newMember));
       SnapshotFiles snapshots = new SnapshotFiles(new FileDisk(), new HomeLayout(first.home()));
       await("a snapshot", () -> snapshots.offered(upgrade.target()).isPresent());
       assertSameAccounts(network, newMember, first);
+      assertThat(attestation(newMember, upgrade.target()).map(own -> own.attestation().pair()))
+          .hasValue(upgrade.target());
+      assertThat(newMember.has("genesis", "GenesisAttested")).isTrue();
+      assertThat(new CertificateStore(new FileDisk(), new HomeLayout(newMember.home())).all())
+          .hasSize(1);
       assertThat(first.ask("/network/alpha/block/2")).isEmpty();
       network.kill(newMember);
+      OperatorCommands.json(List.of("journal", "verify", "--home", newMember.home().toString()));
 
       joinersArrive(network, upgrade.target(), first);
 
@@ -95,6 +107,47 @@ class InheritingJoinersIT {
       long height = first.newestHeight();
       await("blocks that need the late voter", () -> isAt(first, height + 3));
     }
+  }
+
+  /** Runs the new member with the genesis of a proposal that is never approved. */
+  private void importLapsedGenesis(LiveNetwork network, LiveMember member) throws IOException {
+    Path lapsed = directory.resolve("lapsed");
+    OperatorCommands.json(
+        List.of(
+            "genesis",
+            "create",
+            "--network",
+            network.pair().network().label(),
+            "--generation",
+            "1",
+            "--predecessor",
+            network.pair().alpha().hex(),
+            "--governor",
+            member.address(),
+            "--out",
+            lapsed.toString()));
+    Files.delete(new HomeLayout(member.home()).pins());
+    HomeSetup.pin(lapsed, member.home());
+    HomeSetup.QUIET.importGenesis(lapsed, member.home());
+    network.start(member, KEEPS_BLOCKS);
+    awaitsTheUpgrade(member);
+    network.kill(member);
+  }
+
+  private static void awaitsTheUpgrade(LiveMember member) {
+    await(
+        "the wait for the upgrade",
+        () -> member.status().toString().contains("its upgrade certificate"));
+  }
+
+  private static Optional<SignedAttestation> attestation(LiveMember member, GenesisPairId pair) {
+    return new AttestationSlot(
+            new FileDisk(),
+            new HomeLayout(member.home()),
+            pair.network(),
+            pair.generation(),
+            member.key())
+        .read();
   }
 
   private static ProposedUpgrade approved(

@@ -10,6 +10,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisCommand;
 import org.alphadelta.genesis.GenesisEvent;
+import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -78,6 +79,14 @@ final class GenesisAcceptance {
 
   private boolean isRetired(GenesisPairId pair) {
     return environment.pins().retires(pair);
+  }
+
+  /** Returns whether this is the imported genesis of an upgrade that may never take place. */
+  boolean awaitsUpgrade(GenesisCandidate candidate) {
+    GenesisPair pair = candidate.pair();
+    return candidate.source() == GenesisSource.IMPORT
+        && pair.alpha().header().predecessor().isPresent()
+        && !new ChainDirectory(environment.disk(), environment.home(), pair.id()).exists();
   }
 
   /** Returns the size of the cache in bytes. */

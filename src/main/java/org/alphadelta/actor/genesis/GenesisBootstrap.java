@@ -91,6 +91,11 @@ final class GenesisBootstrap {
   /** A verified genesis that waits for the remote signer's attestation. */
   private Optional<GenesisCandidate> postponed = Optional.empty();
 
+  /** An imported genesis that is neither accepted nor attested until its upgrade is proven. */
+  private Optional<GenesisCandidate> imported = Optional.empty();
+
+  private Optional<String> importLacks = Optional.empty();
+
   GenesisBootstrap(
       ActorContext<Command> context, TimerScheduler<Command> timers, Joiner joiner, Links links) {
     this.context = context;
@@ -175,7 +180,10 @@ final class GenesisBootstrap {
       return Step.NONE;
     }
     return switch (acceptance.cached(journal)) {
-      case GenesisAcceptance.Usable(GenesisCandidate candidate) -> accept(journal, candidate);
+      case GenesisAcceptance.Usable(GenesisCandidate candidate) ->
+          acceptance.awaitsUpgrade(candidate)
+              ? Step.run(() -> awaitUpgrade(candidate))
+              : accept(journal, candidate);
       case GenesisAcceptance.Missing(String why) -> Step.run(() -> fetch(why));
       case GenesisAcceptance.Damaged(String reason, String sentence) -> {
         LogCode.GENESIS_CACHE_DAMAGED.log(sentence);
@@ -199,6 +207,7 @@ final class GenesisBootstrap {
     search.begin(line, journal.contradictions().all());
     forUpgraded = false;
     polled = Optional.empty();
+    imported = Optional.empty();
     postponed = Optional.empty();
     state.forget();
     verified = running.filter(pair -> !line.pins().retires(pair)).isPresent();
@@ -214,10 +223,46 @@ final class GenesisBootstrap {
     }
   }
 
+  /** The search for attestations runs too, because they are just as good a proof. */
+  private void awaitUpgrade(GenesisCandidate candidate) {
+    imported = Optional.of(candidate);
+    links
+        .genesisStore()
+        .tell(
+            new GenesisStore.AwaitUpgrade(
+                candidate.pair(),
+                context.messageAdapter(
+                    ImportedUpgrade.Status.class, GenesisFetcher.Upgraded::new)));
+    fetch("the imported genesis needs proof that its upgrade took place");
+  }
+
+  void upgraded(ImportedUpgrade.Status status) {
+    if (imported.isPresent()) {
+      importLacks = status.missing();
+      links.node().tell(progress());
+      imported.filter(any -> importLacks.isEmpty()).ifPresent(this::poll);
+    }
+  }
+
+  private GenesisFetcher.Progress progress() {
+    return importLacks
+        .filter(any -> imported.isPresent())
+        .map(search.progress()::noting)
+        .orElseGet(search::progress);
+  }
+
+  private void poll(GenesisCandidate candidate) {
+    if (polled.isEmpty() && postponed.isEmpty()) {
+      imported = Optional.empty();
+      polled = Optional.of(candidate);
+      fetchState(state.poll(candidate.pair()));
+    }
+  }
+
   private void fetch(String why) {
     links.node().tell(new NeedsPeers(why));
     dial();
-    links.node().tell(search.progress());
+    links.node().tell(progress());
     timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
   }
 
@@ -262,7 +307,7 @@ final class GenesisBootstrap {
   private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = search.news(received.connection(), attestations);
     if (news.isEmpty()) {
-      links.node().tell(search.progress());
+      links.node().tell(progress());
     }
     ActorRef<Command> self = context.getSelf();
     CheckedAttestations.check(
@@ -287,7 +332,7 @@ final class GenesisBootstrap {
             r ->
                 LogCode.GENESIS_ATTESTATION_IGNORED.log(
                     "ignoring an attestation: {}", r.sentence()));
-    links.node().tell(search.progress());
+    links.node().tell(progress());
     List<DoubleAttestation> evidence = heard.stream().flatMap(h -> h.evidence().stream()).toList();
     GenesisSearch.Found found = search.proceed();
     return evidence.isEmpty() ? found(journal, found) : accuse(journal, evidence);
@@ -314,12 +359,7 @@ final class GenesisBootstrap {
       case GenesisSearch.WrongChunk wrong -> LogCode.PEER_BAD_DATA.log(wrong.sentence());
       case GenesisSearch.NoRoom(HeapShortage shortage) -> links.node().tell(new TooLarge(shortage));
       case GenesisSearch.Contradicted(String reason) -> links.node().tell(new Contradicted(reason));
-      case GenesisSearch.Whole whole -> {
-        if (polled.isEmpty() && postponed.isEmpty()) {
-          polled = Optional.of(GenesisCandidate.ofPeers(whole, succession.check()));
-          fetchState(state.poll(whole.pair()));
-        }
-      }
+      case GenesisSearch.Whole whole -> poll(GenesisCandidate.ofPeers(whole, succession.check()));
     }
     return Step.NONE;
   }

@@ -37,9 +37,9 @@ import org.alphadelta.journal.Streams;
  * governors come from the operator's pin file and from upgrade certificates.
  *
  * <pre>
- * starting       -> searching       the cache is empty, damaged or outdated
+ * starting       -> searching       the cache is empty, damaged, outdated, or awaits its upgrade
  * starting       -> accepted        the cache is valid
- * searching      -> polling         the attested pair is downloaded
+ * searching      -> polling         the attested pair is downloaded, or that upgrade is proven
  * polling        -> accepted        no peer has contradicted its history in time
  * accepted       -> awaiting state  a snapshot or the genesis accounts must be fetched
  * accepted       -> done            the initial state is present; the node is notified
@@ -90,6 +90,9 @@ public final class GenesisFetcher
   /** A search that {@link FindInheritance} requested has ended. */
   record Inherited(InheritanceFound found) implements Command {}
 
+  /** News of the upgrade that must precede the acceptance of an imported genesis. */
+  record Upgraded(ImportedUpgrade.Status status) implements Command {}
+
   private record Begin() implements Command {}
 
   record TickDue() implements Command {}
@@ -118,7 +121,11 @@ public final class GenesisFetcher
    */
   public record Progress(
       long have, long needed, String sentence, boolean agreed, List<PublicKey> unpinned)
-      implements Notification {}
+      implements Notification {
+    Progress noting(String more) {
+      return new Progress(have, needed, sentence + "; " + more, agreed, unpinned);
+    }
+  }
 
   /** The verified genesis from which the node starts. */
   public record Verified(
@@ -214,6 +221,8 @@ public final class GenesisFetcher
     Step step =
         switch (command) {
           case Begin begin -> bootstrap.begin(state);
+          case Upgraded(ImportedUpgrade.Status status) ->
+              Step.run(() -> bootstrap.upgraded(status));
           case TickDue due -> bootstrap.tick(state);
           case Swapped swapped -> bootstrap.certified(state);
           case FindState(GenesisPair upgraded) -> Step.run(() -> bootstrap.findState(upgraded));

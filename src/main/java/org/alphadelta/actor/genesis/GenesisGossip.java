@@ -1,5 +1,6 @@
 package org.alphadelta.actor.genesis;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,6 +53,10 @@ final class GenesisGossip {
 
   void closed(PeerConnection connection) {
     connections.remove(connection);
+  }
+
+  Set<PeerConnection> connections() {
+    return Collections.unmodifiableSet(connections);
   }
 
   boolean isOpen(PeerConnection connection) {

@@ -176,10 +176,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
       case GenesisMessage.CertificatesRequest ask ->
           Stream.of(
               GenesisMessage.Certificates.fitting(
-                  offer.certificates().stream()
-                      .filter(c -> c.source().network() == ask.network())
-                      .filter(c -> c.source().generation() == ask.generation())
-                      .toList()));
+                  offer.certificates().stream().filter(ask::matches).toList()));
     };
   }
 

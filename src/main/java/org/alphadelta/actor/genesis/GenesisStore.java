@@ -132,6 +132,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** Subscribes to new evidence that a governor has attested two different genesis pairs. */
   record FollowContradictions(ActorRef<ContradictionFound> replyTo) implements Command {}
 
+  /** Asks peers for proof of the upgrade that creates an imported genesis. */
+  record AwaitUpgrade(GenesisPair pair, ActorRef<ImportedUpgrade.Status> replyTo)
+      implements Command {}
+
   private record FetchDue() implements Command {}
 
   private record FromGateways(GatewayRequests.Report report) implements Command {}
@@ -195,6 +199,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final TrustStore trust;
   private final AttestationPool pool;
   private final GenesisGossip gossip;
+  private final NodeEnvironment environment;
   private final SignatureChecks checks;
   private final ActorRef<GenesisServer.Command> server;
   private final ActorRef<StateFetcher.Command> fetcher;
@@ -205,6 +210,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   /** The certificates that the subscribers were last sent. */
   private List<UpgradeCertificate> announced = List.of();
 
+  private Optional<ImportedUpgrade> imported = Optional.empty();
   private Optional<String> contradiction = Optional.empty();
 
   public static Behavior<Command> create(
@@ -223,6 +229,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       ActorRef<Notification> node) {
     super(context);
     this.peers = peers;
+    this.environment = environment;
     this.node = node;
     this.checks = environment.checks();
     this.pool = new AttestationPool(environment);
@@ -275,6 +282,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case Hold hold -> {
         trust.update(known -> known.accepted(hold.pair().id()));
         gossip.hold(hold);
+        imported.ifPresent(ImportedUpgrade::proven);
         updateFiles(() -> files.keep(hold.pair()));
       }
       case Certified certified -> certified(certified.certificates());
@@ -300,7 +308,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       }
       case Served served ->
           served.replyTo().tell(pool.served(served.pair(), certificates.proven()));
+      case AwaitUpgrade await ->
+          imported =
+              Optional.of(new ImportedUpgrade(environment, await.pair(), await.replyTo()::tell));
       case FetchDue due -> {
+        imported = imported.filter(search -> search.tick(gossip.connections()));
         writeCertificates();
         updateFiles(files::tick);
         gateways.tick(requests.files(), files::isUrgent);
@@ -347,6 +359,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
           received.done();
         }
         case GenesisMessage.Certificates found -> {
+          imported.ifPresent(search -> offered(search, received.connection(), found));
           if (!certified(found.certificates())) {
             received
                 .connection()
@@ -358,6 +371,23 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         case GenesisMessage.GenesisChunk chunk -> received.done();
         case GenesisMessage.Endpoints endpoints -> received.done();
       }
+    }
+  }
+
+  private void offered(
+      ImportedUpgrade search, PeerConnection from, GenesisMessage.Certificates found) {
+    search
+        .offered(from, found.certificates())
+        .ifPresent(
+            why ->
+                LogCode.GENESIS_CERTIFICATE_INVALID.log(
+                    "ignoring the upgrade certificate from {}: {}",
+                    from.address(),
+                    why.sentence()));
+    if (search.vouched().isPresent()) {
+      imported = Optional.empty();
+      certificates.confirm(search.vouched().get());
+      writeCertificates();
     }
   }
 

@@ -65,6 +65,12 @@ final class HeldCertificates {
     return verdict instanceof Trust.Verdict.RuledOut out ? keepEvidence(certificate, out) : verdict;
   }
 
+  /** Keeps a verified certificate of an upgrade that is known to have taken place. */
+  void confirm(UpgradeCertificate certificate) {
+    unwritten.add(certificate);
+    trust.update(known -> known.confirmed(certificate));
+  }
+
   /** Spends signature checks only while they can add something. */
   private Trust.Verdict keepEvidence(UpgradeCertificate rival, Trust.Verdict.RuledOut verdict) {
     Disk disk = environment.disk();

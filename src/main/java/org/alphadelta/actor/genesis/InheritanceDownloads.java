@@ -90,6 +90,18 @@ final class InheritanceDownloads {
         .flatMap(one -> one.search().offered(from, response.content()));
   }
 
+  /** Handles a page of headers. Returns the reason if the peer should be dropped. */
+  Optional<Rejection> linked(
+      PeerConnection from, StateMessage.HeadersResponse page, Collection<PeerConnection> peers) {
+    return Optional.ofNullable(wanted.get(page.range().chain()))
+        .flatMap(one -> one.search().linked(from, page, peers));
+  }
+
+  /** Names what the oldest search lacks, for the operator. */
+  Optional<String> missing() {
+    return wanted.values().stream().findFirst().map(one -> one.search().missing());
+  }
+
   /** Handles an outline or a chunk. Returns the reason if the peer should be dropped. */
   Optional<Rejection> take(
       PeerConnection from, Hash tree, StateAnswer answer, Collection<PeerConnection> peers) {
@@ -104,7 +116,7 @@ final class InheritanceDownloads {
   void tick(Collection<PeerConnection> peers) {
     wanted.forEach(
         (chain, one) -> {
-          if (one.search().tick()) {
+          if (one.search().tick(peers)) {
             ask(chain, one.search(), peers);
           }
         });
@@ -143,7 +155,7 @@ final class InheritanceDownloads {
 
   private void finish(ChainId chain, Hash storedRoot) {
     Optional<Wanted> one = Optional.ofNullable(wanted.get(chain));
-    one.flatMap(it -> it.search().settled())
+    one.flatMap(it -> it.search().chosen())
         .filter(proof -> proof.root().equals(storedRoot))
         .ifPresent(proof -> finish(chain, one.orElseThrow(), proof));
   }

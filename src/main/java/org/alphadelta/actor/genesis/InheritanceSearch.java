@@ -1,28 +1,31 @@
 package org.alphadelta.actor.genesis;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.genesis.ChunkRequests;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.Inheritance.FromFirstBlock;
 import org.alphadelta.genesis.Inheritance.FromSource;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.sync.HeaderTrail;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.wire.StateMessage;
 
@@ -31,21 +34,18 @@ import org.alphadelta.wire.StateMessage;
  * preference:
  *
  * <ol>
- *   <li>Block 1 of the chain itself, which its own committee has certified.
- *   <li>The proof that this node already serves.
- *   <li>A peer's proof from the source chains, but only if this validator is in the new committee,
- *       because block 1 may need its vote. The keys that signed such a proof are retired and may
- *       have leaked. So it must name the activation block of the upgrade certificate, if this node
- *       holds one. If peers prove different roots, a root counts only if more than a third of the
- *       new committee offers it.
+ *   <li>Block 1 of the chain itself. Its signers may have left since, so headers must link it to
+ *       the chain's first checkpoint, if there is one.
+ *   <li>The proof from the source chains that this node already serves.
+ *   <li>Such a proof from peers, but only if this validator is in the new committee, because block
+ *       1 may need its vote. Any former committee can sign one, even before the upgrade. So more
+ *       than a third of the new committee must offer its root, and the chain must have no
+ *       checkpoint.
  * </ol>
  */
 final class InheritanceSearch {
   /** The number of timer ticks between two requests to a peer, until block 1 is known. */
   static final int ASK_TICKS = 10;
-
-  /** The number of ticks that peers have to contradict a proof from the source chains. */
-  static final int OBJECTION_TICKS = 10;
 
   private final NodeEnvironment environment;
   private final GenesisPair pair;
@@ -53,20 +53,25 @@ final class InheritanceSearch {
   private final boolean member;
   private final Set<PeerConnection> unanswered = new HashSet<>();
 
-  /** The newest valid proof from the source chains that each connected peer has sent. */
-  private final Map<PeerConnection, FromSource> offers = new LinkedHashMap<>();
+  private final MemberOffers members;
+  private final HeaderTrail<PeerConnection> trail;
+
+  /** The newest validly signed proof that each connected peer has sent. */
+  private final Map<PeerConnection, Inheritance> offers = new LinkedHashMap<>();
 
   private Optional<UpgradeCertificate> certificate = Optional.empty();
-  private Optional<Inheritance> firstBlock = Optional.empty();
+
   private Optional<Inheritance> own = Optional.empty();
   private Optional<Inheritance> chosen = Optional.empty();
-  private long chosenAt;
+
   private long ticks;
 
   InheritanceSearch(NodeEnvironment environment, GenesisPair pair, ChainKind kind) {
     this.environment = environment;
     this.pair = pair;
     this.chain = pair.id().chain(kind);
+    this.members = new MemberOffers(environment, pair);
+    this.trail = new HeaderTrail<>(chain);
     this.member = environment.validatorIn(pair.committee()).isPresent();
   }
 
@@ -74,14 +79,24 @@ final class InheritanceSearch {
     return pair;
   }
 
-  /** Returns the best proof so far. Its tree is worth downloading. */
+  /** Returns the proof from which the chain may start. */
   Optional<Inheritance> chosen() {
     return chosen;
   }
 
-  /** Returns the proof from which the chain may start. */
-  Optional<Inheritance> settled() {
-    return chosen.filter(proof -> firstBlock.isPresent() || ticks - chosenAt >= OBJECTION_TICKS);
+  /** Names what this node lacks, for the operator. */
+  String missing() {
+    if (chosen.isPresent()) {
+      return "a peer that serves the accounts that " + chain + " inherits";
+    }
+    String block = "block 1 of " + chain;
+    return checkpoint()
+        .map(known -> block + ", and the headers that link it to block " + known.height())
+        .orElseGet(
+            () ->
+                member
+                    ? block + ", or the same inherited accounts from " + members.missing()
+                    : block);
   }
 
   /** Sets the upgrade certificates that this node has verified. */
@@ -90,7 +105,7 @@ final class InheritanceSearch {
         held.stream()
             .filter(one -> UpgradeCertificates.successor(one.terms()).equals(pair.id()))
             .findFirst();
-    offers.values().removeIf(proof -> contradictsCertificate(proof).isPresent());
+
     choose();
   }
 
@@ -100,20 +115,36 @@ final class InheritanceSearch {
       return false;
     }
     own = Optional.of(proof);
-    firstBlock = firstBlock.or(() -> own.filter(FromFirstBlock.class::isInstance));
+
     choose();
     return true;
   }
 
   /** Advances time by one tick. Returns whether it is time to {@link #ask} again. */
-  boolean tick() {
+  boolean tick(Collection<PeerConnection> peers) {
+    choose();
+    askHeaders(peers);
     return ++ticks % ASK_TICKS == 0;
+  }
+
+  private void askHeaders(Collection<PeerConnection> peers) {
+    trail
+        .due(peers, ticks * ChunkRequests.TICK_MILLIS)
+        .forEach(ask -> ask.peer().send(new StateMessage.HeadersRequest(ask.range())));
+  }
+
+  /** Handles a page of headers. Returns the reason if the peer should be dropped. */
+  Optional<Rejection> linked(
+      PeerConnection from, StateMessage.HeadersResponse page, Collection<PeerConnection> peers) {
+    Optional<Rejection> wrong = trail.take(from, page.range(), page.headers());
+    askHeaders(peers);
+    return wrong;
   }
 
   /** Asks these peers, except those that have not answered the last request. */
   void ask(Collection<PeerConnection> peers) {
     for (PeerConnection peer : peers) {
-      if (firstBlock.isEmpty() && unanswered.add(peer)) {
+      if (chosen.filter(FromFirstBlock.class::isInstance).isEmpty() && unanswered.add(peer)) {
         peer.send(new StateMessage.InheritanceRequest(chain));
       }
     }
@@ -129,19 +160,15 @@ final class InheritanceSearch {
     }
     return switch (Inheritance.CODEC.decode(content)) {
       case Decoded.Malformed<Inheritance>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<Inheritance>(Inheritance proof) ->
-          proof.equals(offers.get(from)) ? Optional.empty() : take(from, proof);
+      case Decoded.Ok<Inheritance>(Inheritance proof) -> take(from, proof);
     };
   }
 
   private Optional<Rejection> take(PeerConnection from, Inheritance proof) {
-    Optional<Rejection> wrong = check(proof);
+    Optional<Rejection> wrong = proof.equals(offers.get(from)) ? checkKnown(proof) : check(proof);
     if (wrong.isEmpty()) {
-      switch (proof) {
-        case FromFirstBlock first -> firstBlock = firstBlock.or(() -> Optional.of(first));
-        case FromSource source -> offers.put(from, source);
-      }
-      choose();
+      offers.put(from, proof);
+      members.add(from, proof.root());
       warnIfDisputed();
     }
     return wrong;
@@ -152,15 +179,33 @@ final class InheritanceSearch {
       return Optional.of(
           Rejection.of("inheritance-other-chain", "The proof is not for " + chain + "."));
     }
-    return contradictsCertificate(proof).or(() -> proof.check(pair, environment.verifier()));
+    return checkKnown(proof).or(() -> proof.check(pair, environment.verifier()));
   }
 
-  private Optional<Rejection> contradictsCertificate(Inheritance proof) {
+  /** Checks a proof against what this node knows now. This verifies no signature. */
+  private Optional<Rejection> checkKnown(Inheritance proof) {
+    return switch (proof) {
+      case FromSource source ->
+          contradictsCertificate(source)
+              .or(() -> environment.trust().get().rulesOut(source.history()));
+      case FromFirstBlock first ->
+          checkpoint()
+              .flatMap(
+                  known ->
+                      trail
+                          .hashAt(1, known)
+                          .filter(hash -> !hash.equals(first.header().hash()))
+                          .map(hash -> HeaderTrail.notAncestor(first.header(), known)));
+    };
+  }
+
+  private Optional<Anchor> checkpoint() {
+    return environment.trust().get().checkpoint(chain, 1);
+  }
+
+  private Optional<Rejection> contradictsCertificate(FromSource source) {
     return certificate
-        .filter(
-            upgrade ->
-                proof instanceof FromSource source
-                    && !source.activation().header().equals(upgrade.activation()))
+        .filter(upgrade -> !source.activation().header().equals(upgrade.activation()))
         .map(
             upgrade ->
                 Rejection.of(
@@ -171,50 +216,36 @@ final class InheritanceSearch {
   void closed(PeerConnection connection) {
     unanswered.remove(connection);
     offers.remove(connection);
-    choose();
+    trail.left(connection);
   }
 
+  /** Judges the present choice again too, because a checkpoint or a dispute may be new. */
   private void choose() {
-    Optional<Inheritance> best = firstBlock.or(() -> own).or(this::believedOffer);
-    if (!best.map(Inheritance::root).equals(chosen.map(Inheritance::root))) {
-      chosenAt = ticks;
-    }
-    chosen = best;
+    chosen =
+        environment.trust().get().dispute(chain).isPresent()
+            ? Optional.empty()
+            : Stream.of(own.stream(), chosen.stream(), offers.values().stream())
+                .flatMap(proofs -> proofs)
+                .sorted(Comparator.comparing(FromSource.class::isInstance))
+                .filter(proof -> isSupported(proof) && checkKnown(proof).isEmpty())
+                .findFirst();
   }
 
-  private Optional<FromSource> believedOffer() {
-    if (!member) {
-      return Optional.empty();
-    }
-    List<Hash> roots = offeredRoots();
-    return roots.stream()
-        .filter(root -> roots.size() == 1 || isOfferedByAnHonestMember(root))
-        .flatMap(root -> offers.values().stream().filter(proof -> proof.root().equals(root)))
-        .findFirst();
-  }
-
-  private List<Hash> offeredRoots() {
-    return offers.values().stream().map(FromSource::root).distinct().toList();
-  }
-
-  private boolean isOfferedByAnHonestMember(Hash root) {
-    Committee committee = pair.committee();
-    long members =
-        offers.entrySet().stream()
-            .filter(offer -> offer.getValue().root().equals(root))
-            .flatMap(offer -> offer.getKey().keyIn(committee).stream())
-            .distinct()
-            .count();
-    return Quorum.oneHonest(members, committee.size());
+  private boolean isSupported(Inheritance proof) {
+    return switch (proof) {
+      case FromFirstBlock first ->
+          checkpoint().map(known -> trail.hashAt(1, known).isPresent()).orElse(true);
+      case FromSource source ->
+          own.equals(Optional.of(proof))
+              || (member && members.vouchFor(source.root()) && checkpoint().isEmpty());
+    };
   }
 
   private void warnIfDisputed() {
-    List<Hash> roots = offeredRoots();
+    List<Hash> roots = offers.values().stream().map(Inheritance::root).distinct().toList();
     if (roots.size() > 1) {
       LogCode.GENESIS_INHERITANCE_DISPUTED.log(
-          "the previous committee's keys have certified {} different sets of accounts for {}",
-          roots.size(),
-          chain);
+          "peers offer signed proofs of {} different sets of accounts for {}", roots.size(), chain);
     }
   }
 }

@@ -223,7 +223,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
                 () ->
                     forGenesis.keySet().stream()
                         .findFirst()
-                        .map(accounts -> "a peer that serves " + accounts));
+                        .map(accounts -> "a peer that serves " + accounts))
+            .or(inheritances::missing);
     if (!now.equals(missing)) {
       missing = now;
       awaiting.accept(now);
@@ -419,7 +420,12 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
           handle(message, () -> snapshot.flatMap(search -> search.offered(from, offer)));
       case StateMessage.ChangesResponse page -> handle(message, () -> history.take(from, page));
       case StateMessage.HeadersResponse headers ->
-          handle(message, () -> snapshot.flatMap(search -> search.take(from, headers)));
+          handle(
+              message,
+              () ->
+                  snapshot
+                      .flatMap(search -> search.take(from, headers))
+                      .or(() -> inheritances.linked(from, headers, connections)));
       case StateMessage.InheritanceResponse offer ->
           handle(message, () -> inheritances.offered(from, offer));
       case StateMessage request -> message.done();

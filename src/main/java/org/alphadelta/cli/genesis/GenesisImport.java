@@ -45,6 +45,7 @@ import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,13 +61,17 @@ import picocli.CommandLine.Parameters;
  * signature over the genesis hashes if it is a governor (a validator that vouches for a genesis),
  * and a cached copy of the blocks. At its next start, the node records the import in its journal
  * and creates the chain directories.
+ *
+ * <p>The genesis of an upgrade is not signed here, because its proposal may lapse. The node accepts
+ * and attests it once the upgrade is proven. Until then, another import replaces it.
  */
 @Command(
     name = "import",
     description =
         "Import a genesis pair (the Alpha and Delta genesis blocks) into the home "
             + "directory of a stopped node. If the node is a governor (a validator that vouches "
-            + "for a genesis), it also signs both genesis hashes.",
+            + "for a genesis), it also signs the hashes of a first genesis. The node "
+            + "signs those of an upgrade once that has taken place.",
     footer = {
       "  adn genesis import genesis0/genesis.pair --pins genesis0/pins.json --home node1",
       "  adn genesis import genesis0/genesis.pair --home node1"
@@ -126,12 +131,19 @@ final class GenesisImport extends ContextCommand {
       if (signer.isPresent()) {
         signStates(layout, pair, signer.get());
       }
-      boolean governor = signer.filter(pair.committee().keys(Role.GOVERNOR)::contains).isPresent();
+      if (isOfUpgrade(pair)) {
+        shell()
+            .say(
+                "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
+      }
+      boolean attests =
+          !isOfUpgrade(pair)
+              && signer.filter(pair.committee().keys(Role.GOVERNOR)::contains).isPresent();
       Optional<SignedAttestation> attestation =
-          governor && !config.hasRemoteSigner()
+          attests && !config.hasRemoteSigner()
               ? Optional.of(attest(layout, pair, HomeFiles.validatorKey(config)))
               : Optional.empty();
-      if (governor && config.hasRemoteSigner()) {
+      if (attests && config.hasRemoteSigner()) {
         shell()
             .say(
                 "note: the node will ask its signer to attest this genesis, which needs the approval of the signer's operator.");
@@ -183,11 +195,20 @@ final class GenesisImport extends ContextCommand {
   private void requireNoOther(HomeLayout layout, GenesisPair pair, Pins pins) {
     Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
     GenesisCache cache =
-        new GenesisCache(disk, layout, cached -> GenesisGenerator.check(cached.pair(), pins));
+        new GenesisCache(
+            disk,
+            layout,
+            cached ->
+                isOfUpgrade(cached.pair())
+                    ? Optional.empty()
+                    : GenesisGenerator.check(cached.pair(), pins));
     Optional<GenesisPairId> cached =
         switch (cache.read()) {
           case GenesisCache.Absent absent -> Optional.empty();
-          case GenesisCache.Valid valid -> Optional.of(valid.genesis().pair().id());
+          case GenesisCache.Valid valid ->
+              Optional.of(valid.genesis())
+                  .filter(held -> !mayHaveLapsed(layout, held))
+                  .map(held -> held.pair().id());
           case GenesisCache.Damaged damaged -> {
             shell()
                 .say(
@@ -205,6 +226,17 @@ final class GenesisImport extends ContextCommand {
               "%s already has the genesis %s. To import %s, use a new home.",
               layout.home(), other.get(), pair.id()));
     }
+  }
+
+  private static boolean isOfUpgrade(GenesisPair pair) {
+    return pair.alpha().header().predecessor().isPresent();
+  }
+
+  /** Returns whether this is the genesis of an upgrade of which the home holds no proof. */
+  private boolean mayHaveLapsed(HomeLayout layout, CachedGenesis held) {
+    return isOfUpgrade(held.pair())
+        && held.attestations().isEmpty()
+        && new CertificateStore(disk, layout).all().isEmpty();
   }
 
   private void signStates(HomeLayout layout, GenesisPair pair, PublicKey validator)

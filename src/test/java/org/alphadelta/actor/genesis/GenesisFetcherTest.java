@@ -579,4 +579,16 @@ class GenesisFetcherTest extends RestartedActorTest {
   private static GenesisCache cache(HomeLayout layout) {
     return new GenesisCache(new FileDisk(), layout, any -> Optional.empty());
   }
+
+  @Test
+  void anImportedUpgradeIsNeitherAcceptedNorAttestedWithoutProof() {
+    pinned = Pairs.successor(RIGHT, 7, 1);
+    validator = Optional.of(Actors.pair(1));
+    new GenesisCache(new FileDisk(), new HomeLayout(home), cached -> Optional.empty())
+        .write(new CachedGenesis(pinned, List.of()));
+    needsPeers();
+    assertThat(journal()).isEmpty();
+    assertThat(environment.home().attestation(pinned.id().network().number(), 1, Actors.v(1)))
+        .doesNotExist();
+  }
 }

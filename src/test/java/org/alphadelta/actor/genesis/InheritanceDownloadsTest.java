@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.Records;
 import org.alphadelta.actor.FakePeer;
+import org.alphadelta.actor.InheritingUpgrade;
+import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.genesis.GenesisFetcher.FindInheritance;
 import org.alphadelta.actor.genesis.GenesisFetcher.InheritanceFound;
@@ -29,10 +31,19 @@ import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.Inheritance.FromFirstBlock;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.HeaderRange;
+import org.alphadelta.ledger.sync.HeaderTrail;
 import org.alphadelta.ledger.tree.StateChunk;
 import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePart;
@@ -72,6 +83,8 @@ class InheritanceDownloadsTest {
   private final List<Server> servers = new ArrayList<>();
   private final TestInbox<InheritanceFound> results = TestInbox.create();
   private BehaviorTestKit<StateFetcher.Command> fetcher;
+  private NodeEnvironment environment;
+  private Optional<String> missing = Optional.empty();
   private Optional<StateFetcher.Command> tick = Optional.empty();
 
   private final class Server {
@@ -83,6 +96,8 @@ class InheritanceDownloadsTest {
     final List<StateMessage> asked = new ArrayList<>();
     boolean silent;
     boolean dropped;
+    String goodbye = "";
+    List<Header> headers = List.of();
 
     Server(String name) {
       connection = FakePeer.connection(inbox.getRef(), name, PeerClass.STRANGER);
@@ -118,7 +133,10 @@ class InheritanceDownloadsTest {
 
     void serve() {
       for (Peer.Command command : inbox.getAllReceived()) {
-        dropped |= command instanceof Peer.Close;
+        if (command instanceof Peer.Close close) {
+          dropped = true;
+          goodbye = close.text();
+        }
         if (command instanceof Peer.Send send
             && send.frame().message() instanceof StateMessage request) {
           asked.add(request);
@@ -137,6 +155,9 @@ class InheritanceDownloadsTest {
             new ChunkResponse(tree, part, chunks.getOrDefault(part, Bytes.EMPTY));
         case InheritanceRequest(var chain) ->
             new InheritanceResponse(chain, proofs.getOrDefault(chain.kind(), Bytes.EMPTY));
+        case StateMessage.HeadersRequest(HeaderRange range) ->
+            new StateMessage.HeadersResponse(
+                range, range.read(height -> headers.stream().skip(height - 1).findFirst()));
         default -> throw new AssertionError(request);
       };
     }
@@ -144,10 +165,10 @@ class InheritanceDownloadsTest {
 
   private void start(Optional<Signer> validator) {
     servers.clear();
+    environment = Pairs.machine(home, Pairs.pins(TARGET), validator);
     fetcher =
         BehaviorTestKit.create(
-            StateFetcher.create(
-                Pairs.machine(home, Pairs.pins(TARGET), validator), Runnable::run, what -> {}));
+            StateFetcher.create(environment, Runnable::run, what -> missing = what));
     find(ALPHA);
   }
 
@@ -233,7 +254,8 @@ class InheritanceDownloadsTest {
   @Test
   void retiredKeysCannotMisleadAJoiner() {
     startJoiner();
-    Server liar = new Server("liar").offering(FROM_RIVAL, STOLEN);
+    Server liar = new Server(1).offering(FROM_RIVAL, STOLEN);
+    new Server(2).offering(FROM_RIVAL, STOLEN);
     assertWaits();
     assertThat(liar.asked).isNotEmpty().allMatch(InheritanceRequest.class::isInstance);
     new Server("honest").offering(FIRST, ACCOUNTS);
@@ -309,9 +331,11 @@ class InheritanceDownloadsTest {
   void aNewMemberNeedsNoBlockOne() {
     startMember();
     tell(new StateFetcher.Certified(List.of(CERTIFICATE)));
-    new Server("leaver")
-        .offering(FROM_SOURCE, ACCOUNTS)
-        .offering(REAL.fromSource(DELTA), REAL.accounts(DELTA));
+    for (int member : List.of(1, 2)) {
+      new Server(member)
+          .offering(FROM_SOURCE, ACCOUNTS)
+          .offering(REAL.fromSource(DELTA), REAL.accounts(DELTA));
+    }
     assertFetched(FROM_SOURCE);
     find(DELTA);
 
@@ -323,39 +347,74 @@ class InheritanceDownloadsTest {
     startMember();
     tell(new StateFetcher.Certified(List.of(CERTIFICATE)));
     assertDropped(new Server("liar").offering(FROM_RIVAL, STOLEN));
-    new Server("honest").offering(FROM_SOURCE, ACCOUNTS);
+    new Server(1).offering(FROM_SOURCE, ACCOUNTS);
+    new Server(2).offering(FROM_SOURCE, ACCOUNTS);
 
     assertFetched(FROM_SOURCE);
   }
 
-  private void startMemberAndFetchTheStolenAccounts() {
+  @Test
+  void aMemberDropsAPeerThatContradictsItsOwnHistory() {
     startMember();
-    new Server("liar").offering(FROM_RIVAL, STOLEN);
-    assertThat(runUntil(() -> files().trees().holds(FROM_RIVAL.root()))).isTrue();
+    Trust trust = environment.trust().update(known -> known.confirmed(CERTIFICATE));
+    Server liar = new Server(1).offering(FROM_RIVAL, STOLEN);
+    assertDropped(liar);
+    assertThat(liar.goodbye)
+        .isEqualTo(trust.rulesOut(RIVAL.fromSource(ALPHA).history()).orElseThrow().sentence());
+  }
+
+  /** Makes block 3 of the true chain a known validator change, and returns the headers up to it. */
+  private List<Header> foundersLeave() {
+    TestChains chains = InheritingUpgrade.heirs(ACCOUNTS, ACCOUNTS);
+    chains.alphaTo(3);
+    History history =
+        new History(
+            chains.alpha.chain(), List.of(new Anchor(3, chains.alpha.hash())), Optional.empty());
+    environment.trust().update(known -> known.shown(history));
+    return chains.alphaBlocks.stream().map(block -> block.block().header()).toList();
   }
 
   @Test
-  void aCertificateThatComesLateStillCounts() {
-    startMemberAndFetchTheStolenAccounts();
-    tell(new StateFetcher.Certified(List.of(CERTIFICATE)));
-
+  void blockOneMustLeadToTheFirstCheckpoint() {
+    startJoiner();
+    List<Header> headers = foundersLeave();
+    FromFirstBlock forged = firstBlock(ALPHA, STOLEN);
+    Server liar = new Server("liar").offering(forged, STOLEN);
     assertWaits();
-  }
-
-  @Test
-  void aMemberPrefersBlockOneToAFasterProofOfRetiredKeys() {
-    startMemberAndFetchTheStolenAccounts();
-    new Server("honest").offering(FIRST, ACCOUNTS);
+    assertThat(missing.orElseThrow()).contains("headers");
+    Server honest = new Server("honest");
+    honest.headers = headers;
+    assertDropped(liar);
+    assertThat(liar.goodbye)
+        .isEqualTo(
+            HeaderTrail.notAncestor(forged.header(), Anchor.of(headers.getLast())).sentence());
+    honest.offering(FIRST, ACCOUNTS);
 
     assertFetched(FIRST);
   }
 
   @Test
-  void betweenTwoProofsOfRetiredKeysOnlyAThirdOfTheNewCommitteeDecides() {
-    startMemberAndFetchTheStolenAccounts();
+  void offersOfFoundersDoNotCountOnceTheCommitteeHasChanged() {
+    startMember();
+    foundersLeave();
+    new Server(1).offering(FROM_RIVAL, STOLEN);
+    new Server(2).offering(FROM_RIVAL, STOLEN);
+    assertWaits();
+    assertThat(servers)
+        .allSatisfy(
+            liar ->
+                assertThat(liar.asked).isNotEmpty().allMatch(InheritanceRequest.class::isInstance));
+  }
+
+  @Test
+  void aProofOfOldKeysNeedsMoreThanAThirdOfTheNewCommittee() {
+    startMember();
     new Server(1).offering(FROM_RIVAL, STOLEN);
     new Server(1).offering(FROM_RIVAL, STOLEN);
     new Server(9).offering(FROM_RIVAL, STOLEN);
+    assertWaits();
+    assertThat(missing.orElseThrow())
+        .contains("1 so far", new Address(NetworkId.TESTNET, Actors.v(2)).toString());
     new Server(2).offering(FROM_SOURCE, ACCOUNTS);
     assertWaits();
     new Server(3).offering(FROM_SOURCE, ACCOUNTS);

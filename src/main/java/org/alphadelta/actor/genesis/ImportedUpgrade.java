@@ -1,0 +1,157 @@
+package org.alphadelta.actor.genesis;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.alphadelta.actor.LocalMessage;
+import org.alphadelta.actor.NodeEnvironment;
+import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.genesis.UpgradeVerdict;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
+
+/**
+ * Asks peers whether the upgrade took place whose genesis the operator has imported.
+ *
+ * <p>The pin file names only the new committee. A valid certificate is therefore not enough: a
+ * former committee of the source chains can build one around true Yes votes. The upgrade is proven
+ * if more than a third of the new committee has signed the activation block, or offers the
+ * certificate. Only the offers also vouch for its validator changes, so only they let this node
+ * keep it.
+ */
+final class ImportedUpgrade {
+  /** The rejection code for a certificate that too few of the new validators support. */
+  static final String UNSUPPORTED = "certificate-unsupported";
+
+  private static final long ASK_TICKS = Math.max(1, 500 / ParameterRequests.TICK_MILLIS);
+
+  /** How long peers are still asked for their offers once the upgrade is proven: ten minutes. */
+  private static final long OFFER_TICKS = 600_000 / ParameterRequests.TICK_MILLIS;
+
+  /**
+   * The state of the search. {@code missing} is for the operator, and empty once the upgrade is
+   * proven.
+   */
+  record Status(Optional<String> missing) implements LocalMessage {}
+
+  private final NodeEnvironment environment;
+  private final GenesisPair pair;
+  private final MemberOffers members;
+  private final Consumer<Status> report;
+  private final Set<PeerConnection> unanswered = new HashSet<>();
+  private Optional<UpgradeCertificate> vouched = Optional.empty();
+  private boolean proven;
+  private long lastTick = Long.MAX_VALUE;
+  private long ticks;
+
+  ImportedUpgrade(NodeEnvironment environment, GenesisPair pair, Consumer<Status> report) {
+    this.environment = environment;
+    this.pair = pair;
+    this.report = report;
+    this.members = new MemberOffers(environment, pair);
+  }
+
+  /** Advances time by one tick of {@link ParameterRequests}. Returns whether the search goes on. */
+  boolean tick(Collection<PeerConnection> peers) {
+    if (ticks++ % ASK_TICKS == 0) {
+      unanswered.retainAll(peers);
+      peers.stream()
+          .filter(peer -> peer.keyIn(pair.committee()).isPresent() || (!proven && !peer.inbound()))
+          .forEach(this::ask);
+      if (!proven) {
+        report.accept(
+            new Status(
+                Optional.of(
+                    "the imported genesis waits for its upgrade certificate from "
+                        + members.missing())));
+      }
+    }
+    return ticks < lastTick;
+  }
+
+  private void ask(PeerConnection peer) {
+    if (unanswered.add(peer)) {
+      peer.send(
+          new GenesisMessage.CertificatesRequest(
+              pair.id().network(), pair.id().generation(), true));
+    }
+  }
+
+  /** Notes that the node needs no further proof of the upgrade. */
+  void proven() {
+    if (!proven) {
+      proven = true;
+      lastTick = ticks + OFFER_TICKS;
+      report.accept(new Status(Optional.empty()));
+    }
+  }
+
+  /** Returns the certificate that more than a third of the new committee offers. */
+  Optional<UpgradeCertificate> vouched() {
+    return vouched;
+  }
+
+  /** Handles a peer's response. Returns why its certificate of this upgrade does not count yet. */
+  Optional<Rejection> offered(PeerConnection from, List<UpgradeCertificate> certificates) {
+    unanswered.remove(from);
+    return certificates.stream()
+        .filter(this::isOfThisUpgrade)
+        .findFirst()
+        .flatMap(one -> take(from, one));
+  }
+
+  private boolean isOfThisUpgrade(UpgradeCertificate certificate) {
+    return UpgradeCertificates.successor(certificate.terms()).equals(pair.id())
+        && pair.alpha().header().predecessor().equals(Optional.of(certificate.source().hash()))
+        && certificate.founders().hash().equals(certificate.source().committee());
+  }
+
+  private Optional<Rejection> take(PeerConnection from, UpgradeCertificate certificate) {
+    Hash history = Sha256.plain(certificate.history().canonical());
+    members.add(from, history);
+    boolean offered = members.vouchFor(history);
+    if (!offered && !isSignedByMembers(certificate)) {
+      return Optional.of(
+          Rejection.of(
+              UNSUPPORTED, "At most a third of the new validators have signed or offered it."));
+    }
+    if (verify(certificate) instanceof UpgradeVerdict.Refused(Rejection why)) {
+      from.close(GoodbyeReason.MISBEHAVED, why.sentence());
+      return Optional.of(why);
+    }
+    vouched = Optional.of(certificate).filter(one -> offered);
+    proven();
+    return Optional.empty();
+  }
+
+  private boolean isSignedByMembers(UpgradeCertificate certificate) {
+    long signers =
+        certificate.commit().signatures().stream()
+            .map(VoteSignature::validator)
+            .filter(pair.committee()::contains)
+            .count();
+    return Quorum.oneHonest(signers, pair.committee().size());
+  }
+
+  /** The imported genesis fixes the source's genesis, and so its founders. */
+  private UpgradeVerdict verify(UpgradeCertificate certificate) {
+    GenesisHeader source = certificate.source();
+    Pins founders =
+        new Pins(source.network(), source.generation(), certificate.founders().keys(Role.GOVERNOR));
+    return UpgradeCertificates.verify(certificate, founders, environment.verifier());
+  }
+}
