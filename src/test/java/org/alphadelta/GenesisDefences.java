@@ -42,12 +42,53 @@ final class GenesisDefences {
                   "if (pair.network() != pins.network() || pair.generation() != pins.generation())",
                   "if (false)")),
           row(
-              "GENESIS_DOUBLE_SIGNER",
+              "GENESIS_DOUBLE_SIGNER_COUNTS",
               "genesis.AttestationTallyTest",
               edit(
                   "genesis.AttestationTally",
-                  ".filter(e -> !conflicts.containsKey(e.getKey()))",
+                  "new AttestationTally(pins, more)",
+                  "evidence.isPresent() ? this : new AttestationTally(pins, more)")),
+          row(
+              "GENESIS_PINNED_HASHES",
+              "actor.genesis.OldFounderSearchTest",
+              edit("genesis.AttestationTally", "pins.admits(answer.pair()) &&", "")),
+          row(
+              "GENESIS_TWO_PAIRS_WAIT",
+              "actor.genesis.OldFounderSearchTest",
+              edit("actor.genesis.GenesisSearch", "if (isDisputed())", "if (false)")),
+          row(
+              "GENESIS_ATTESTATION_QUOTA",
+              "actor.genesis.OldFounderSearchTest",
+              edit("actor.genesis.OfferedAttestations", "subjects.size() < PER_GOVERNOR &&", "")),
+          row(
+              "GENESIS_HONEST_PEER_NOT_BANNED",
+              "actor.genesis.OldFounderSearchTest",
+              edit(
+                  "actor.genesis.GenesisDownloads",
+                  "offered.subjects(from).equals(Set.of(entry.getKey()))",
+                  "true")),
+          row(
+              "GENESIS_ATTESTED_FILES_CHECKED",
+              "actor.genesis.OldFounderSearchTest",
+              edit(
+                  "actor.genesis.GenesisDownloads",
+                  ".ifPresentOrElse(",
+                  ".filter(why -> false).ifPresentOrElse(")),
+          row(
+              "GENESIS_POOL_MANIFESTS",
+              "actor.genesis.AttestationPoolTest",
+              edit(
+                  "actor.genesis.AttestationPool",
+                  "|| !held.isNamedBy(attestation.attestation())",
                   "")),
+          row(
+              "GENESIS_POOL_TAKES_ACCUSED",
+              "actor.genesis.AttestationPoolTest",
+              edit("actor.genesis.AttestationPool", "held.isNamedBy(attested) ||", "")),
+          row(
+              "GENESIS_EQUAL_ATTESTATIONS_ASSEMBLED",
+              "genesis.UpgradeCertificatesTest#assemblyOrdersTheSignersAndLeavesOutOtherAttestations",
+              edit("genesis.UpgradeCertificates", "one.subject()", "source.hash()")),
           row(
               "GENESIS_CHUNK_HASH",
               "genesis.DownloadTest",
@@ -59,7 +100,7 @@ final class GenesisDefences {
           row(
               "GENESIS_LIAR_BANNED",
               "actor.genesis.GenesisFetcherTest#aPeerThatSendsAWrongChunkIsLeftAndNotAskedAgainWhenItComesBack",
-              edit("actor.genesis.GenesisSearch", "badPeers.put(from.nodeKey(), why);", "")),
+              edit("actor.genesis.GenesisSearch", "badPeers.put(liar.nodeKey(), why);", "")),
           row(
               "GENESIS_SEVERAL_PEERS_AT_ONCE",
               "genesis.DownloadTest",
@@ -82,7 +123,7 @@ final class GenesisDefences {
           row(
               "GENESIS_FITS_THE_HEAP",
               "actor.genesis.GenesisSearchTest",
-              edit("actor.genesis.GenesisSearch", "if (shortage.isPresent())", "if (false)")),
+              edit("actor.genesis.GenesisDownloads", "if (shortage.isPresent())", "if (false)")),
           row(
               "GENESIS_ONE_ANSWER_AT_A_TIME",
               "actor.genesis.GenesisStoreTest#aPeerGetsItsNextAnswerWhenTheLastOneHasLeftAndOthersDoNotWaitForIt",

@@ -13,6 +13,7 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -29,15 +30,22 @@ public final class WrongPins {
   private WrongPins() {}
 
   /**
-   * Fails with exit code 3 unless the genesis is valid and has the pinned network, generation and
-   * governors.
+   * Fails with exit code 3 unless the genesis is valid and has the pinned network, generation,
+   * governors and hashes.
    */
   public static void requireMatch(Object subject, GenesisPair pair, Pins pins, Path file) {
     Failures.requireValid(subject, GenesisGenerator.check(pair));
-    Optional<String> why = explain(pair.id().chain(ChainKind.ALPHA), pair.committee(), pins, file);
+    Optional<String> why = explain(pair.id(), pair.committee(), pins, file);
     if (why.isPresent()) {
       throw OperatorError.no(subject + ": " + why.get());
     }
+  }
+
+  /** Returns the first difference between the pins and either chain of a pair. */
+  public static Optional<String> explain(
+      GenesisPairId pair, Committee committee, Pins pins, Path file) {
+    return explain(pair.chain(ChainKind.ALPHA), committee, pins, file)
+        .or(() -> explain(pair.chain(ChainKind.DELTA), committee, pins, file));
   }
 
   /**
@@ -52,7 +60,17 @@ public final class WrongPins {
     }
     Set<PublicKey> governors = committee.keys(Role.GOVERNOR);
     if (governors.equals(pins.governors())) {
-      return Optional.empty();
+      return pins.genesis()
+          .filter(pinned -> !pins.admits(chain))
+          .map(
+              pinned ->
+                  lenientFormat(
+                      "genesis-not-pinned: its %s genesis is %s, but the pin file %s names %s.%s",
+                      chain.kind(),
+                      chain.genesis().hex(),
+                      file,
+                      pinned.hash(chain.kind()).hex(),
+                      ADVICE));
     }
     return Optional.of(
         lenientFormat(

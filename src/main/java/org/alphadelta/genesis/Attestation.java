@@ -1,11 +1,14 @@
 package org.alphadelta.genesis;
 
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Purpose;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
@@ -39,6 +42,15 @@ public record Attestation(GenesisPairId pair, Manifest alpha, Manifest delta, Pu
         Manifest.of(pair.alpha().canonical()),
         Manifest.of(pair.delta().canonical()),
         governor);
+  }
+
+  /**
+   * Identifies the pair and both manifests. Attestations add up only if their subjects are equal.
+   */
+  public Hash subject() {
+    return Sha256.tagged(
+        "adn/attested",
+        new CanonicalWriter().message(1, pair).message(2, alpha).message(3, delta).toBytes());
   }
 
   public Bytes signingBytes() {

@@ -1,61 +1,40 @@
 package org.alphadelta.genesis;
 
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.alphadelta.core.Bytes;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
  * Counts the governors' signed statements (attestations) about a genesis, to decide whether 67 % of
- * the governors that the operator trusts agree. Each governor counts once. A governor that signs
- * two different attestations no longer counts. Immutable.
+ * the governors that the operator trusts agree. Every valid attestation counts for exactly the pair
+ * and the manifests that it names, in any order. A second attestation of a governor is evidence,
+ * and takes nothing from the first: a founder's key can sign one long after it has left. Immutable;
+ * the caller limits how many attestations it adds.
  */
 public final class AttestationTally {
   private final Pins pins;
-  private final SortedMap<PublicKey, SignedAttestation> first;
-  private final SortedMap<PublicKey, DoubleAttestation> conflicts;
 
-  private AttestationTally(
-      Pins pins,
-      SortedMap<PublicKey, SignedAttestation> first,
-      SortedMap<PublicKey, DoubleAttestation> conflicts) {
+  /** The answers by {@link Attestation#subject}. */
+  private final SortedMap<Hash, Answer> answers;
+
+  private AttestationTally(Pins pins, SortedMap<Hash, Answer> answers) {
     this.pins = pins;
-    this.first = first;
-    this.conflicts = conflicts;
+    this.answers = answers;
   }
 
   public static AttestationTally of(Pins pins) {
-    return new AttestationTally(pins, new TreeMap<>(), new TreeMap<>());
-  }
-
-  /**
-   * Creates an empty count of genesis attestations. The governors in {@code known} have signed two
-   * conflicting attestations and are excluded from the start.
-   */
-  public static AttestationTally of(Pins pins, List<DoubleAttestation> known) {
-    SortedMap<PublicKey, SignedAttestation> first = new TreeMap<>();
-    SortedMap<PublicKey, DoubleAttestation> conflicts = new TreeMap<>();
-    for (DoubleAttestation one : known) {
-      GenesisPairId pair = one.first().attestation().pair();
-      if (pair.network() == pins.network()
-          && pair.generation() == pins.generation()
-          && pins.governors().contains(one.offender())) {
-        first.put(one.offender(), one.first());
-        conflicts.put(one.offender(), one);
-      }
-    }
-    return new AttestationTally(pins, first, conflicts);
+    return new AttestationTally(pins, new TreeMap<>());
   }
 
   /**
@@ -70,10 +49,7 @@ public final class AttestationTally {
       Optional<Rejection> rejection,
       Optional<DoubleAttestation> evidence) {}
 
-  /**
-   * Whether enough trusted governors attest the same genesis: they do, they do not yet, or they no
-   * longer can.
-   */
+  /** Whether enough trusted governors attest one pair, none, or several. */
   public sealed interface Result {
     /**
      * At least 67 % of the trusted governors attest the same Alpha and Delta genesis. The manifests
@@ -101,7 +77,8 @@ public final class AttestationTally {
 
     /**
      * No genesis is attested by enough governors yet. {@code have} is the number of attestations
-     * for the most attested genesis, and {@code answers} lists every genesis attested so far.
+     * for the most attested genesis that the pins admit, and {@code answers} lists every genesis
+     * attested so far.
      */
     @SuppressWarnings("JavaLangClash")
     record Short(long have, long needed, List<Answer> answers) implements Result {
@@ -118,13 +95,19 @@ public final class AttestationTally {
       }
     }
 
-    /**
-     * The governors disagree so much that no genesis can be attested by 67 % of them, even if all
-     * governors that have not attested yet do so.
-     */
-    record Disputed(long have, long needed, List<Answer> answers) implements Result {
+    /** Several pairs have reached the threshold. Only a pin with the genesis hashes can decide. */
+    record Disputed(List<GenesisPairId> pairs) implements Result {
       public Disputed {
-        answers = List.copyOf(answers);
+        pairs = List.copyOf(pairs);
+      }
+
+      /** Names two of the pairs, and the operator's next step. */
+      public String words() {
+        return "enough pinned governors attest both "
+            + pairs.getFirst()
+            + " and "
+            + pairs.getLast()
+            + "; get a pin file with the genesis hashes from a source that you trust";
       }
     }
   }
@@ -136,6 +119,18 @@ public final class AttestationTally {
       by = List.copyOf(by);
     }
 
+    private static Answer of(List<SignedAttestation> by) {
+      Attestation first = by.getFirst().attestation();
+      return new Answer(first.pair(), first.alpha(), first.delta(), by);
+    }
+
+    private Answer plus(Answer other) {
+      return of(
+          Stream.concat(by.stream(), other.by.stream())
+              .sorted(Comparator.comparing(one -> one.attestation().governor()))
+              .toList());
+    }
+
     public List<PublicKey> governors() {
       return by.stream().map(a -> a.attestation().governor()).toList();
     }
@@ -143,27 +138,19 @@ public final class AttestationTally {
 
   /**
    * Returns whether an attestation could change the count and is therefore worth verifying. It must
-   * be new and for the expected network and generation. Its governor must be trusted and must not
-   * already be excluded for conflicting attestations.
+   * be new and for the expected network and generation. Its governor must be trusted.
    */
   public boolean isNews(SignedAttestation signed) {
     Attestation attestation = signed.attestation();
-    GenesisPairId pair = attestation.pair();
-    SignedAttestation before = first.get(attestation.governor());
     return pins.governors().contains(attestation.governor())
-        && pair.network() == pins.network()
-        && pair.generation() == pins.generation()
-        && !conflicts.containsKey(attestation.governor())
-        && (before == null || !before.attestation().equals(attestation));
+        && pins.areOf(attestation.pair())
+        && !counts(signed);
   }
 
-  /**
-   * Returns whether this attestation has been added and still counts. It no longer counts once its
-   * governor has signed a conflicting attestation.
-   */
+  /** Returns whether this governor has been counted for this subject. */
   public boolean counts(SignedAttestation signed) {
-    return !conflicts.containsKey(signed.attestation().governor())
-        && signed.equals(first.get(signed.attestation().governor()));
+    Answer answer = answers.get(signed.attestation().subject());
+    return answer != null && answer.governors().contains(signed.attestation().governor());
   }
 
   /**
@@ -181,26 +168,36 @@ public final class AttestationTally {
           GenesisRejections.wrongNetwork(
               pair.network(), pair.generation(), pins.network(), pins.generation()));
     }
-    SignedAttestation before = first.get(attestation.governor());
-    if (before != null && before.attestation().equals(attestation)) {
+    if (counts(signed)) {
       return new Added(this, Optional.empty(), Optional.empty());
     }
     if (!signed.verify(verifier)) {
       return refused(GenesisRejections.badSignature(attestation.governor()));
     }
-    if (before == null) {
-      return new Added(
-          new AttestationTally(pins, put(first, attestation.governor(), signed), conflicts),
-          Optional.empty(),
-          Optional.empty());
-    }
-    DoubleAttestation conflict = new DoubleAttestation(before, signed);
-    SortedMap<PublicKey, DoubleAttestation> kept = new TreeMap<>(conflicts);
-    kept.putIfAbsent(attestation.governor(), conflict);
-    return new Added(
-        new AttestationTally(pins, first, kept),
-        Optional.of(GenesisRejections.conflicting(conflict)),
-        Optional.of(conflict));
+    Optional<DoubleAttestation> evidence =
+        counted().stream()
+            .filter(before -> before.attestation().governor().equals(attestation.governor()))
+            .findFirst()
+            .map(before -> new DoubleAttestation(before, signed));
+    SortedMap<Hash, Answer> more = new TreeMap<>(answers);
+    more.merge(attestation.subject(), Answer.of(List.of(signed)), Answer::plus);
+    return new Added(new AttestationTally(pins, more), Optional.empty(), evidence);
+  }
+
+  /** Returns this tally with only the attestations whose subject and governor pass the test. */
+  public AttestationTally retaining(BiPredicate<Hash, PublicKey> wanted) {
+    SortedMap<Hash, Answer> kept = new TreeMap<>();
+    answers.forEach(
+        (subject, answer) -> {
+          List<SignedAttestation> by =
+              answer.by().stream()
+                  .filter(one -> wanted.test(subject, one.attestation().governor()))
+                  .toList();
+          if (!by.isEmpty()) {
+            kept.put(subject, Answer.of(by));
+          }
+        });
+    return new AttestationTally(pins, kept);
   }
 
   /** Returns this tally with the given attestations added. Invalid attestations are skipped. */
@@ -223,72 +220,54 @@ public final class AttestationTally {
     verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);
   }
 
-  /**
-   * Returns the evidence against each governor that signed two conflicting attestations and so no
-   * longer counts.
-   */
-  public SortedMap<PublicKey, DoubleAttestation> conflicts() {
-    return Collections.unmodifiableSortedMap(conflicts);
-  }
-
-  /** Returns the counted attestations, ordered by governor key, for storage and gossip. */
+  /** Returns all valid attestations. */
   public List<SignedAttestation> counted() {
-    return first.entrySet().stream()
-        .filter(e -> !conflicts.containsKey(e.getKey()))
-        .map(Map.Entry::getValue)
-        .toList();
-  }
-
-  public Result result() {
-    List<Answer> answers = answers();
-    long total = pins.governors().size();
-    long have = 0;
-    for (Answer answer : answers) {
-      if (Quorum.governance(answer.by().size(), total)) {
-        return new Result.Agreed(answer.pair(), answer.alpha(), answer.delta(), answer.by());
-      }
-      have = Math.max(have, answer.by().size());
-    }
-    long silent = total - first.size();
-    return have + silent >= pins.needed()
-        ? new Result.Short(have, pins.needed(), answers)
-        : new Result.Disputed(have, pins.needed(), answers);
+    return answers.values().stream().flatMap(answer -> answer.by().stream()).toList();
   }
 
   /**
-   * Groups the counted attestations by the genesis that they attest (its hashes and chunk lists),
-   * with the largest group first.
+   * Returns the answers that the pins admit and that have reached the threshold, by subject. One
+   * pair may occur with several manifests, of which only its content shows the true ones.
    */
-  private List<Answer> answers() {
-    SortedMap<Bytes, List<SignedAttestation>> groups = new TreeMap<>();
-    for (SignedAttestation one : counted()) {
-      groups.computeIfAbsent(answerBytes(one.attestation()), key -> new ArrayList<>()).add(one);
-    }
-    return groups.values().stream()
-        .map(
-            by -> {
-              Attestation attestation = by.get(0).attestation();
-              return new Answer(attestation.pair(), attestation.alpha(), attestation.delta(), by);
-            })
-        .sorted((a, b) -> Integer.compare(b.by().size(), a.by().size()))
-        .toList();
+  public SortedMap<Hash, Result.Agreed> agreed() {
+    long total = pins.governors().size();
+    SortedMap<Hash, Result.Agreed> agreed = new TreeMap<>();
+    answers.forEach(
+        (subject, answer) -> {
+          if (pins.admits(answer.pair()) && Quorum.governance(answer.by().size(), total)) {
+            agreed.put(
+                subject,
+                new Result.Agreed(answer.pair(), answer.alpha(), answer.delta(), answer.by()));
+          }
+        });
+    return agreed;
   }
 
-  private static Bytes answerBytes(Attestation attestation) {
-    return new CanonicalWriter()
-        .message(1, attestation.pair())
-        .message(2, attestation.alpha())
-        .message(3, attestation.delta())
-        .toBytes();
+  /** Returns the attestations of exactly this genesis, if they have reached the threshold. */
+  public Optional<Result.Agreed> agreed(GenesisPair pair) {
+    return Optional.ofNullable(
+        agreed().get(Attestation.of(pair, pins.governors().first()).subject()));
+  }
+
+  /** Returns the outcome for the pairs. Use {@link #agreed()} where the manifests matter. */
+  public Result result() {
+    List<Result.Agreed> agreed = List.copyOf(agreed().values());
+    List<GenesisPairId> pairs = agreed.stream().map(Result.Agreed::pair).distinct().toList();
+    if (!pairs.isEmpty()) {
+      return pairs.size() == 1 ? agreed.getFirst() : new Result.Disputed(pairs);
+    }
+    List<Answer> largestFirst =
+        answers.values().stream().sorted(Comparator.comparingInt(one -> -one.by().size())).toList();
+    long have =
+        largestFirst.stream()
+            .filter(one -> pins.admits(one.pair()))
+            .mapToLong(one -> one.by().size())
+            .max()
+            .orElse(0);
+    return new Result.Short(have, pins.needed(), largestFirst);
   }
 
   private Added refused(Rejection rejection) {
     return new Added(this, Optional.of(rejection), Optional.empty());
-  }
-
-  private static <K, V> SortedMap<K, V> put(SortedMap<K, V> map, K key, V value) {
-    SortedMap<K, V> copy = new TreeMap<>(map);
-    copy.put(key, value);
-    return copy;
   }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.GenesisPairId;
 
 /**
  * Verifies the Alpha and Delta genesis that this node stored in an earlier run. The two must be
@@ -24,24 +23,15 @@ public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifie
    * attestations} is empty if the operator imported the genesis.
    */
   public Optional<Rejection> check(GenesisPair pair, List<SignedAttestation> attestations) {
-    Optional<Rejection> unsound =
-        GenesisGenerator.check(pair, pins()).or(() -> notCertified(pair.id()));
+    Optional<Rejection> unsound = GenesisGenerator.check(pair, pins());
     if (unsound.isPresent() || attestations.isEmpty()) {
       return unsound;
     }
     AttestationTally agreement = agreement(attestations);
-    boolean agreed =
-        agreement.result() instanceof AttestationTally.Result.Agreed agree
-            && agree.pair().equals(pair.id());
+    boolean agreed = agreement.agreed(pair).isPresent();
     return agreed
         ? Optional.empty()
         : Optional.of(tooFewAttestations(agreement.counted().size(), pins().needed()));
-  }
-
-  private Optional<Rejection> notCertified(GenesisPairId pair) {
-    return line.newest()
-        .filter(certified -> !certified.equals(pair))
-        .map(certified -> GenesisRejections.notCertified(pair, certified));
   }
 
   /** Verifies and counts the governors' attestations that were stored together with a genesis. */

@@ -73,8 +73,8 @@ public sealed interface GenesisEvent extends Canonical {
   }
 
   /**
-   * A governor signed two conflicting genesis attestations for one network and generation, so
-   * neither of them counts.
+   * A governor signed two conflicting genesis attestations for one network and generation. Each
+   * still counts for the genesis that it names.
    */
   record AttestedTwice(DoubleAttestation evidence) implements GenesisEvent {
     public static final Codec<AttestedTwice> CODEC =

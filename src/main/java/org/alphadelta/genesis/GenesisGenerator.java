@@ -177,7 +177,12 @@ public final class GenesisGenerator {
                     ? Optional.empty()
                     : Optional.of(
                         GenesisRejections.governorsDiffer(
-                            pair.committee().keys(Role.GOVERNOR), pins.governors())));
+                            pair.committee().keys(Role.GOVERNOR), pins.governors())))
+        .or(
+            () ->
+                pins.genesis()
+                    .filter(pinned -> !pinned.equals(pair.id()))
+                    .map(pinned -> GenesisRejections.notPinned(pair.id(), pinned)));
   }
 
   /** Returns the first field in which two headers differ, or empty if they are equal. */

@@ -52,15 +52,10 @@ final class GenesisRejections {
         "genesis-contradiction", is.toString(), accepted + ", which this node accepted earlier");
   }
 
-  /**
-   * Rejects a genesis that differs from the one named in the certificate of the upgrade that
-   * created this generation.
-   */
-  static Rejection notCertified(GenesisPairId is, GenesisPairId certified) {
+  /** Rejects another genesis than the one that the pin file or an upgrade certificate names. */
+  static Rejection notPinned(GenesisPairId is, GenesisPairId pinned) {
     return Rejection.of(
-        "genesis-not-certified",
-        is.toString(),
-        certified + ", which the upgrade certificate names");
+        "genesis-not-pinned", is.toString(), pinned + ", which the pin file names or leads to");
   }
 
   static Rejection notAGovernor(PublicKey key) {
@@ -87,15 +82,14 @@ final class GenesisRejections {
 
   /**
    * Rejects a governor's attestation because the governor has already signed a different one for
-   * the same network and generation. Neither attestation counts from then on.
+   * the same network and generation.
    */
   static Rejection conflicting(DoubleAttestation evidence) {
     Attestation second = evidence.second().attestation();
     return Rejection.of(
         "attestation-conflicting",
         lenientFormat(
-            "Governor %s signed two different attestations, for %s and for %s. It no longer"
-                + " counts.",
+            "Governor %s signed two different attestations, for %s and for %s.",
             second.governor().brief(), evidence.first().attestation().pair(), second.pair()));
   }
 

@@ -23,7 +23,7 @@ import org.alphadelta.genesis.GenesisCommand.Decision;
  *   <li>A genesis is accepted, because the operator imports it or enough trusted governors attest
  *       it.
  *   <li>This node attests the genesis as a governor.
- *   <li>A governor is excluded, because it signed two conflicting attestations.
+ *   <li>Evidence is recorded that a governor signed two conflicting attestations.
  * </ul>
  *
  * <p>All three changes are final. Repeating a command changes nothing, and a different genesis or
@@ -173,7 +173,8 @@ public final class GenesisState {
     return events;
   }
 
-  private static Optional<Rejection> checkAccepted(GenesisCommand.Accept c) {
+  /** Checks that a downloaded genesis is valid, fits the pins, and is the attested one. */
+  public static Optional<Rejection> checkAccepted(GenesisCommand.Accept c) {
     GenesisPair pair = c.pair();
     return GenesisGenerator.check(pair, c.pins())
         .or(() -> same(ChainKind.ALPHA, "hash", pair.id().alpha(), c.agreed().pair().alpha()))

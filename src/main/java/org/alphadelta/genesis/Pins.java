@@ -60,6 +60,11 @@ public record Pins(
         Map.of());
   }
 
+  /** Returns these pins with this genesis of their generation, unless they name one already. */
+  public Pins withGenesis(GenesisPairId pair) {
+    return new Pins(network, generation, governors, Optional.of(genesis.orElse(pair)), blocks);
+  }
+
   /** Returns these pins with other pinned blocks. */
   public Pins withBlocks(Map<ChainKind, BlockPin> pinned) {
     return new Pins(network, generation, governors, genesis, pinned);

@@ -1,15 +1,19 @@
 package org.alphadelta.genesis;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -40,7 +44,7 @@ public final class UpgradeCertificates {
    * attestations are kept as a verifier needs.
    *
    * @param changes the validator changes that lead from the founders to the voters, oldest first
-   * @throws IllegalArgumentException if a governor or a voter occurs twice
+   * @throws IllegalArgumentException if a voter occurs twice
    */
   public static UpgradeCertificate assemble(
       GenesisHeader source,
@@ -57,7 +61,7 @@ public final class UpgradeCertificates {
     return new UpgradeCertificate(
         source,
         founders,
-        enough(founders, Ascending.sorted(attestations, a -> a.attestation().governor())),
+        enough(source, founders, attestations),
         proposal.id(),
         proposal.terms(),
         proposal.proposer(),
@@ -69,15 +73,29 @@ public final class UpgradeCertificates {
         changes);
   }
 
+  /** A verifier accepts only equal attestations of the source, one from each founding governor. */
   private static List<SignedAttestation> enough(
-      Committee committee, List<SignedAttestation> attestations) {
-    long needed = Quorum.governanceNeeded(committee.keys(Role.GOVERNOR).size());
-    return attestations.stream().limit(needed).toList();
+      GenesisHeader source, Committee founders, List<SignedAttestation> attestations) {
+    SortedSet<PublicKey> governors = founders.keys(Role.GOVERNOR);
+    SortedMap<Hash, SortedMap<PublicKey, SignedAttestation>> bySubject = new TreeMap<>();
+    for (SignedAttestation signed : attestations) {
+      Attestation one = signed.attestation();
+      if (governors.contains(one.governor())
+          && one.pair().chain(ChainKind.ALPHA).equals(source.chain())) {
+        bySubject
+            .computeIfAbsent(one.subject(), key -> new TreeMap<>())
+            .put(one.governor(), signed);
+      }
+    }
+    return bySubject.values().stream().max(Comparator.comparingInt(SortedMap::size)).stream()
+        .flatMap(equal -> equal.values().stream())
+        .limit(Quorum.governanceNeeded(governors.size()))
+        .toList();
   }
 
   /**
    * Assembles the certificate of an approved proposal from the Alpha chain's blocks up to {@code
-   * head}. Returns empty until the activation block is stored.
+   * head}. Returns empty while the activation block, a Yes vote or an attestation is missing.
    */
   public static Optional<UpgradeCertificate> ofChain(
       ChainHead head, BlockStore store, Hash approved, List<SignedAttestation> attestations) {
@@ -89,15 +107,22 @@ public final class UpgradeCertificates {
     return proposal.isEmpty() || block.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            assemble(
-                head.origin().genesis(),
-                head.origin().founders(),
-                store.changes(),
-                attestations,
-                proposal.get(),
-                yesVotes(head, store, approved),
-                block.get().block().header(),
-                block.get().certificate()));
+                assemble(
+                    head.origin().genesis(),
+                    head.origin().founders(),
+                    store.changes(),
+                    attestations,
+                    proposal.get(),
+                    yesVotes(head, store, approved),
+                    block.get().block().header(),
+                    block.get().certificate()))
+            .filter(UpgradeCertificates::isComplete);
+  }
+
+  private static boolean isComplete(UpgradeCertificate built) {
+    return Quorum.governance(
+            built.attestations().size(), built.founders().keys(Role.GOVERNOR).size())
+        && built.stayers().hash().equals(built.activation().nextCommittee());
   }
 
   private static List<SignedTransaction> yesVotes(ChainHead head, BlockStore store, Hash proposal) {

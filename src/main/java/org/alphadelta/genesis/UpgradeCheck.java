@@ -77,15 +77,16 @@ final class UpgradeCheck {
         return Optional.of(
             GenesisRejections.certificatePartRefused("attestation", added.rejection().get()));
       }
+      if (!trusted.admits(one.attestation().pair())) {
+        return same("source pair", one.attestation().pair(), trusted.genesis().orElseThrow());
+      }
       tally = added.tally();
     }
     return switch (tally.result()) {
       case AttestationTally.Result.Short few ->
           Optional.of(
               GenesisRejections.certificateTooFew("equal attestations", few.have(), few.needed()));
-      case AttestationTally.Result.Disputed few ->
-          Optional.of(
-              GenesisRejections.certificateTooFew("equal attestations", few.have(), few.needed()));
+      case AttestationTally.Result.Disputed both -> same("attested pairs", both.pairs().size(), 1);
       case AttestationTally.Result.Agreed agreed ->
           same("attested alpha genesis", agreed.pair().alpha(), certificate.source().hash())
               .or(

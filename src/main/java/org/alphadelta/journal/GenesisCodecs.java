@@ -43,7 +43,7 @@ final class GenesisCodecs {
                   AttestedTwice.CODEC,
                   (e, names) ->
                       lenientFormat(
-                          "Governor %s attested both %s and %s; neither attestation counts.",
+                          "Governor %s attested both %s and %s.",
                           names.on(e.pair().network()).of(e.evidence().offender()),
                           e.pair(),
                           e.evidence().second().attestation().pair())),

@@ -31,6 +31,7 @@ import org.alphadelta.genesis.GenesisAccount;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
@@ -253,5 +254,11 @@ public final class Pairs {
   public static Hash propose(TestChains chains, int proposer, ProposalTerms terms) {
     include(chains, proposer, new Payload.SubmitProposal(terms));
     return chains.alpha.state().governance().openOf(Actors.v(proposer)).orElseThrow().id();
+  }
+
+  /** Returns a valid attestation of the true genesis hashes, with another manifest for Alpha. */
+  public static SignedAttestation withManifest(GenesisPair pair, KeyPair governor, Manifest alpha) {
+    Attestation lie = Records.with(Attestation.of(pair, governor.publicKey()), "alpha", alpha);
+    return new SignedAttestation(lie, governor.sign(lie.signingBytes()));
   }
 }

@@ -166,8 +166,7 @@ public final class FakeNode implements NodePort {
     return CompletableFuture.completedFuture(
         genesisAccepted
             ? Optional.of(
-                new ServedGenesis(
-                    world.pair, world.attestations(), List.of(world.certificate()), List.of()))
+                new ServedGenesis(world.pair, world.attestations(), List.of(world.certificate())))
             : Optional.empty());
   }
 

@@ -353,8 +353,7 @@ class ByzantineGenesisIT {
     GenesisPair rogue = new GenesisPair(RIGHT.alpha(), WRONG.delta());
     peer(GenesisPeer.honest(rogue, Pairs.attestations(rogue, 1, 7)));
     try (SocketJoiner joiner = joiner()) {
-      assertThat(joiner.awaits(GenesisFetcher.Contradicted.class, PATIENCE).reason())
-          .contains("delta");
+      assertThat(joiner.awaitsProgress("cannot use", PATIENCE)).contains("found delta");
     }
     assertThat(home.resolve("genesis.cache")).doesNotExist();
   }

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.alphadelta.TestFiles;
+import org.alphadelta.actor.Pairs;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -230,8 +232,12 @@ class GenesisCommandsTest {
   @Test
   void aSecondGenesisIsRefusedAndTheFirstKept() throws Exception {
     imports(pair).exitsWith(0);
-    Map<String, Hash> before = content(home);
     createWith("second", "--generation 0 --transfer-fee 7");
+    imports(directory.resolve("second/genesis.pair")).isRefused(3, "genesis-not-pinned");
+    Files.writeString(
+        new HomeLayout(home).pins(),
+        PinFile.text(Pairs.pins(InputFile.read(pair, GenesisPair.CODEC))));
+    Map<String, Hash> before = content(home);
 
     imports(directory.resolve("second/genesis.pair"))
         .isRefused(3, InputFile.read(pair, GenesisPair.CODEC).id().toString());

@@ -7,6 +7,7 @@ import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -55,23 +56,17 @@ class AttestationTallyTest {
   }
 
   @Test
-  void aKnownDoubleAttesterDoesNotCountButStaysInTheDenominator() {
-    DoubleAttestation known =
-        new DoubleAttestation(Pairs.attestation(OTHER, 1), Pairs.attestation(PAIR, 1));
-    for (List<DoubleAttestation> evidence :
-        List.of(List.of(known), List.of(new DoubleAttestation(known.second(), known.first())))) {
-      agreement = AttestationTally.of(PINS, evidence);
-      receive(1, 2, 3, 4, 5);
-      assertThat(((Result.Short) agreement.result()).words()).isEqualTo("4 of 5 needed");
-      receive(6);
-      assertThat(((Result.Agreed) agreement.result()).attestations())
-          .extracting(a -> a.attestation().governor())
-          .doesNotContain(pair(1).publicKey())
-          .hasSize(5);
+  void twoPairsAtTheThresholdAreDisputedUnlessThePinsNameOne() {
+    List<SignedAttestation> both = new ArrayList<>(Pairs.attestations(OTHER, 1, 7));
+    AttestationTally named = AttestationTally.of(Pins.of(PAIR));
+    assertThat(((Result.Short) named.withAll(both, VERIFIER).result()).have()).isZero();
+    both.addAll(Pairs.attestations(PAIR, 1, 5));
+    for (List<SignedAttestation> order : List.of(both, both.reversed())) {
+      assertThat(((Result.Disputed) agreement.withAll(order, VERIFIER).result()).pairs())
+          .containsExactlyInAnyOrder(PAIR.id(), OTHER.id());
+      assertThat(((Result.Agreed) named.withAll(order, VERIFIER).result()).pair())
+          .isEqualTo(PAIR.id());
     }
-    agreement = AttestationTally.of(Pairs.pins(OTHER), List.of());
-    receive(1);
-    assertThat(agreement.conflicts()).isEmpty();
   }
 
   @Test
@@ -107,7 +102,7 @@ class AttestationTallyTest {
     assertThat(code(forged)).isEqualTo("attestation-bad-signature");
     receive(1, 2, 3, 4, 5);
     agreement = agreement.with(forged, VERIFIER).tally();
-    assertThat(agreement.conflicts()).isEmpty();
+    assertThat(agreement.counted()).hasSize(5);
     assertThat(agreement.result()).isInstanceOf(Result.Agreed.class);
   }
 
@@ -119,18 +114,13 @@ class AttestationTallyTest {
   }
 
   @Test
-  void aGovernorThatContradictsItselfIsEvidenceAndCountsNoMore() {
+  void aSecondAttestationIsEvidenceAndTheFirstStillCounts() {
     receive(1, 2, 3, 4, 5);
     SignedAttestation second = Pairs.attestation(OTHER, 5);
     AttestationTally.Added heard = agreement.with(second, VERIFIER);
     DoubleAttestation evidence = new DoubleAttestation(Pairs.attestation(PAIR, 5), second);
     assertThat(heard.evidence()).contains(evidence);
-    assertThat(heard.rejection()).contains(GenesisRejections.conflicting(evidence));
     agreement = heard.tally();
-    assertThat(agreement.conflicts()).containsOnlyKeys(v(5));
-    assertThat(((Result.Short) agreement.result()).words()).isEqualTo("4 of 5 needed");
-    assertThat(agreement.counted()).hasSize(4);
-    receive(6);
     assertThat(agreement.result()).isInstanceOf(Result.Agreed.class);
   }
 
@@ -138,7 +128,7 @@ class AttestationTallyTest {
   void theOrderOfConflictingAttestationsDoesNotMatter() {
     agreement = agreement.with(Pairs.attestation(OTHER, 5), VERIFIER).tally();
     receive(1, 2, 3, 4, 5);
-    assertThat(((Result.Short) agreement.result()).have()).isEqualTo(4);
+    assertThat(agreement.agreed(PAIR)).isPresent();
   }
 
   @Test
@@ -149,7 +139,7 @@ class AttestationTallyTest {
     }
     assertThat(agreement.result()).isInstanceOf(Result.Short.class);
     agreement = agreement.with(Pairs.attestation(OTHER, 7), VERIFIER).tally();
-    Result.Disputed disputed = (Result.Disputed) agreement.result();
+    Result.Short disputed = (Result.Short) agreement.result();
     assertThat(disputed.answers()).hasSize(2);
     assertThat(disputed.answers().get(0).governors())
         .containsExactlyInAnyOrder(v(1), v(2), v(3), v(4));

@@ -68,7 +68,7 @@ class UpgradeCertificatesTest {
     UpgradeVerdict.Verified verified = (UpgradeVerdict.Verified) verdict;
     assertThat(verified.source()).isEqualTo(SOURCE.id());
     assertThat(verified.successor()).isEqualTo(UPGRADE.target().id());
-    assertThat(verified.pins()).isEqualTo(Pairs.pins(UPGRADE.target()));
+    assertThat(verified.pins()).isEqualTo(Pins.of(UPGRADE.target()));
     assertThat(GOOD.stayers()).isEqualTo(committee(List.of(4), List.of()));
   }
 
@@ -279,13 +279,21 @@ class UpgradeCertificatesTest {
   }
 
   @Test
-  void assemblyPutsSignersInOrder() {
+  void assemblyOrdersTheSignersAndLeavesOutOtherAttestations() {
+    List<SignedAttestation> offered = new ArrayList<>(GOOD.attestations().reversed());
+    for (int i = 1; i <= 4; i++) {
+      offered.add(
+          Pairs.withManifest(
+              UPGRADE.source(), Actors.pair(i), Manifest.of(Bytes.utf8("false " + i))));
+    }
+    offered.add(Pairs.attestation(UPGRADE.source(), 5));
+    offered.addAll(Pairs.attestations(UPGRADE.target(), 1, 4));
     UpgradeCertificate again =
         UpgradeCertificates.assemble(
             GOOD.source(),
             GOOD.committee(),
             List.of(),
-            GOOD.attestations().reversed(),
+            offered,
             UPGRADE.chains().alpha.state().governance().proposal(GOOD.proposal()).orElseThrow(),
             GOOD.yesVotes().reversed(),
             GOOD.activation(),

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.Attestation;
@@ -29,14 +30,21 @@ import org.alphadelta.store.genesis.StoredGenesis;
  * persists their attestations (governors' signatures over the genesis hashes). It stores at most
  * one valid attestation from each governor of a genesis pair.
  *
- * <p>If a governor attests a different genesis for the same network and generation, that
- * attestation is kept in memory, so that double attestations can be detected.
+ * <p>If a governor attests a different genesis or other chunk hashes for the same network and
+ * generation, that attestation is kept in memory, so that double attestations can be detected. It
+ * never takes the place of the true one.
  */
 final class AttestationPool {
   private record Held(
       GenesisPair pair,
       StoredGenesis stored,
       SortedMap<PublicKey, SignedAttestation> attestations) {
+    boolean isNamedBy(Attestation attested) {
+      return attested.pair().equals(pair.id())
+          && attested.alpha().equals(stored.manifest(ChainKind.ALPHA))
+          && attested.delta().equals(stored.manifest(ChainKind.DELTA));
+    }
+
     boolean governs(PublicKey key) {
       return pair.committee().role(key).equals(Optional.of(Role.GOVERNOR));
     }
@@ -59,21 +67,22 @@ final class AttestationPool {
    */
   List<SignedAttestation> hold(GenesisPair pair, List<SignedAttestation> attestations) {
     GenesisPairId id = pair.id();
-    pairs.computeIfAbsent(
-        id,
-        key ->
-            new Held(
-                pair,
-                StoredGenesis.open(environment.disk(), environment.home(), id),
-                new TreeMap<>()));
+    Held held =
+        pairs.computeIfAbsent(
+            id,
+            key ->
+                new Held(
+                    pair,
+                    StoredGenesis.open(environment.disk(), environment.home(), id),
+                    new TreeMap<>()));
     List<SignedAttestation> stored = file(id).read();
     List<SignedAttestation> kept =
         Stream.concat(stored.stream(), attestations.stream())
             .filter(one -> one.attestation().pair().equals(id) && add(one))
             .toList();
     // Write only if necessary, so that a restart leaves the files of a retired pair unchanged.
-    if (!kept.isEmpty()
-        && (!stored.containsAll(kept) || file(id).damage(environment.verifier()).isPresent())) {
+    if (!Set.copyOf(stored).equals(Set.copyOf(held.attestations().values()))
+        || (!kept.isEmpty() && file(id).damage(environment.verifier()).isPresent())) {
       write(id);
     }
     return kept;
@@ -86,11 +95,14 @@ final class AttestationPool {
    */
   boolean isNew(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
-    return !contradictions.accuse(attested)
-        && pairs.values().stream()
-            .filter(held -> DoubleAttestation.sameSlot(held.pair().id(), attested.pair()))
-            .filter(held -> held.governs(attested.governor()))
-            .anyMatch(held -> seen(held, attested.governor()).noneMatch(attestation::equals));
+    return pairs.values().stream()
+        .filter(held -> DoubleAttestation.sameSlot(held.pair().id(), attested.pair()))
+        .filter(held -> held.governs(attested.governor()))
+        .filter(held -> held.isNamedBy(attested) || !contradictions.accuse(attested))
+        .anyMatch(
+            held ->
+                seen(held, attested.governor())
+                    .noneMatch(one -> one.attestation().equals(attested)));
   }
 
   /** Stores an attestation. Returns false if it is invalid, irrelevant or already known. */
@@ -113,6 +125,7 @@ final class AttestationPool {
     if (held == null
         || held.attestations().containsKey(governor)
         || !held.governs(governor)
+        || !held.isNamedBy(attestation.attestation())
         || !attestation.verify(environment.verifier())) {
       return false;
     }
@@ -139,7 +152,7 @@ final class AttestationPool {
             return Optional.of(new DoubleAttestation(before, attestation));
           }
         }
-        if (!attested.pair().equals(id)
+        if (!held.isNamedBy(attested)
             && !elsewhere(id).containsKey(attested.governor())
             && attestation.verify(environment.verifier())) {
           elsewhere(id).put(attested.governor(), attestation);
@@ -183,7 +196,7 @@ final class AttestationPool {
 
   /**
    * Returns the attestations to send to peers. If a governor has attested two different genesis
-   * pairs, both attestations are included, so that a joining node can discount that governor.
+   * pairs, both attestations are included as evidence.
    */
   List<SignedAttestation> attestations() {
     Stream<SignedAttestation> kept =
@@ -207,14 +220,7 @@ final class AttestationPool {
         .map(
             held ->
                 new ServedGenesis(
-                    held.pair(),
-                    held.attestations().values().stream()
-                        .filter(w -> !contradictions.accuse(w.attestation()))
-                        .toList(),
-                    certificates,
-                    held.attestations().values().stream()
-                        .filter(w -> contradictions.accuse(w.attestation()))
-                        .toList()));
+                    held.pair(), List.copyOf(held.attestations().values()), certificates));
   }
 
   private AttestationFile file(GenesisPairId id) {

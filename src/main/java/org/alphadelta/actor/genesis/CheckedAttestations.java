@@ -2,6 +2,7 @@ package org.alphadelta.actor.genesis;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.alphadelta.actor.SignatureChecks;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.genesis.SignedAttestation;
@@ -35,5 +36,10 @@ record CheckedAttestations(
 
   PeerConnection from() {
     return message.connection();
+  }
+
+  /** Returns the valid attestations, and then the forged one at which the check stopped, if any. */
+  List<SignedAttestation> examined() {
+    return Stream.concat(result.valid().stream(), result.forged().stream()).toList();
   }
 }

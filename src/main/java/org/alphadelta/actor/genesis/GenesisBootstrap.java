@@ -73,6 +73,7 @@ final class GenesisBootstrap {
   private final SetMultimap<ChainId, ActorRef<InheritanceFound>> heirs =
       LinkedHashMultimap.create();
 
+  private GenesisFetcher.Progress reported;
   private boolean begun;
   private boolean verified;
 
@@ -106,6 +107,7 @@ final class GenesisBootstrap {
     this.search =
         new GenesisSearch(
             environment.pins(), new ChunkFiles(environment.disk(), environment.home()), HEAP_BYTES);
+    this.reported = search.progress();
     this.acceptance = new GenesisAcceptance(environment, succession);
 
     this.state =
@@ -172,7 +174,7 @@ final class GenesisBootstrap {
         .accepted(environment.pins().network(), environment.pins().generation())
         .ifPresent(event -> environment.trust().update(known -> known.accepted(event.pair())));
     succession.follow();
-    search.begin(succession.joined(), journal.contradictions().all());
+    search.begin(succession.joined());
     accused(journal);
     Optional<HeapShortage> shortage = HeapShortage.of(acceptance.size(), HEAP_BYTES);
     if (shortage.isPresent()) {
@@ -198,13 +200,13 @@ final class GenesisBootstrap {
    * Restarts the search if the certificates now lead to another generation, even if the node
    * already runs chains.
    */
-  Step certified(GenesisState journal) {
-    return begun && succession.follow() ? Step.run(() -> retarget(journal)) : Step.NONE;
+  Step certified() {
+    return begun && succession.follow() ? Step.run(this::retarget) : Step.NONE;
   }
 
-  private void retarget(GenesisState journal) {
+  private void retarget() {
     Succession.Line line = succession.joined();
-    search.begin(line, journal.contradictions().all());
+    search.begin(line);
     forUpgraded = false;
     polled = Optional.empty();
     imported = Optional.empty();
@@ -239,7 +241,7 @@ final class GenesisBootstrap {
   void upgraded(ImportedUpgrade.Status status) {
     if (imported.isPresent()) {
       importLacks = status.missing();
-      links.node().tell(progress());
+      report();
       imported.filter(any -> importLacks.isEmpty()).ifPresent(this::poll);
     }
   }
@@ -262,8 +264,13 @@ final class GenesisBootstrap {
   private void fetch(String why) {
     links.node().tell(new NeedsPeers(why));
     dial();
-    links.node().tell(progress());
+    report();
     timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
+  }
+
+  private void report() {
+    reported = progress();
+    links.node().tell(reported);
   }
 
   private void dial() {
@@ -307,7 +314,7 @@ final class GenesisBootstrap {
   private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = search.news(received.connection(), attestations);
     if (news.isEmpty()) {
-      links.node().tell(progress());
+      report();
     }
     ActorRef<Command> self = context.getSelf();
     CheckedAttestations.check(
@@ -324,7 +331,7 @@ final class GenesisBootstrap {
       return Step.NONE;
     }
     List<AttestationTally.Added> heard =
-        search.count(from, checked.result().valid(), environment.verifier());
+        search.count(from, checked.examined(), environment.verifier());
     search.attested().forEach(pair -> environment.trust().update(known -> known.attested(pair)));
     heard.stream()
         .flatMap(h -> h.rejection().stream())
@@ -332,7 +339,7 @@ final class GenesisBootstrap {
             r ->
                 LogCode.GENESIS_ATTESTATION_IGNORED.log(
                     "ignoring an attestation: {}", r.sentence()));
-    links.node().tell(progress());
+    report();
     List<DoubleAttestation> evidence = heard.stream().flatMap(h -> h.evidence().stream()).toList();
     GenesisSearch.Found found = search.proceed();
     return evidence.isEmpty() ? found(journal, found) : accuse(journal, evidence);
@@ -354,11 +361,13 @@ final class GenesisBootstrap {
   }
 
   private Step found(GenesisState journal, GenesisSearch.Found found) {
+    if (!progress().equals(reported)) {
+      report();
+    }
     switch (found) {
       case GenesisSearch.Nothing nothing -> {}
       case GenesisSearch.WrongChunk wrong -> LogCode.PEER_BAD_DATA.log(wrong.sentence());
-      case GenesisSearch.NoRoom(HeapShortage shortage) -> links.node().tell(new TooLarge(shortage));
-      case GenesisSearch.Contradicted(String reason) -> links.node().tell(new Contradicted(reason));
+
       case GenesisSearch.Whole whole -> poll(GenesisCandidate.ofPeers(whole, succession.check()));
     }
     return Step.NONE;
@@ -416,7 +425,7 @@ final class GenesisBootstrap {
     }
     polled = Optional.empty();
     if (succession.follow()) {
-      return Step.run(() -> retarget(journal));
+      return Step.run(this::retarget);
     }
     return environment.trust().get().dispute(candidate.get().pair().id()).isEmpty()
         ? accept(journal, candidate.get())

@@ -36,16 +36,13 @@ record GenesisCandidate(
           state.hasAccepted(pair.id()) ? GenesisSource.CACHE : GenesisSource.IMPORT,
           new GenesisCommand.Import(pair, check.pins()));
     }
-    if (check.agreement(cached.attestations()).result()
-        instanceof AttestationTally.Result.Agreed agreed) {
-      return new GenesisCandidate(
-          pair,
-          cached.attestations(),
-          GenesisSource.CACHE,
-          new GenesisCommand.Accept(pair, agreed, check.pins()));
-    }
-    throw new IllegalStateException(
-        "The cached genesis passed verification but has too few attestations: " + pair.id());
+    AttestationTally.Result.Agreed agreed =
+        check.agreement(cached.attestations()).agreed(pair).orElseThrow();
+    return new GenesisCandidate(
+        pair,
+        agreed.attestations(),
+        GenesisSource.CACHE,
+        new GenesisCommand.Accept(pair, agreed, check.pins()));
   }
 
   static GenesisCandidate ofPeers(GenesisSearch.Whole found, CachedGenesisCheck check) {

@@ -224,11 +224,11 @@ public final class GenesisFetcher
           case Upgraded(ImportedUpgrade.Status status) ->
               Step.run(() -> bootstrap.upgraded(status));
           case TickDue due -> bootstrap.tick(state);
-          case Swapped swapped -> bootstrap.certified(state);
+          case Swapped swapped -> bootstrap.certified();
           case FindState(GenesisPair upgraded) -> Step.run(() -> bootstrap.findState(upgraded));
           case FindInheritance find -> Step.run(() -> bootstrap.findInheritance(find));
           case Inherited(InheritanceFound found) -> Step.run(() -> bootstrap.inherited(found));
-          case Certified held -> bootstrap.certified(state);
+          case Certified held -> bootstrap.certified();
           case Event event -> bootstrap.onEvent(state, event.event());
           case Checked(CheckedAttestations checked) -> bootstrap.checked(state, checked);
           case StateFetched done -> bootstrap.fetched(state, done.fetched());

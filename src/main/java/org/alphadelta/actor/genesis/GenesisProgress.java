@@ -4,16 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.AttestationTally;
+import org.alphadelta.genesis.Pins;
 
 /**
  * Formats, for the node's status, how many trusted validators (governors) have signed a genesis and
  * how many must sign before the node accepts it.
  */
 final class GenesisProgress {
+  /** Keeps the sentence short however many variants a key signs. */
+  private static final int MAX_SIDES = 4;
+
   private GenesisProgress() {}
 
   static GenesisFetcher.Progress of(
-      AttestationTally.Result result, long needed, List<PublicKey> unpinned) {
+      AttestationTally.Result result, Pins pins, List<PublicKey> unpinned) {
+    long needed = pins.needed();
     return switch (result) {
       case AttestationTally.Result.Agreed agreed -> {
         int have = agreed.attestations().size();
@@ -23,17 +28,19 @@ final class GenesisProgress {
           new GenesisFetcher.Progress(
               few.have(),
               few.needed(),
-              few.answers().size() > 1 ? differing(few.words(), few.answers()) : few.words(),
+              few.answers().stream().anyMatch(one -> !pins.admits(one.pair()))
+                      || few.answers().size() > 1
+                  ? differing(few, pins)
+                  : few.words(),
               false,
               unpinned);
-      case AttestationTally.Result.Disputed disputed ->
-          new GenesisFetcher.Progress(
-              disputed.have(),
-              disputed.needed(),
-              differing(count(disputed.have(), disputed.needed()), disputed.answers()),
-              false,
-              unpinned);
+      case AttestationTally.Result.Disputed disputed -> blocked(pins, disputed.words());
     };
+  }
+
+  /** Reports that the attestations so far lead to no genesis, although there are enough. */
+  static GenesisFetcher.Progress blocked(Pins pins, String why) {
+    return new GenesisFetcher.Progress(0, pins.needed(), why, false, List.of());
   }
 
   private static String count(long have, long needed) {
@@ -44,16 +51,19 @@ final class GenesisProgress {
    * Describes a disagreement among the governors. The text lists each attested genesis pair with
    * the governors that attested it, so that the operator knows whom to contact.
    */
-  private static String differing(String count, List<AttestationTally.Answer> answers) {
+  private static String differing(AttestationTally.Result.Short few, Pins pins) {
     List<String> sides = new ArrayList<>();
-    for (AttestationTally.Answer answer : answers) {
+    for (AttestationTally.Answer answer : few.answers().stream().limit(MAX_SIDES).toList()) {
       sides.add(
           answer.pair().alpha().brief()
               + "/"
               + answer.pair().delta().brief()
               + " by "
-              + answer.governors().stream().map(PublicKey::brief).toList());
+              + answer.governors().stream().map(PublicKey::brief).toList()
+              + (pins.admits(answer.pair()) ? "" : ", which is not the trusted genesis"));
     }
-    return count + ", governors disagree: " + String.join("; ", sides);
+    return few.words()
+        + (sides.size() > 1 ? ", governors disagree: " : ", attested: ")
+        + String.join("; ", sides);
   }
 }

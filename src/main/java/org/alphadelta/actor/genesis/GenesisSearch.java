@@ -4,7 +4,6 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,26 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.ChunkRequests;
-import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.Download;
-import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.HeapShortage;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.Succession;
@@ -44,6 +34,9 @@ import org.alphadelta.wire.GoodbyeReason;
  * genesis hashes), which any peer may relay. Once enough governors attest the same genesis, it
  * downloads that genesis in chunks, preferring the peers that relayed those attestations. Chunks
  * are stored as they arrive, so the download resumes after a restart.
+ *
+ * <p>No attestation ends the search with an error, because keys that have left may have signed it.
+ * The search goes on, and {@link #progress} says what is in the way.
  */
 final class GenesisSearch {
   /** The result of handling one message or timer tick in the search for a genesis. */
@@ -52,17 +45,8 @@ final class GenesisSearch {
   /** The search for a genesis has no result yet and continues. */
   record Nothing() implements Found {}
 
-  /** The attested genesis pair has been downloaded completely. */
+  /** The attested genesis pair has been downloaded and verified. */
   record Whole(GenesisPair pair, AttestationTally.Result.Agreed agreed) implements Found {}
-
-  /**
-   * The attested data is not a valid genesis, or is not the genesis pair that the upgrade
-   * certificates name.
-   */
-  record Contradicted(String reason) implements Found {}
-
-  /** The attested genesis does not fit into the heap. */
-  record NoRoom(HeapShortage shortage) implements Found {}
 
   /** A peer sent a chunk that does not match the attested hash, and was disconnected. */
   record WrongChunk(PeerConnection from, Rejection why) implements Found {
@@ -83,7 +67,7 @@ final class GenesisSearch {
 
   /**
    * The maximum number of banned peers to remember. A peer is banned when it sends an invalid
-   * genesis chunk.
+   * genesis chunk or attestation.
    */
   private static final int MAX_BAD_PEERS = 4_096;
 
@@ -91,7 +75,7 @@ final class GenesisSearch {
   private final long heapBytes;
   private final Set<PeerConnection> connections = new LinkedHashSet<>();
   private final Map<PeerConnection, LastRequest> asked = new HashMap<>();
-  private final Map<PeerConnection, Set<GenesisPairId>> vouched = new LinkedHashMap<>();
+
   private final BoundedMap<PublicKey, Rejection> badPeers = new BoundedMap<>(MAX_BAD_PEERS);
 
   private final SortedSet<PublicKey> unpinned = new TreeSet<>();
@@ -105,8 +89,13 @@ final class GenesisSearch {
    */
   private Succession.Line line;
 
-  private AttestationTally agreement;
-  private Optional<Download<PeerConnection>> download = Optional.empty();
+  /** The attestations of the pinned generation. */
+  private OfferedAttestations pinned;
+
+  /** The attestations of the generation that is being searched for, which may be the pinned one. */
+  private OfferedAttestations wanted;
+
+  private GenesisDownloads downloads;
   private long ticks;
 
   /** Creates a search. {@code heapBytes} is the maximum heap size of this process. */
@@ -114,7 +103,9 @@ final class GenesisSearch {
     this.line = new Succession.Line(pins, List.of());
     this.files = files;
     this.heapBytes = heapBytes;
-    this.agreement = AttestationTally.of(pins);
+    this.pinned = new OfferedAttestations(pins);
+    this.wanted = pinned;
+    this.downloads = new GenesisDownloads(wanted, files, heapBytes);
   }
 
   /**
@@ -122,17 +113,24 @@ final class GenesisSearch {
    *
    * @param to the certificates of successive upgrades; the search is for the genesis that the last
    *     upgrade created, or for the one that the operator trusts if there are no upgrades
-   * @param known proofs that governors signed two conflicting genesis pairs; the signatures of
-   *     these governors are not counted
    */
-  void begin(Succession.Line to, List<DoubleAttestation> known) {
+  void begin(Succession.Line to) {
     line = to;
-    agreement = AttestationTally.of(line.pins(), known);
-    download = Optional.empty();
+    if (!line.pinned().equals(pinned.pins())) {
+      pinned = new OfferedAttestations(line.pinned());
+    }
+    wanted = line.certificates().isEmpty() ? pinned : new OfferedAttestations(line.pins());
+    downloads = new GenesisDownloads(wanted, files, heapBytes);
     asked.clear();
-    vouched.clear();
     unpinned.clear();
     connections.forEach(this::ask);
+  }
+
+  /** Without a pinned genesis, the certificates may start at a false one, so its rivals matter. */
+  private List<OfferedAttestations> tallied() {
+    return line.certificates().isEmpty() || pinned.pins().genesis().isPresent()
+        ? List.of(wanted)
+        : List.of(pinned, wanted);
   }
 
   void opened(PeerConnection connection) {
@@ -143,7 +141,7 @@ final class GenesisSearch {
     }
     connections.add(connection);
     ask(connection);
-    download.ifPresent(running -> ask(running.requests().request(List.copyOf(connections))));
+    downloads.request(connections);
   }
 
   /**
@@ -152,6 +150,7 @@ final class GenesisSearch {
    * Certificates of already known upgrades are requested too, in order to detect conflicting ones.
    */
   private void ask(PeerConnection connection) {
+    tallied().forEach(offered -> offered.opened(connection));
     for (int upgrades = 0; upgrades <= line.certificates().size(); upgrades++) {
       Pins pins = line.first(upgrades).pins();
       connection.send(new GenesisMessage.CertificatesRequest(pins.network(), pins.generation()));
@@ -166,31 +165,17 @@ final class GenesisSearch {
   void closed(PeerConnection connection) {
     connections.remove(connection);
     asked.remove(connection);
-    vouched.remove(connection);
-    download.ifPresent(d -> d.requests().forget(connection));
+    pinned.closed(connection);
+    wanted.closed(connection);
+    downloads.closed(connection);
   }
 
   /** Advances time by {@link ChunkRequests#TICK_MILLIS} and repeats overdue requests. */
   Found tick() {
     ticks++;
-    if (download.isPresent()) {
-      ask(download.get().requests().tick(List.copyOf(connections)));
-      return download.get().requests().complete() ? next() : new Nothing();
-    }
+    downloads.tick(connections);
     connections.stream().filter(this::isDue).toList().forEach(this::askAttestations);
     return proceed();
-  }
-
-  private void ask(List<ChunkRequests.Request<PeerConnection, Download.Piece>> requests) {
-    for (ChunkRequests.Request<PeerConnection, Download.Piece> request : requests) {
-      request
-          .peer()
-          .send(
-              new GenesisMessage.GenesisChunkRequest(
-                  download.orElseThrow().agreed().pair(),
-                  request.piece().kind(),
-                  request.piece().index()));
-    }
   }
 
   private boolean isDue(PeerConnection connection) {
@@ -207,168 +192,96 @@ final class GenesisSearch {
         connection,
         new LastRequest(ticks, FIRST_PAUSE_TICKS),
         (last, first) -> new LastRequest(ticks, Math.min(2 * last.pause(), LONGEST_PAUSE_TICKS)));
-    Pins pins = line.pins();
-    connection.send(new GenesisMessage.AttestationsRequest(pins.network(), pins.generation()));
+    for (OfferedAttestations offered : tallied()) {
+      Pins pins = offered.pins();
+      connection.send(new GenesisMessage.AttestationsRequest(pins.network(), pins.generation()));
+    }
   }
 
   /** Returns the attestations that are new and worth verifying. */
   List<SignedAttestation> news(PeerConnection from, List<SignedAttestation> attestations) {
-    List<SignedAttestation> news = attestations.stream().filter(agreement::isNews).toList();
-    attestations.stream().filter(agreement::counts).forEach(known -> vouch(from, known));
+    List<SignedAttestation> news = new ArrayList<>();
     for (SignedAttestation offered : attestations) {
+      if (tallied().stream().anyMatch(tally -> tally.offer(from, offered))) {
+        news.add(offered);
+      }
       PublicKey governor = offered.attestation().governor();
-      if (!line.pins().governors().contains(governor) && unpinned.size() < Committee.MAX_MEMBERS) {
+      if (wanted.pins().areOf(offered.attestation().pair())
+          && !wanted.pins().governors().contains(governor)
+          && unpinned.size() < Committee.MAX_MEMBERS) {
         unpinned.add(governor);
       }
     }
     return news;
   }
 
-  private void vouch(PeerConnection peer, SignedAttestation attestation) {
-    if (connections.contains(peer)) {
-      vouched
-          .computeIfAbsent(peer, key -> new LinkedHashSet<>())
-          .add(attestation.attestation().pair());
-    }
-  }
-
   /**
-   * Adds a peer's attestations to the tally of governors. Returns one result per attestation, which
-   * says whether it was counted or rejected.
+   * Adds a peer's attestations to the tally of governors. Returns one result per attestation within
+   * the peer's quota. A peer that sends a forged one is banned.
    */
   List<AttestationTally.Added> count(
       PeerConnection from, List<SignedAttestation> attestations, SignatureVerifier verifier) {
     List<AttestationTally.Added> all = new ArrayList<>();
     for (SignedAttestation attestation : attestations) {
-      AttestationTally.Added heard = agreement.with(attestation, verifier);
-      agreement = heard.tally();
-      if (heard.rejection().isEmpty()) {
-        vouch(from, attestation);
-      }
-      all.add(heard);
+      tallied().forEach(offered -> offered.count(from, attestation, verifier).ifPresent(all::add));
     }
+    all.stream()
+        .flatMap(added -> added.rejection().stream())
+        .findFirst()
+        .ifPresent(why -> ban(from, why));
     return all;
   }
 
-  /**
-   * Starts downloading a genesis once enough governors attest it. Abandons a running download if
-   * its genesis no longer has enough attestations.
-   */
-  Found proceed() {
-    if (download.isPresent() && agreed(download.get().agreed().pair()).isEmpty()) {
-      download = Optional.empty();
-    }
-    if (download.isPresent()
-        || !(agreement.result() instanceof AttestationTally.Result.Agreed agreed)) {
-      return new Nothing();
-    }
-    Optional<GenesisPairId> certified = line.newest();
-    if (certified.isPresent() && !certified.get().equals(agreed.pair())) {
-      return new Contradicted(
-          lenientFormat(
-              "the governors attest %s, but upgrade certificates lead to %s",
-              agreed.pair(), certified.get()));
-    }
-    Optional<HeapShortage> shortage = HeapShortage.of(agreed.size(), heapBytes);
-    if (shortage.isPresent()) {
-      return new NoRoom(shortage.get());
-    }
-    files.keepOnly(
-        Stream.concat(agreed.alpha().chunks().stream(), agreed.delta().chunks().stream())
-            .collect(Collectors.toSet()));
-    download =
-        Optional.of(
-            new Download<>(
-                agreed,
-                peer -> vouched.getOrDefault(peer, Set.of()).contains(agreed.pair()),
-                chunk -> files.read(chunk).isPresent()));
-    return next();
+  private void ban(PeerConnection liar, Rejection why) {
+    badPeers.put(liar.nodeKey(), why);
+    closed(liar);
+    disconnect(liar, why);
   }
 
-  /**
-   * Returns the attestations of a genesis pair if there are still enough to accept it. The count
-   * can fall, because a governor that attests two different genesis pairs is no longer counted.
-   */
-  private Optional<AttestationTally.Result.Agreed> agreed(GenesisPairId pair) {
-    return agreement.result() instanceof AttestationTally.Result.Agreed now
-            && now.pair().equals(pair)
-        ? Optional.of(now)
-        : Optional.empty();
+  /** Downloads the genesis that enough governors attest. Waits if they attest two pairs. */
+  Found proceed() {
+    if (isDisputed()) {
+      downloads = new GenesisDownloads(wanted, files, heapBytes);
+      return new Nothing();
+    }
+    return downloads.proceed(connections).map(Found.class::cast).orElseGet(Nothing::new);
+  }
+
+  private boolean isDisputed() {
+    return wanted.attested().size() > 1;
   }
 
   Found take(PeerConnection from, GenesisMessage.GenesisChunk chunk) {
-    if (download.isEmpty()) {
-      return new Nothing();
-    }
     Download.Piece piece = new Download.Piece(chunk.chain(), chunk.index());
-    return switch (download
-        .get()
-        .take(from, new Download.Chunk(chunk.alpha(), piece, chunk.content()))) {
-      case Download.Taken.Ignored ignored -> new Nothing();
-      case Download.Taken.Wrong(Rejection why) -> {
-        badPeers.put(from.nodeKey(), why);
-        closed(from);
-        disconnect(from, why);
-        ask(download.get().requests().request(List.copyOf(connections)));
-        yield new WrongChunk(from, why);
-      }
-      case Download.Taken.Kept(Hash hash) -> {
-        files.write(hash, chunk.content());
-        yield next();
-      }
-    };
-  }
-
-  /** Requests the missing chunks, or assembles the genesis pair if none is missing. */
-  private Found next() {
-    Download<PeerConnection> running = download.orElseThrow();
-    if (running.requests().complete()) {
-      AttestationTally.Result.Agreed now = agreed(running.agreed().pair()).orElseThrow();
-      Optional<Bytes> alpha = join(running, ChainKind.ALPHA);
-      Optional<Bytes> delta = join(running, ChainKind.DELTA);
-      if (alpha.isPresent() && delta.isPresent()) {
-        return Genesis.CODEC.decode(alpha.get()) instanceof Decoded.Ok<Genesis> first
-                && Genesis.CODEC.decode(delta.get()) instanceof Decoded.Ok<Genesis> second
-            ? new Whole(new GenesisPair(first.value(), second.value()), now)
-            : new Contradicted(
-                "the data that the governors attested is not a valid genesis: " + now.pair());
-      }
+    Optional<Rejection> lie =
+        downloads.take(from, new Download.Chunk(chunk.alpha(), piece, chunk.content()));
+    if (lie.isEmpty()) {
+      return proceed();
     }
-    ask(running.requests().request(List.copyOf(connections)));
-    return new Nothing();
-  }
-
-  /**
-   * Concatenates the stored chunks of a genesis. If a chunk is damaged, marks it as missing and
-   * returns empty.
-   */
-  private Optional<Bytes> join(Download<PeerConnection> running, ChainKind kind) {
-    List<Bytes> parts = new ArrayList<>();
-    List<Hash> chunks = running.agreed().manifest(kind).chunks();
-    for (int i = 0; i < chunks.size(); i++) {
-      Optional<Bytes> part = files.read(chunks.get(i));
-      part.ifPresent(parts::add);
-      if (part.isEmpty()) {
-        running.requests().lost(new Download.Piece(kind, i));
-      }
-    }
-    return parts.size() == chunks.size() ? Optional.of(Bytes.join(parts)) : Optional.empty();
+    ban(from, lie.get());
+    downloads.request(connections);
+    return new WrongChunk(from, lie.get());
   }
 
   /** Deletes the downloaded chunks, because the genesis is now in the cache. */
   void finished() {
+    downloads = new GenesisDownloads(wanted, files, heapBytes);
     files.keepOnly(Set.of());
   }
 
   GenesisFetcher.Progress progress() {
-    return GenesisProgress.of(agreement.result(), line.pins().needed(), List.copyOf(unpinned));
+    AttestationTally.Result result =
+        isDisputed()
+            ? new AttestationTally.Result.Disputed(wanted.attested())
+            : wanted.tally().result();
+    return downloads
+        .obstacle()
+        .map(why -> GenesisProgress.blocked(wanted.pins(), why))
+        .orElseGet(() -> GenesisProgress.of(result, wanted.pins(), List.copyOf(unpinned)));
   }
 
   /** Returns the pairs of the pinned generation that enough governors attest, at most two. */
   List<GenesisPairId> attested() {
-    return line.certificates().isEmpty()
-            && agreement.result() instanceof AttestationTally.Result.Agreed agreed
-        ? List.of(agreed.pair())
-        : List.of();
+    return pinned.attested();
   }
 }

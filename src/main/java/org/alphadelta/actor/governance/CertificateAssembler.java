@@ -230,8 +230,7 @@ public final class CertificateAssembler
     List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());
     return held.stream().anyMatch(certificate -> certificate.proposal().equals(proposal))
         ? new Held(held)
-        : new AttestationsAre(
-            proposal, served.map(ServedGenesis::forCertificate).orElse(List.of()));
+        : new AttestationsAre(proposal, served.map(ServedGenesis::attestations).orElse(List.of()));
   }
 
   private void askCertificate(AttestationsAre are) {

@@ -25,7 +25,6 @@ import org.alphadelta.genesis.AttestationTally;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.Succession;
@@ -136,13 +135,11 @@ public final class RemoteGenesis {
     AttestationTally tally = AttestationTally.of(pins).withAll(attestations, Ed25519.verifier());
     String found =
         switch (tally.result()) {
-          case AttestationTally.Result.Agreed agreed when isOf(agreed, pair) -> "";
-          case AttestationTally.Result.Agreed agreed -> "they attest " + agreed.pair();
+          case AttestationTally.Result.Agreed agreed when tally.agreed(pair).isPresent() -> "";
+          case AttestationTally.Result.Agreed agreed ->
+              "they attest other files, as " + agreed.pair();
           case AttestationTally.Result.Short tooFew -> "attestations: " + tooFew.words();
-          case AttestationTally.Result.Disputed disputed ->
-              lenientFormat(
-                  "they disagree, so no genesis can get more than %s of %s needed",
-                  disputed.have(), disputed.needed());
+          case AttestationTally.Result.Disputed disputed -> disputed.words();
         };
     if (!found.isEmpty()) {
       throw OperatorError.no(
@@ -163,11 +160,5 @@ public final class RemoteGenesis {
                     lenientFormat(
                         "The node's response does not contain a valid %s (%s).",
                         codec.type(), why.sentence())));
-  }
-
-  private static boolean isOf(AttestationTally.Result.Agreed agreed, GenesisPair pair) {
-    return agreed.pair().equals(pair.id())
-        && agreed.alpha().equals(Manifest.of(pair.alpha().canonical()))
-        && agreed.delta().equals(Manifest.of(pair.delta().canonical()));
   }
 }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
@@ -123,7 +122,9 @@ final class GenesisCreate extends ContextCommand {
     GenesisParameters delta = parameters(place, ChainKind.DELTA, committee, stored);
     Optional<GenesisPair> pair = checkedPair(alpha, delta, place.predecessor());
     Pins pins =
-        new Pins(place.network(), place.generation(), new TreeSet<>(committee.keys(Role.GOVERNOR)));
+        pair.map(Pins::of)
+            .orElseGet(
+                () -> new Pins(place.network(), place.generation(), committee.keys(Role.GOVERNOR)));
     HomeFiles.directory(out);
     if (chunks.isPresent()) {
       new FileTree(new FileDisk(), chunks.get().toAbsolutePath())

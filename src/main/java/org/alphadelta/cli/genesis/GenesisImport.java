@@ -124,7 +124,7 @@ final class GenesisImport extends ContextCommand {
           GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell())
               .check(Optional.of(new StateFiles(disk, layout.state())));
       if (!Files.exists(existing.pinFile())) {
-        HomeFiles.write(existing.pinFile(), PinFile.text(pins), false);
+        HomeFiles.write(existing.pinFile(), PinFile.text(pins.withGenesis(pair.id())), false);
       }
       // Only the database knows what a clustered validator has signed.
       Optional<PublicKey> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
@@ -178,7 +178,7 @@ final class GenesisImport extends ContextCommand {
                           + ", and name that file with --pins.")));
     }
     Pins pins = HomeFiles.pins(config);
-    if (givenPins.isPresent() && !PinFile.read(givenPins.get()).equals(pins)) {
+    if (givenPins.isPresent() && !agree(PinFile.read(givenPins.get()), pins)) {
       throw OperatorError.usage(
           givenPins.get()
               + " differs from the home's pin file. To change whom the node trusts, replace "
@@ -186,6 +186,11 @@ final class GenesisImport extends ContextCommand {
               + " yourself.");
     }
     return pins;
+  }
+
+  /** An earlier import may have added the genesis hashes to the home's copy. */
+  private static boolean agree(Pins given, Pins own) {
+    return own.genesis().filter(given::areOf).map(given::withGenesis).orElse(given).equals(own);
   }
 
   /**
@@ -201,7 +206,9 @@ final class GenesisImport extends ContextCommand {
             cached ->
                 isOfUpgrade(cached.pair())
                     ? Optional.empty()
-                    : GenesisGenerator.check(cached.pair(), pins));
+                    : GenesisGenerator.check(
+                        cached.pair(),
+                        new Pins(pins.network(), pins.generation(), pins.governors())));
     Optional<GenesisPairId> cached =
         switch (cache.read()) {
           case GenesisCache.Absent absent -> Optional.empty();

@@ -17,7 +17,6 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.genesis.Pins;
@@ -101,11 +100,7 @@ public final class ConfigCommand extends CommandGroup {
       for (GenesisSummary held :
           GenesisFiles.read(new FileDisk(), HomeFiles.layout(config.home())).pairs()) {
         Optional<String> wrong =
-            WrongPins.explain(
-                held.pair().chain(ChainKind.ALPHA),
-                held.committee(),
-                pins,
-                config.home().pinFile());
+            WrongPins.explain(held.pair(), held.committee(), pins, config.home().pinFile());
         if (pins.areOf(held.pair()) && wrong.isPresent()) {
           throw OperatorError.usage("The genesis in " + config.home() + ": " + wrong.get());
         }

@@ -19,8 +19,8 @@ import org.alphadelta.journal.JournalRecord;
 /**
  * Checks the events of the journal stream {@code genesis}. A node may accept and attest only one
  * genesis per network and generation. An accepted genesis needs valid attestations (signatures over
- * its hashes) from enough distinct governors. None of those governors may be known to have attested
- * a second genesis. Evidence of such a double attestation must be valid and recorded only once.
+ * its hashes) from enough distinct governors. Evidence of a double attestation must be valid and
+ * recorded only once.
  *
  * <p>This class cannot check that the operator trusts those governors, because the journal records
  * only the number of trusted governors.
@@ -64,13 +64,12 @@ final class GenesisCheck implements SemanticCheck {
     for (SignedAttestation attestation : event.attestations()) {
       PublicKey governor = attestation.attestation().governor();
       governors.add(governor);
-      if (offenders.contains(offence(governor, event.pair()))) {
-        wrong.accept(
-            "the genesis was accepted with an attestation by "
-                + governor
-                + ", who was known to have attested two genesis pairs");
-      }
+
       signed(attestation, event.pair(), wrong);
+    }
+    if (event.attestations().stream().map(one -> one.attestation().subject()).distinct().count()
+        > 1) {
+      wrong.accept("the genesis was accepted with attestations that differ from each other");
     }
     if (!Quorum.governance(governors.size(), event.pinned())) {
       wrong.accept(

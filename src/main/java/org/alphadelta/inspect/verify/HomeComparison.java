@@ -104,9 +104,19 @@ final class HomeComparison implements SemanticCheck {
         && end.status() != ProposalStatus.APPROVED) {
       release(end.proposal());
     }
+    if (event instanceof GenesisEvent.GenesisImported imported) {
+      requireAdmitted(imported.pair(), wrong);
+    }
     if (event instanceof GenesisEvent.GenesisAccepted accepted) {
+      requireAdmitted(accepted.pair(), wrong);
       pins.filter(trusted -> isOf(trusted, accepted.pair()))
           .ifPresent(trusted -> accepted(accepted, trusted, wrong));
+    }
+  }
+
+  private void requireAdmitted(GenesisPairId pair, Consumer<String> wrong) {
+    if (pins.isPresent() && !pins.get().admits(pair)) {
+      wrong.accept("the node accepted " + pair + ", but the pin file names another genesis");
     }
   }
 

@@ -3,6 +3,8 @@ package org.alphadelta.store.genesis;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.genesis.Manifest;
@@ -29,8 +31,9 @@ public final class ChunkFiles {
    * hashes of the genesis that it is downloading.
    */
   public void keepOnly(Collection<Hash> chunks) {
+    Set<String> names = chunks.stream().map(Hash::hex).collect(Collectors.toSet());
     for (String name : disk.list(directory)) {
-      if (chunks.stream().noneMatch(chunk -> chunk.hex().equals(name))) {
+      if (!names.contains(name)) {
         disk.delete(directory.resolve(name));
       }
     }

@@ -1,6 +1,6 @@
 // Addresses and pin files, as in the Java classes Address and PinFile. Pins are {network,
-// generation, governors, blocks}, with the governors' keys in ascending order. `blocks` is undefined
-// or {alpha, delta}, as in the Java class BlockPin.
+// generation, governors, genesis, blocks}, with the governors' keys in ascending order. `genesis`
+// and `blocks` are undefined or {alpha, delta}: two hashes, and two of the Java class BlockPin.
 import { isValidKey } from './ed25519.js';
 import { Refusal, check } from './encoding.js';
 import { NETWORKS } from './messages.js';
@@ -47,8 +47,13 @@ function parseJson(text) {
   }
 }
 
+const isHash = (text) => typeof text === 'string' && /^[0-9a-f]{64}$/.test(text);
+
+/** Returns whether the pins allow this pair of their generation. */
+export const admits = ({ genesis }, pair) =>
+  !genesis || (genesis.alpha === pair.alpha && genesis.delta === pair.delta);
+
 function parseBlock(json, require) {
-  const isHash = (text) => typeof text === 'string' && /^[0-9a-f]{64}$/.test(text);
   const { height, hash, history, split } = json ?? {};
   require(Number.isSafeInteger(height) && height >= 0 && isHash(hash) && isHash(history)
     && (split === undefined || isHash(split)), "must have blocks as 'adn genesis pin' writes them");
@@ -63,10 +68,14 @@ export function parsePins(text) {
   const blocks = json.blocks === undefined ? undefined : {
     alpha: parseBlock(json.blocks?.alpha, require), delta: parseBlock(json.blocks?.delta, require),
   };
+  const { genesis } = json;
+  require((genesis === undefined && !blocks) || (isHash(genesis?.alpha) && isHash(genesis?.delta)),
+    "must have both genesis hashes as 'adn genesis pin' writes them");
   const namesOf = (block) => (block.split ? 5 : 4);
-  const expected = FIELDS.length + (blocks ? 1 + namesOf(blocks.alpha) + namesOf(blocks.delta) : 0);
+  const expected = FIELDS.length + (genesis ? 3 : 0)
+    + (blocks ? 1 + namesOf(blocks.alpha) + namesOf(blocks.delta) : 0);
   require(names.length === expected && FIELDS.every((name) => Object.hasOwn(json, name)),
-    'must have the fields network, generation and governors, once each, and no others but blocks');
+    'must have network, generation and governors, once each, and besides only genesis and blocks');
   require(NETWORKS.includes(json.network), `must name one of ${NETWORKS.join(', ')} as network`);
   require(Number.isInteger(json.generation) && json.generation >= 0 && json.generation < 2 ** 31,
     'must have a whole number of 0 or more as its generation');
@@ -78,5 +87,6 @@ export function parsePins(text) {
     return key;
   });
   require(new Set(governors).size === governors.length, 'must name each governor once');
-  return { network, generation: BigInt(json.generation), governors: governors.sort(), blocks };
+  const generation = BigInt(json.generation);
+  return { network, generation, governors: governors.sort(), genesis, blocks };
 }

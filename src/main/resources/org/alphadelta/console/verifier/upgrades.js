@@ -7,7 +7,7 @@ import {
   ALPHA, Attestation, ChainId, DELTA, GOVERNOR, PUBLIC, PairId, VoteTransaction, YES, blockHash,
   chainOf, committeeHash, genesisHash, hasSigned, isSame, keysOf, proposalId,
 } from './messages.js';
-import { nameOf } from './pins.js';
+import { admits, nameOf } from './pins.js';
 
 /** The most upgrades that are followed from one pin file. */
 export const MAX_UPGRADES = 64;
@@ -34,19 +34,21 @@ function genuine(pins, attestations) {
 }
 
 /**
- * Returns the equal attestations of at least 67 % of the pinned governors, or an empty list. A
- * governor who attested two different things does not count.
+ * Returns the equal attestations of at least 67 % of the pinned governors, or an empty list. Each
+ * counts for exactly what it names. Throws a Refusal if the pins admit two such pairs.
  */
 export function agreed(pins, attestations) {
-  const all = genuine(pins, attestations);
-  const isOnly = (one) => all.every((other) => other === one || other.governor !== one.governor);
+  const all = genuine(pins, attestations).filter((one) => admits(pins, one.pair));
   const answer = (one) => Attestation.encode({ ...one, governor: '' });
   const groups = new Map();
-  for (const one of all.filter(isOnly)) {
+  for (const one of all) {
     groups.set(answer(one), [...(groups.get(answer(one)) ?? []), one]);
   }
   const needed = governanceNeeded(pins.governors.length);
-  return [...groups.values()].find((group) => group.length >= needed) ?? [];
+  const enough = [...groups.values()].filter((group) => group.length >= needed);
+  check(enough.every(([one]) => isSame(PairId, one.pair, enough[0][0].pair)), 'contradiction',
+    'The pinned governors attest two genesis pairs. Use a pin file with the genesis hashes.');
+  return enough[0] ?? [];
 }
 
 /** Verifies the chain that approved the upgrade, and returns the id of its pair. */
@@ -132,7 +134,8 @@ export function verifyUpgrade(certificate, pins) {
   const { network, generation, alpha, delta, successor } = terms;
   const governors = keysOf(successor, GOVERNOR);
   const to = { network, generation, alpha, delta };
-  return { from, to, pins: { network, generation, governors }, certificate };
+  const next = { network, generation, governors, genesis: { alpha, delta } };
+  return { from, to, pins: next, certificate };
 }
 
 /**

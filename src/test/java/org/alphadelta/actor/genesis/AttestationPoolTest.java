@@ -12,12 +12,17 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.genesis.DoubleAttestation;
 import org.alphadelta.genesis.DoubleAttestations;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.AttestationFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,7 +116,7 @@ class AttestationPoolTest {
         .containsExactlyInAnyOrder(
             attestation(PAIR, 1), attestation(PAIR, 2), attestation(OTHER, 1));
     assertThat(pool.served(PAIR.id(), List.of()).orElseThrow().attestations())
-        .containsExactly(attestation(PAIR, 2));
+        .containsExactlyInAnyOrderElementsOf(attestations(PAIR, 1, 2));
   }
 
   @Test
@@ -125,5 +130,32 @@ class AttestationPoolTest {
   void attestationsSurviveARestart() {
     pool.hold(PAIR, attestations(PAIR, 1, 3));
     assertThat(pool().hold(PAIR, List.of())).hasSize(3).containsAll(attestations(PAIR, 1, 3));
+  }
+
+  private static SignedAttestation falseChunks(String content) {
+    return Pairs.withManifest(PAIR, Actors.pair(1), Manifest.of(Bytes.utf8(content)));
+  }
+
+  @Test
+  void falseChunkHashesAreEvidenceAndLeaveRoomForTheTrueAttestation() {
+    pool.hold(PAIR, List.of());
+    assertThat(pool.keep(falseChunks("a"))).isFalse();
+    assertThat(pool.contradiction(falseChunks("a"))).isEmpty();
+    pool.contradicted(
+        new DoubleAttestations(List.of(pool.contradiction(falseChunks("b")).orElseThrow())));
+
+    assertThat(pool.isNew(falseChunks("c"))).isFalse();
+    assertThat(pool.isNew(attestation(PAIR, 1))).isTrue();
+    assertThat(pool.keep(attestation(PAIR, 1))).isTrue();
+    assertThat(pool.served(PAIR.id(), List.of()).orElseThrow().attestations())
+        .containsExactly(attestation(PAIR, 1));
+  }
+
+  @Test
+  void removesFalseChunkHashesFromItsFile() {
+    AttestationFile file = new AttestationFile(new FileDisk(), new HomeLayout(home), PAIR.id());
+    file.replace(List.of(falseChunks("a"), attestation(PAIR, 2)));
+    pool.hold(PAIR, List.of());
+    assertThat(file.read()).containsExactly(attestation(PAIR, 2));
   }
 }

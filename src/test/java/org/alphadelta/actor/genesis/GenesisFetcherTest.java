@@ -397,12 +397,11 @@ class GenesisFetcherTest extends RestartedActorTest {
   }
 
   @Test
-  void aGovernorThatAttestsTwoPairsIsJournaledOnceAndCountsForNeitherAlsoAfterARestart() {
+  void aGovernorThatAttestsTwoPairsIsJournaledOnceAndStillCountsAlsoAfterARestart() {
     needsPeers();
     FakePeer peer = peer("honest");
     says(peer, Pairs.attestations(RIGHT, 1, 4));
-    GenesisFetcher.Progress three = says(peer, Pairs.attestations(WRONG, 1, 1));
-    assertThat(three.sentence()).isEqualTo("3 of 5 needed");
+    assertThat(says(peer, Pairs.attestations(WRONG, 1, 1)).have()).isEqualTo(4);
     assertThat(accused().evidence().all()).containsExactly(twice(1));
     says(peer, Pairs.attestations(WRONG, 1, 1));
     says(peer, Pairs.attestations(RIGHT, 1, 1));
@@ -413,33 +412,21 @@ class GenesisFetcherTest extends RestartedActorTest {
     news(GenesisFetcher.NeedsPeers.class);
     FakePeer again = peer("again");
     news(GenesisFetcher.Progress.class);
-    assertThat(says(again, Pairs.attestations(RIGHT, 1, 5)).sentence()).isEqualTo("4 of 5 needed");
-    assertThat(says(again, Pairs.attestations(RIGHT, 6, 6)).agreed()).isTrue();
+    assertThat(says(again, Pairs.attestations(RIGHT, 1, 5)).agreed()).isTrue();
     serve(again, RIGHT);
     assertThat(news(GenesisFetcher.Verified.class).attestations())
-        .containsExactlyInAnyOrderElementsOf(Pairs.attestations(RIGHT, 2, 6));
+        .containsExactlyInAnyOrderElementsOf(Pairs.attestations(RIGHT, 1, 5));
     assertThat(journal()).hasSize(2);
   }
 
   @Test
-  void doubleAttestationDuringTheDownloadDiscountsTheGovernor() {
+  void doubleAttestationDuringTheDownloadIsOnlyEvidence() {
     needsPeers();
     FakePeer peer = peer("honest");
     says(peer, Pairs.attestations(RIGHT, 1, 5));
-    GenesisChunkRequest first = peer.hears(GenesisChunkRequest.class);
-    assertThat(says(peer, Pairs.attestations(WRONG, 5, 5)).sentence()).isEqualTo("4 of 5 needed");
-    accused();
-    peer.says(chunk(RIGHT, first));
-    peer.hearsNothing();
-    assertThat(says(peer, Pairs.attestations(RIGHT, 6, 6)).agreed()).isTrue();
-    says(peer, Pairs.attestations(RIGHT, 7, 7));
-    says(peer, Pairs.attestations(WRONG, 6, 6));
-    assertThat(accused().evidence().all()).hasSize(2);
-    serve(peer, RIGHT);
-    assertThat(news(GenesisFetcher.Verified.class).attestations())
-        .extracting(w -> w.attestation().governor())
-        .doesNotContain(Actors.v(5), Actors.v(6))
-        .hasSize(5);
+    assertThat(says(peer, Pairs.attestations(WRONG, 5, 5)).agreed()).isTrue();
+    assertThat(accused().evidence().all()).containsExactly(twice(5));
+    verifiesFrom(peer);
   }
 
   @Test
@@ -522,7 +509,8 @@ class GenesisFetcherTest extends RestartedActorTest {
     GenesisPair rogue = new GenesisPair(RIGHT.alpha(), WRONG.delta());
     needsPeers();
     offers(rogue, 1, 7);
-    assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("delta");
+    assertThat(news(GenesisFetcher.Progress.class).sentence())
+        .contains("cannot use", "found delta");
     assertThat(environment.home().genesisCache()).doesNotExist();
     assertThat(journal()).isEmpty();
   }

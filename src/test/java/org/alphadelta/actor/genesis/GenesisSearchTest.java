@@ -40,7 +40,7 @@ class GenesisSearchTest {
     attestations.addAll(wrong);
     AttestationTally agreement =
         AttestationTally.of(Pairs.pins(RIGHT)).withAll(attestations, TestChains.VERIFIER);
-    return GenesisProgress.of(agreement.result(), 5, List.of());
+    return GenesisProgress.of(agreement.result(), Pairs.pins(RIGHT), List.of());
   }
 
   @Test

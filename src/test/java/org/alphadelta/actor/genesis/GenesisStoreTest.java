@@ -369,7 +369,7 @@ class GenesisStoreTest extends RestartedActorTest {
     assertThat(other.hears(Attestations.class).attestations()).containsExactly(found.second());
     genesisStore.tell(new GenesisStore.Contradicted(new DoubleAttestations(List.of(found))));
     from.says(attestations(Pairs.attestation(OTHER, 1)));
-    assertThat(served(HELD)).containsExactly(Pairs.attestation(HELD, 2));
+    assertThat(served(HELD)).containsExactlyInAnyOrderElementsOf(Pairs.attestations(HELD, 1, 2));
     contradictions.expectNoMessage(ActorSystemRun.SILENCE);
     other.hearsNothing();
   }

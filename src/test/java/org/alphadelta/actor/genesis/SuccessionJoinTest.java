@@ -31,6 +31,7 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
 import org.alphadelta.wire.GenesisMessage.Certificates;
@@ -228,12 +229,16 @@ class SuccessionJoinTest extends RestartedActorTest {
   }
 
   @Test
-  void anotherPairThanTheCertifiedOneIsAContradictionWhoeverAttestsIt() {
+  void anotherPairThanTheCertifiedOneIsRuledOutWhoeverAttestsIt() {
     searches();
     FakePeer peer = peer("turned");
     tells(peer, FIRST, ONE);
     tells(peer, Pairs.successor(FIRST, 3, 999));
-    assertThat(next(GenesisFetcher.Contradicted.class).reason())
-        .contains("certificates lead to " + SECOND.id());
+    String sentence = "";
+    while (!sentence.contains("not the trusted genesis")) {
+      sentence = next(GenesisFetcher.Progress.class).sentence();
+    }
+    peer.says(new GenesisMessage.Attestations(Pairs.attestations(SECOND, 1, 3)));
+    assertThat(peer.hears(GenesisMessage.GenesisChunkRequest.class).pair()).isEqualTo(SECOND.id());
   }
 }

@@ -81,7 +81,7 @@ class CertificateAssemblerTest extends ActorSystemTest {
     store
         .expectMessageClass(GenesisStore.Served.class)
         .replyTo()
-        .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of(), List.of())));
+        .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of())));
     ChainPair.Certify ask = chains.expectMessageClass(ChainPair.Certify.class);
     assertThat(ask.attestations()).isEqualTo(ATTESTATIONS);
     assertThat(ask.proposal()).isEqualTo(CERTIFICATE.proposal());
@@ -181,9 +181,7 @@ class CertificateAssemblerTest extends ActorSystemTest {
       store
           .expectMessageClass(GenesisStore.Served.class)
           .replyTo()
-          .tell(
-              Optional.of(
-                  new ServedGenesis(SOURCE, ATTESTATIONS, List.of(CERTIFICATE), List.of())));
+          .tell(Optional.of(new ServedGenesis(SOURCE, ATTESTATIONS, List.of(CERTIFICATE))));
     }
 
     upgrade.expectMessage(new UpgradeProtocol.Activate(SOURCE.id(), CERTIFICATE));

@@ -167,7 +167,6 @@ class JournalVerifierTest {
             "genesis",
             3,
             twice(attestation(1), attestation(1))),
-        told("known to have attested two", "genesis", h -> h.genesis.add(0, h.genesis.remove(3))),
         appended(
             "double attestation is recorded twice",
             "genesis",

@@ -37,7 +37,7 @@ final class SecondAttestation extends Attack {
     super(
         "double-attestation",
         "Attests a second genesis for the running network to all its peers.",
-        "Neither attestation counts, and the nodes keep both as evidence and pass them on.",
+        "The true attestation still counts, and the nodes keep both as evidence and pass them on.",
         REAL,
         Need.GOVERNOR);
   }
