@@ -92,7 +92,7 @@ class InheritingJoinersIT {
       assertSameAccounts(network, newMember, first);
       assertThat(attestation(newMember, upgrade.target()).map(own -> own.attestation().pair()))
           .hasValue(upgrade.target());
-      assertThat(newMember.has("genesis", "GenesisAttested")).isTrue();
+      assertThat(newMember.has("genesis", "genesis.attested")).isTrue();
       assertThat(new CertificateStore(new FileDisk(), new HomeLayout(newMember.home())).all())
           .hasSize(1);
       assertThat(first.ask("/network/alpha/block/2")).isEmpty();
