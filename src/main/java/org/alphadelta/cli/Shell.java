@@ -80,13 +80,21 @@ public record Shell(
           ExitCode.NOT_CONFIRMED,
           "Cannot ask for confirmation without a terminal. Add --yes to confirm.");
     }
-    err.print("Continue? [y/N] ");
-    err.flush();
-    String answer = answer(terminal.get());
+    String answer = ask("Continue? [y/N]").orElseThrow();
     if (!answer.equals("y") && !answer.equals("yes")) {
       throw new OperatorError(
           ExitCode.NOT_CONFIRMED, "Cancelled. To confirm, answer y or add --yes.");
     }
+  }
+
+  /** Asks a question, and returns the answer in lower case, or empty if there is no terminal. */
+  public Optional<String> ask(String question) {
+    return terminal.map(
+        input -> {
+          err.print(question + " ");
+          err.flush();
+          return answer(input);
+        });
   }
 
   private static String answer(BufferedReader terminal) {

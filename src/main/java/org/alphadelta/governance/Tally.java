@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 
 /**
@@ -57,10 +58,10 @@ public record Tally(
     }
   }
 
-  /** The size of a committee and the number of Byzantine members that it tolerates. */
-  public record Tolerance(int members, int faults) {
+  /** The size of a committee, the Byzantine members that it tolerates, and its governors' bound. */
+  public record Tolerance(int members, int faults, GovernorBound governors) {
     static Tolerance of(Committee committee) {
-      return new Tolerance(committee.size(), committee.tolerates());
+      return new Tolerance(committee.size(), committee.tolerates(), committee.governorBound());
     }
   }
 

@@ -10,6 +10,15 @@ export function count(value, singular, plural = `${singular}s`) {
   return `${number(value)} ${String(value) === '1' ? singular : plural}`;
 }
 
+/** Says how many governors control a committee of `size` validators. The numbers are the node's. */
+export function governors({ governors: all, take_over: takeOver, block }, size) {
+  if (all === 0) return 'No governor is left.';
+  if (takeOver === 1 && size > 1) {
+    return 'One governor owns the committee: its key alone can remove every other validator.';
+  }
+  return `${takeOver} of ${count(all, 'governor')} can take over, ${block} can block.`;
+}
+
 /** Shortens a hash or key to its first eight digits, and an address to both its ends. */
 export function short(id) {
   if (/^[0-9a-f]{16,}$/.test(id)) return id.slice(0, 8);

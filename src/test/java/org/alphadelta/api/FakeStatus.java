@@ -109,6 +109,7 @@ final class FakeStatus {
         height,
         world.committee.size(),
         world.committee.tolerates(),
+        world.committee.governorBound(),
         false,
         new Liveness(400, false, world.committee.size(), List.of(), List.of()),
         Freshness.of(Freshness.State.CURRENT));

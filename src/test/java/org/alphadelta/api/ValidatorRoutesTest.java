@@ -109,6 +109,10 @@ class ValidatorRoutesTest {
         servers.postAdmin(CHANGES, request.replace("\"generation\":0", "\"generation\":1")),
         422,
         "other-chain");
+    LoopbackServers.problem(
+        servers.postAdmin(CHANGES, request.replace("\"role\":\"public\",", "")),
+        400,
+        "malformed-role");
     assertThat(servers.postAdmin(CHANGES, request).statusCode()).isEqualTo(202);
     assertThat(servers.node.commands).containsExactly("add");
   }

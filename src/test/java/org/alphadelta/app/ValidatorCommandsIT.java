@@ -42,7 +42,11 @@ class ValidatorCommandsIT {
       assertThat(type(sole, "leave", "--yes").exitsWith(3).err()).contains("no-governor-left");
       type(sole, "propose", "role", sole.address(), "public").isRefused(3, "no-governor-left");
       type(sole, "apply").isRefused(3, "already-a-member");
-      type(sole, "propose", "add", sole.pair().toString()).exitsWith(3);
+      type(sole, "propose", "add", sole.pair().toString(), "--role", "public").exitsWith(3);
+      type(sole, "propose", "add", sole.pair().toString()).isRefused(2, "--role");
+      String add = "validator propose add %s --home %s";
+      new Cli().answering("").type(add, sole.pair(), sole.home()).exitsWith(2);
+      new Cli().answering("governor").type(add, sole.pair(), sole.home()).exitsWith(3);
       type(sole, "vote", "5f0c93ab", "yes").isRefused(3, "unknown-change");
       type(sole, "vote", "5f0c93ab", "abstain").isRefused(2, "yes, no");
     }

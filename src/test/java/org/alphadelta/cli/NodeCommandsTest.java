@@ -125,7 +125,12 @@ class NodeCommandsTest {
     node.on("GET /v1/admin/status", status).on("GET /v1/node/status", status);
 
     assertThat(cli.run("status", "--home", home).out())
-        .contains("height 17", "tolerates sample", "phase      sample")
+        .contains(
+            "height 17",
+            "tolerates sample",
+            "1 of 1 can take over",
+            "one governor owns",
+            "phase      sample")
         .startsWith("WARNING    sample: sample");
     assertThat(cli.run("status", "--node", node.url(), "-o", "json").out())
         .contains("\"height\" : \"17\"");

@@ -19,6 +19,7 @@ import org.alphadelta.api.json.RequestApi.ProblemJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Actors;
@@ -52,6 +53,7 @@ public final class Responses {
             17,
             4,
             text,
+            GovernorBound.of(1),
             false,
             liveness);
     return new StatusJson(
@@ -99,7 +101,7 @@ public final class Responses {
         List.of(),
         List.of(address(3)),
         remaining,
-        new ToleranceJson("none", 1, "1", 5));
+        new ToleranceJson("none", 1, "1", 5, GovernorBound.of(4)));
   }
 
   public static ProblemJson problem(int status, String code, String detail, Optional<String> hint) {

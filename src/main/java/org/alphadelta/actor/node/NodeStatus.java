@@ -15,6 +15,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.condition.Condition;
@@ -105,6 +106,7 @@ public record NodeStatus(
       long signedHeight,
       int committeeSize,
       int tolerates,
+      GovernorBound governorBound,
       boolean concluded,
       Liveness liveness,
       Freshness freshness) {}

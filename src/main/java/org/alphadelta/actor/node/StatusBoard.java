@@ -299,6 +299,7 @@ final class StatusBoard {
         chain.view().signedHeight(),
         next.size(),
         next.tolerates(),
+        next.governorBound(),
         chain.view().head().concluded(),
         chain.liveness(),
         facts.freshness(chain));

@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
@@ -60,14 +61,23 @@ public interface ChainApi {
    * A validator set. {@code tolerates} is the number of Byzantine validators that the set can
    * withstand, or "none" for zero.
    */
-  record CommitteeJson(Hash hash, int size, String tolerates, List<MemberJson> members) {
+  record CommitteeJson(
+      Hash hash,
+      int size,
+      String tolerates,
+      GovernorBound governorBound,
+      List<MemberJson> members) {
     public static CommitteeJson of(NetworkId network, Committee committee) {
       List<MemberJson> members =
           Json.list(
               committee.members(),
               m -> new MemberJson(new Address(network, m.key()), m.key(), m.role()));
       return new CommitteeJson(
-          committee.hash(), committee.size(), tolerance(committee.tolerates()), members);
+          committee.hash(),
+          committee.size(),
+          tolerance(committee.tolerates()),
+          committee.governorBound(),
+          members);
     }
   }
 

@@ -14,6 +14,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Ballot;
@@ -235,7 +236,8 @@ public interface GovernanceApi {
               ChainApi.tolerance(t.oldChain().faults()),
               t.oldChain().members(),
               ChainApi.tolerance(t.newChain().faults()),
-              t.newChain().members()));
+              t.newChain().members(),
+              t.newChain().governors()));
     }
   }
 
@@ -260,10 +262,15 @@ public interface GovernanceApi {
   /**
    * The two committees that an upgrade would leave: the one that stays on the old chains, and the
    * one of the new chains. For each, gives its size and the number of Byzantine validators that it
-   * tolerates.
+   * tolerates. Only the new chains have a governors' bound, because the old chains accept no more
+   * changes.
    */
   record ToleranceJson(
-      String staying, int stayingMembers, @JsonProperty("new") String target, int newMembers) {}
+      String staying,
+      int stayingMembers,
+      @JsonProperty("new") String target,
+      int newMembers,
+      GovernorBound newGovernorBound) {}
 
   /**
    * A validator. {@code lastSeen} is the height of the newest block that this node saw the

@@ -14,6 +14,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Condition;
 
@@ -107,6 +108,7 @@ public interface NodeApi {
       long signedHeight,
       int committeeSize,
       String tolerates,
+      GovernorBound governorBound,
       boolean concluded,
       LivenessJson liveness) {}
 

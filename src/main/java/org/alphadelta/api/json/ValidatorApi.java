@@ -14,6 +14,7 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Application;
@@ -50,7 +51,11 @@ public interface ValidatorApi {
    * @param tolerates the number of faulty validators that they withstand, or "none"
    */
   record ChainValidatorsJson(
-      ChainIdJson chain, long height, String tolerates, List<CommitteeMemberJson> validators) {}
+      ChainIdJson chain,
+      long height,
+      String tolerates,
+      GovernorBound governorBound,
+      List<CommitteeMemberJson> validators) {}
 
   /**
    * A member of a committee.
@@ -181,6 +186,7 @@ public interface ValidatorApi {
       int members,
       int governors,
       String tolerates,
+      GovernorBound governorBound,
       @Numeric long needed,
       int seen,
       boolean quorum,
@@ -192,6 +198,7 @@ public interface ValidatorApi {
           outlook.next().size(),
           outlook.next().keys(Role.GOVERNOR).size(),
           ChainApi.tolerance(outlook.next().tolerates()),
+          outlook.next().governorBound(),
           outlook.needed(),
           outlook.seen(),
           outlook.hasQuorum(),

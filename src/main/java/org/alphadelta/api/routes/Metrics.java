@@ -113,6 +113,14 @@ final class Metrics {
               "Number of Byzantine validators that consensus tolerates",
               ChainProgress::tolerates),
           new PerChain(
+              "adn_governors_to_take_over",
+              "Number of governors that can approve any validator change or upgrade",
+              c -> c.governorBound().takeOver()),
+          new PerChain(
+              "adn_governors_to_block",
+              "Number of governors that can block every vote",
+              c -> c.governorBound().block()),
+          new PerChain(
               "adn_concluded",
               "1 if the chain has produced its last block",
               c -> c.concluded() ? 1 : 0),

@@ -127,6 +127,7 @@ final class NodeResponses {
         c.signedHeight(),
         c.committeeSize(),
         ChainApi.tolerance(c.tolerates()),
+        c.governorBound(),
         c.concluded(),
         liveness(c.pair().network(), c.liveness()));
   }

@@ -84,6 +84,7 @@ public record ValidatorRoutes(NodeClient client) {
         ChainIdJson.of(chain.chain()),
         chain.height() + 1,
         ChainApi.tolerance(chain.nextCommittee().tolerates()),
+        chain.nextCommittee().governorBound(),
         Json.list(
             chain.nextCommittee().members(),
             member ->

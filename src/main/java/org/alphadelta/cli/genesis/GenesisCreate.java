@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
@@ -19,6 +21,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.AccountsRoot;
@@ -140,6 +143,8 @@ final class GenesisCreate extends ContextCommand {
     }
     HomeFiles.write(out.resolve("pins.json"), PinFile.text(pins), false);
     warn(place, alpha.inherits());
+    GovernorBound bound = committee.governorBound();
+    bound.warning(committee.size()).ifPresent(why -> shell().say("warning: " + why + "."));
     FewGovernors.note(committee.keys(Role.GOVERNOR).size()).ifPresent(shell()::say);
     printResult(alpha, delta, pair, changes(place, alpha, delta));
   }
@@ -210,6 +215,12 @@ final class GenesisCreate extends ContextCommand {
           lines.add("alpha genesis " + p.alpha().hash().hex());
           lines.add("delta genesis " + p.delta().hash().hex());
         });
+    lines.add(
+        "validators    "
+            + alpha.committee().size()
+            + ", faults tolerated: "
+            + ChainApi.tolerance(alpha.committee().tolerates()));
+    lines.add("governors     " + alpha.committee().governorBound().summary());
     changes.ifPresent(
         all -> {
           lines.addAll(all.tableOfDifferences());

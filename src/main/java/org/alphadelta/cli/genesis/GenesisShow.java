@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.AccountTotals;
@@ -72,6 +74,13 @@ final class GenesisShow extends AdnCommand {
       }
       fields.putAll(GenesisFields.totals(chain, totals.next()));
     }
+    Committee committee = chains.getFirst().committee();
+    fields.put("tolerates", ChainApi.tolerance(committee.tolerates()));
+    fields.put("governors", committee.governorBound().summary());
+    committee
+        .governorBound()
+        .warning(committee.size())
+        .ifPresent(why -> fields.put("warning", why));
     long interval = chains.getFirst().chain().blockIntervalMillis();
     print(fieldLines(GenesisFields.withUnits(fields, interval), "%-32s %s"), fields);
     return ExitCode.DONE;

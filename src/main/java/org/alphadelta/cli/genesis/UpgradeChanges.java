@@ -13,6 +13,7 @@ import org.alphadelta.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.genesis.PairSummary.Chain;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 
 /**
@@ -42,9 +43,13 @@ public record UpgradeChanges(
     return rows().stream().filter(Row::differs).map(Row::name).distinct().toList();
   }
 
-  /** Returns the whole comparison as a table. */
+  /** Returns the whole comparison as a table, followed by the bound of the new governors. */
   public List<String> table() {
-    return table(row -> true);
+    List<String> lines = new ArrayList<>(table(row -> true));
+    GovernorBound bound = GovernorBound.of(governors(target));
+    lines.add("governors of the target chain: " + bound.summary());
+    bound.warning(target.members().size()).ifPresent(why -> lines.add("warning: " + why));
+    return lines;
   }
 
   /** Returns only the lines of the table that differ. */
@@ -130,8 +135,12 @@ public record UpgradeChanges(
         .findFirst();
   }
 
+  private static int governors(PairSummary pair) {
+    return (int) pair.members().stream().filter(m -> m.role() == Role.GOVERNOR).count();
+  }
+
   private static String sizes(PairSummary pair) {
-    long governors = pair.members().stream().filter(m -> m.role() == Role.GOVERNOR).count();
+    int governors = governors(pair);
     return Quantities.counted(governors, "governor")
         + ", "
         + (pair.members().size() - governors)

@@ -9,6 +9,7 @@ import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.GenesisStatusJson;
 import org.alphadelta.api.json.NodeApi.ScheduledJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
+import org.alphadelta.core.chain.ChainKind;
 
 /** Formats a node's status as one screen of text, beginning with what is wrong. */
 final class StatusText {
@@ -32,6 +33,13 @@ final class StatusText {
     line(text, "peers", status.peers() + listed(", STALE: ", status.stalePeers()));
     status.scheduled().ifPresent(scheduled -> line(text, "scheduled", scheduled(scheduled)));
     status.chains().forEach(chain -> line(text, chain.chain().label(), chain(chain)));
+    status.chains().stream()
+        .filter(
+            chain ->
+                chain.chain() == ChainKind.ALPHA
+                    && chain.network() == status.network()
+                    && chain.generation() == status.generation())
+        .forEach(alpha -> governors(text, alpha));
     status.upgrade().ifPresent(up -> line(text, "upgrade", up.step() + ": " + up.sentence()));
     if (status.evidence() > 0) {
       line(text, "evidence", status.evidence() + listed(" against ", status.offenders()));
@@ -84,6 +92,14 @@ final class StatusText {
         chain.tolerates(),
         chain.concluded() ? ", concluded" : "",
         chain.genesisHash().brief());
+  }
+
+  private static void governors(List<String> text, ChainStatusJson alpha) {
+    line(text, "governors", alpha.governorBound().summary());
+    alpha
+        .governorBound()
+        .warning(alpha.committeeSize())
+        .ifPresent(why -> line(text, "warning", why));
   }
 
   private static String listed(String prefix, List<?> items) {

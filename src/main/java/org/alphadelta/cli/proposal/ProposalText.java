@@ -22,6 +22,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.ProposalStatus;
@@ -126,6 +127,9 @@ final class ProposalText {
       lines.add("  divergent " + voter + " computed different genesis hashes and is not counted");
     }
     lines.add(split(t.tolerates()));
+    GovernorBound bound = t.tolerates().newGovernorBound();
+    lines.add("governors of the target chain: " + bound.summary());
+    bound.warning(t.tolerates().newMembers()).ifPresent(why -> lines.add("warning: " + why));
     t.stayers().forEach(validator -> lines.add(remaining(validator)));
     return lines;
   }

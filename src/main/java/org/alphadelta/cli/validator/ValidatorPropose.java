@@ -3,6 +3,7 @@ package org.alphadelta.cli.validator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.cli.CliContext;
@@ -10,6 +11,7 @@ import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ChangeStatus;
 import picocli.CommandLine;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "propose",
     description = "Propose a validator change to the governors. Proposing is not voting.",
-    footer = "  adn validator propose add application.json --home node1")
+    footer = "  adn validator propose add application.json --role governor --home node1")
 final class ValidatorPropose extends CommandGroup {
   private ValidatorPropose() {}
 
@@ -69,8 +71,9 @@ final class ValidatorPropose extends CommandGroup {
     @Option(
         names = "--role",
         paramLabel = "governor|public",
-        description = "The newcomer's role (default: public).")
-    private Role role = Role.PUBLIC;
+        description =
+            "The newcomer's role. Only governors decide on changes and upgrades. Required unless a terminal can ask for it.")
+    private Optional<Role> role = Optional.empty();
 
     Add(CliContext context) {
       super(context);
@@ -78,8 +81,20 @@ final class ValidatorPropose extends CommandGroup {
 
     @Override
     ChangeRequestJson request() throws IOException {
+      Role chosen = role.orElseGet(this::askRole);
       return new ChangeRequestJson(
-          "add", Optional.empty(), Optional.of(ValidatorApply.read(file)), Optional.of(role));
+          "add", Optional.empty(), Optional.of(ValidatorApply.read(file)), Optional.of(chosen));
+    }
+
+    private Role askRole() {
+      String advice =
+          "Only governors decide who the validators are, so a sole governor owns the chain.";
+      String answer = shell().ask(advice + " The newcomer's role? [governor/public]").orElse("");
+      return Stream.of(Role.values())
+          .filter(one -> one.label().equals(answer))
+          .findFirst()
+          .orElseThrow(
+              () -> OperatorError.usage("Give --role governor or --role public. " + advice));
     }
   }
 

@@ -14,14 +14,13 @@ import org.alphadelta.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.api.json.ValidatorApi.ValidatorsJson;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.governance.Ballot;
 
 /** Formats validators and their changes as text. The command replaces addresses by names. */
 final class ValidatorText {
-  /** With fewer governors, 67 % are all of them. */
-  private static final int GOVERNORS_TO_SPARE_ONE = 4;
 
   private ValidatorText() {}
 
@@ -39,6 +38,7 @@ final class ValidatorText {
             + alpha.height()
             + ": "
             + size(members.size(), governors, alpha.tolerates()));
+    lines.addAll(governors(alpha.governorBound(), members.size()));
     int width =
         members.stream().mapToInt(member -> names.of(member.address()).length()).max().orElse(0);
     members.forEach(
@@ -88,6 +88,13 @@ final class ValidatorText {
         + Quantities.counted(governors, "governor")
         + ", faults tolerated: "
         + tolerates;
+  }
+
+  private static List<String> governors(GovernorBound bound, int members) {
+    return Stream.concat(
+            Stream.of(field("governors", bound.summary())),
+            bound.warning(members).map(why -> field("warning", why)).stream())
+        .toList();
   }
 
   /** Returns one line for a list of changes. */
@@ -162,6 +169,7 @@ final class ValidatorText {
     List<String> lines = new ArrayList<>();
     lines.add(
         field("afterwards", size(outlook.members(), outlook.governors(), outlook.tolerates())));
+    lines.addAll(governors(outlook.governorBound(), outlook.members()));
     lines.add(
         field(
             "quorum",
@@ -178,7 +186,7 @@ final class ValidatorText {
     outlook
         .lapsingUpgrades()
         .forEach(id -> lines.add(field("would lapse", "upgrade proposal " + id.brief())));
-    if (outlook.governors() < GOVERNORS_TO_SPARE_ONE) {
+    if (outlook.governorBound().block() == 1) {
       lines.add(
           field(
               "note", "with fewer than four governors, a lost governor's key cannot be replaced"));

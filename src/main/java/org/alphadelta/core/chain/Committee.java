@@ -102,6 +102,11 @@ public record Committee(List<Member> members) implements Canonical {
     return isEmpty() ? 0 : (size() - 1) / 3;
   }
 
+  /** Returns how many governors can take this committee over, and how many can block changes. */
+  public GovernorBound governorBound() {
+    return GovernorBound.of(keys(Role.GOVERNOR).size());
+  }
+
   /**
    * Returns the hash by which block headers identify this committee. The hash is also defined for
    * an empty committee.

@@ -85,6 +85,7 @@ function chainCard(kind, chain, history) {
       ['Newest block', history?.newestMillis ? age(history.newestMillis) : null],
       ['This node', ROLES[chain.role] ?? chain.role],
       ['Committee', committee(chain)],
+      ['Governors', format.governors(chain.governor_bound, chain.committee_size)],
       ['Genesis', id(chain.genesis_hash)],
     ])}
   </div>`, badge(activity, tone));

@@ -55,11 +55,12 @@ async function signatures(chain) {
     ${found.blocks.length ? signingGrid(found) : empty('There are no blocks yet.')}`;
 }
 
-function committee({ activity, concluded, committee_size: size, tolerates }) {
+function committee({ activity, concluded, committee_size: size, tolerates, governor_bound: bound }) {
   if (concluded) return 'This chain has ended.';
   if (activity === 'archived') return 'This node has left the chain and no longer follows it.';
   const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
-  return `The committee has ${format.count(size, 'validator')} and tolerates ${faults}.`;
+  return `The committee has ${format.count(size, 'validator')} and tolerates ${faults}. `
+    + format.governors(bound, size);
 }
 
 function misses({ blocks, validators }) {

@@ -112,4 +112,21 @@ class CommitteeTest {
   private static PublicKey key(int number) {
     return PublicKey.ofHex(String.format("%02x", number).repeat(32));
   }
+
+  @ParameterizedTest(name = "of {0} governors, {2} take over and {3} block")
+  @CsvSource({
+    "0,2,0,0,false",
+    "1,1,1,1,false",
+    "1,4,1,1,true",
+    "3,4,3,1,false",
+    "4,4,3,2,false",
+    "100,100,67,34,false",
+    "103,103,70,34,false"
+  })
+  void statesHowManyGovernorsControlIt(
+      int governors, int members, int takeOver, int block, boolean warns) {
+    GovernorBound bound = GovernorBound.of(governors);
+    assertThat(bound).isEqualTo(new GovernorBound(governors, takeOver, block));
+    assertThat(bound.warning(members).isPresent()).isEqualTo(warns);
+  }
 }

@@ -83,9 +83,10 @@ function progress(change, tally) {
     ${silent.length ? html`Not voted: ${silent}.` : nothing}`;
 }
 
-function afterwards({ members: size, tolerates }) {
+function afterwards({ members: size, tolerates, governor_bound: bound }) {
   const faults = tolerates === 'none' ? 'no fault' : format.count(tolerates, 'fault');
-  return `The new committee has ${format.count(size, 'validator')} and tolerates ${faults}.`;
+  return `The new committee has ${format.count(size, 'validator')} and tolerates ${faults}. `
+    + format.governors(bound, size);
 }
 
 function noQuorum({ needed, seen }) {

@@ -126,7 +126,8 @@ export function splitCard({ tally }) {
   const title = { open: 'After the split, with the votes so far', approved: 'After the split' };
   return card(title[status] ?? 'Had it been approved', html`<div class="columns">
     ${side('The new chains', tolerance(tolerates.new),
-      `${members(tolerates.new_members)}, ${committed.length} of them committed.`)}
+      `${members(tolerates.new_members)}, ${committed.length} of them committed. `
+        + format.governors(tolerates.new_governor_bound, tolerates.new_members))}
     ${stayers
       ? side('The old chains', tolerance(tolerates.staying),
         `${members(stayers)}: everybody who has not voted Yes.`)

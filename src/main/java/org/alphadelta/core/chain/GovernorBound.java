@@ -1,0 +1,34 @@
+package org.alphadelta.core.chain;
+
+import java.util.Optional;
+import org.alphadelta.core.Quorum;
+
+/**
+ * How many governors control a committee. This bound holds beside {@link Committee#tolerates}:
+ * governors decide who the validators are, however many honest public validators there are.
+ *
+ * @param takeOver the fewest governors that can approve any change or upgrade (67 %)
+ * @param block the fewest governors that can prevent every approval (more than 33 %)
+ */
+public record GovernorBound(int governors, int takeOver, int block) {
+  /** Returns the bound for this number of governors. Without governors, all numbers are 0. */
+  public static GovernorBound of(int governors) {
+    int needed = Math.toIntExact(Quorum.governanceNeeded(governors));
+    return new GovernorBound(governors, needed, governors == 0 ? 0 : governors - needed + 1);
+  }
+
+  /** Describes the bound after the label "governors", as in "3 of 4 can take over, 2 can block". */
+  public String summary() {
+    return governors == 0
+        ? "none"
+        : takeOver + " of " + governors + " can take over, " + block + " can block";
+  }
+
+  /** Returns a warning if one governor owns a committee that has other validators too. */
+  public Optional<String> warning(int validators) {
+    return takeOver == 1 && validators > 1
+        ? Optional.of(
+            "one governor owns the committee: its key alone can remove every other validator")
+        : Optional.empty();
+  }
+}
