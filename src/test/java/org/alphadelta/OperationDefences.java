@@ -13,6 +13,10 @@ final class OperationDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "ROTATED_KEY_IS_NO_FIRST_KEY",
+              "crypto.ValidatorKeyFilesTest#aRotatedKeyNeverBecomesAFirstKey",
+              edit("crypto.ValidatorKeyFiles", "listed().indexOf(key.publicKey()) > 0", "false")),
+          row(
               "JOURNAL_SEARCH_IS_BOUNDED",
               "api.journal.BrowsingRoutesTest#aSearchReadsABoundedAmountAndTheNextOneSkipsWhatCannotMatch",
               edit("api.journal.Search", "read < MAX_READ && ", "")),

@@ -14,6 +14,7 @@ import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
@@ -58,7 +59,7 @@ final class LateFiles {
   static void requireSecrets(NodeConfig config) {
     Home home = config.home();
     List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
-    if (config.role() == NodeConfig.NodeRole.VALIDATOR) {
+    if (config.hasRemoteSigner()) {
       secrets.add(config.validatorFile());
     }
     if (config.clustered()) {
@@ -79,6 +80,13 @@ final class LateFiles {
       if (Files.notExists(secret)) {
         throw notReady(secret + " is missing. Mount or copy the file there.");
       }
+    }
+    if (config.role() == NodeConfig.NodeRole.VALIDATOR
+        && !config.hasRemoteSigner()
+        && new ValidatorKeyFiles(home.validatorKey()).present().isEmpty()) {
+      throw notReady(
+          home.validatorKey()
+              + " is missing. Mount or copy the file there. After a rotation, the current key's file and validator.pub are enough. If the validator has left, set adn.role = observer.");
     }
   }
 

@@ -188,13 +188,18 @@ public final class HomeFiles {
     SigningHold.of(layout(config.home())).requireNone();
   }
 
-  /** Reads the key for signing. Fails with exit code 10 in a restored or retired home. */
-  public static KeyPair validatorKey(NodeConfig config) throws KeyFileException {
+  /**
+   * Reads the validator's keys, oldest first, and writes nothing. Fails with exit code 10 in a
+   * restored or retired home.
+   */
+  public static ValidatorKeys readKeys(NodeConfig config) throws KeyFileException {
     requireMaySign(config);
-    return KeyFile.read(config.home().validatorKey(), Passphrase.read(config.passphraseFile()));
+    return new ValidatorKeys(
+        new ValidatorKeyFiles(config.home().validatorKey())
+            .read(Passphrase.read(config.passphraseFile())));
   }
 
-  /** Reads the first key and all rotated keys. Fails like {@link #validatorKey}. */
+  /** Loads the keys of a node that starts, which can rotate them. Fails like {@link #readKeys}. */
   public static ValidatorKeys validatorKeys(NodeConfig config) throws KeyFileException {
     requireNoHold(config);
     return new ValidatorKeyFiles(config.home().validatorKey())
@@ -209,11 +214,12 @@ public final class HomeFiles {
    */
   public static List<PublicKey> remoteKeys(NodeConfig config) throws KeyFileException {
     requireMaySign(config);
-    if (Files.exists(config.home().validatorKey())) {
+    List<Path> present = new ValidatorKeyFiles(config.home().validatorKey()).present();
+    if (!present.isEmpty()) {
       throw OperatorError.usage(
           RemoteSignerKeys.LINK_KEY.key()
               + " is set, but "
-              + config.home().validatorKey()
+              + present.getFirst()
               + " exists. Move that file to the signer's host, and keep its first line in "
               + config.validatorFile()
               + ".");
@@ -223,9 +229,7 @@ public final class HomeFiles {
 
   /** Returns the validator's first key, wherever its private key is. Fails like the above. */
   public static PublicKey validatorIdentity(NodeConfig config) throws KeyFileException {
-    return config.hasRemoteSigner()
-        ? remoteKeys(config).getFirst()
-        : validatorKey(config).publicKey();
+    return config.hasRemoteSigner() ? remoteKeys(config).getFirst() : readKeys(config).identity();
   }
 
   private static void requireMaySign(NodeConfig config) {

@@ -1,9 +1,12 @@
 package org.alphadelta.core;
 
-/** A remote {@link Signer} has read the request and will not sign it. */
+/** A {@link Signer} has read the request and will not sign it. */
 public final class SignerRefused extends RuntimeException {
   /** The code of a request that the signer's operator has not approved yet. */
   public static final String NEEDS_APPROVAL = "needs-approval";
+
+  /** The code of a request for a key that the signer does not hold, or no longer holds. */
+  public static final String UNKNOWN_KEY = "signer-unknown-key";
 
   private static final long serialVersionUID = 1L;
 
@@ -17,6 +20,11 @@ public final class SignerRefused extends RuntimeException {
   /** Returns whether the same request succeeds once the signer's operator has approved it. */
   public boolean awaitsApproval() {
     return rejection.code().equals(NEEDS_APPROVAL);
+  }
+
+  /** Returns whether the private key is absent, as after its operator has destroyed it. */
+  public boolean lacksKey() {
+    return rejection.code().equals(UNKNOWN_KEY);
   }
 
   public Rejection rejection() {

@@ -128,7 +128,7 @@ public final class KeyFile {
   public static Optional<PublicKey> publicKey(Path file) {
     try {
       if (Files.notExists(file)) {
-        return Optional.of(PublicKeyFile.read(PublicKeyFile.of(file)).getFirst());
+        return new ValidatorKeyFiles(file).listed().stream().findFirst();
       }
       return named(text(file)).map(PublicKey::ofHex);
     } catch (KeyFileException | IllegalArgumentException unreadable) {
@@ -192,7 +192,7 @@ public final class KeyFile {
     return text.append("\n-----END ").append(PEM_TYPE).append("-----\n").toString();
   }
 
-  private static void writeSynced(Path file, String text) throws IOException {
+  static void writeSynced(Path file, String text) throws IOException {
     boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
     FileAttribute<?>[] ownerOnly =
         posix

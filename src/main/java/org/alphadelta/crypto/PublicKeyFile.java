@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
 
 /**
- * The file that stands in for a key file whose private keys are at a remote signer: {@code
- * validator.pub} for {@code validator.key}. It lists public keys, oldest first. Each line has the
- * form of a {@link KeyFile}'s first line.
+ * The file that stands in for a key file whose private keys are at a remote signer, or may be
+ * destroyed after a rotation: {@code validator.pub} for {@code validator.key}. It lists public
+ * keys, oldest first. Each line has the form of a {@link KeyFile}'s first line.
  */
 public final class PublicKeyFile {
   /** The most keys in a file. A validator gains one with each rotation. */

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -25,6 +27,9 @@ import org.alphadelta.core.SignerRefused;
  * never changed. Rotation number N adds {@code validator-<first key's first 8 digits>-N.key}, with
  * the same passphrase. A home that gets another first key therefore ignores the files of the old
  * one.
+ *
+ * <p>From the first rotation on, a {@link PublicKeyFile} lists all keys. It keeps the first key
+ * known, which names the signing states, so the files of earlier keys can be destroyed.
  *
  * <p>A new file goes into {@code keys/}. If that directory is read-only, or is another volume and
  * so may not outlast the process, it goes into {@value #SPARE_DIRECTORY}. Both are read.
@@ -45,26 +50,93 @@ public record ValidatorKeyFiles(Path first) {
     return List.copyOf(numbered(identity).values());
   }
 
-  /**
-   * Returns the validator's public keys, oldest first, also if they are at a remote signer. It
-   * needs no passphrase. Unreadable files are left out, and the list is empty without the first
-   * key.
-   */
-  public List<PublicKey> publicKeys() {
-    if (Files.notExists(first)) {
-      try {
-        return PublicKeyFile.read(PublicKeyFile.of(first));
-      } catch (KeyFileException none) {
-        return List.of();
-      }
-    }
-    return Stream.concat(Stream.of(first), rotated().stream())
-        .flatMap(file -> KeyFile.publicKey(file).stream())
+  /** Returns the private key files that exist, oldest first. */
+  public List<Path> present() {
+    return Stream.concat(
+            Stream.of(first).filter(file -> !Files.notExists(file)), rotated().stream())
         .toList();
   }
 
   /**
-   * Decrypts all keys. Their {@link ValidatorKeys#rotation} stores the next key.
+   * Returns the file that lists the keys: that in {@code keys/}, unless the spare one extends it.
+   */
+  public Path listFile() {
+    Path usual = PublicKeyFile.of(first);
+    Path other = spare().resolve(usual.getFileName());
+    List<PublicKey> known = listedIn(usual);
+    List<PublicKey> more = listedIn(other);
+    return more.size() > known.size() && more.containsAll(known) ? other : usual;
+  }
+
+  /** Returns the keys in {@link #listFile}, or none if it is missing or unreadable. */
+  public List<PublicKey> listed() {
+    return listedIn(listFile());
+  }
+
+  private static List<PublicKey> listedIn(Path file) {
+    try {
+      return PublicKeyFile.read(file);
+    } catch (KeyFileException none) {
+      return List.of();
+    }
+  }
+
+  /**
+   * Returns the validator's public keys, oldest first, also those that are destroyed or at a remote
+   * signer. It needs no passphrase. Unreadable files are left out.
+   */
+  public List<PublicKey> publicKeys() {
+    return withListed(
+        present().stream().flatMap(file -> KeyFile.publicKey(file).stream()).toList());
+  }
+
+  /** Adds the listed keys, unless the list is that of an earlier validator of this home. */
+  private List<PublicKey> withListed(List<PublicKey> found) {
+    List<PublicKey> listed = listed();
+    return found.containsAll(listed) || (Files.exists(first) && !found.contains(listed.getFirst()))
+        ? found
+        : Stream.concat(listed.stream(), found.stream()).distinct().toList();
+  }
+
+  /**
+   * Decrypts the keys, oldest first, up to the newest one that has a file. An earlier key without a
+   * file is a {@link MissingKey}.
+   *
+   * @throws KeyFileException if there is no key file, or one cannot be read
+   */
+  public List<Signer> read(Passphrase passphrase) throws KeyFileException {
+    Map<PublicKey, Signer> found = new LinkedHashMap<>();
+    List<Path> later = rotated();
+    if (later.isEmpty() || !Files.notExists(first)) {
+      KeyPair key = KeyFile.read(first, passphrase);
+      if (listed().indexOf(key.publicKey()) > 0) {
+        // As a first key, it would name other signing states than those with which it has signed.
+        throw new KeyFileException(
+            KeyFileProblem.unusable(
+                first,
+                "a rotated key",
+                "the first key or no file; rename it back to "
+                    + prefix(listed().getFirst())
+                    + listed().indexOf(key.publicKey())
+                    + ".key"));
+      }
+      found.put(key.publicKey(), key);
+      later = rotated(key.publicKey());
+    }
+    for (Path file : later) {
+      KeyPair key = KeyFile.read(file, passphrase);
+      found.put(key.publicKey(), key);
+    }
+    return withListed(List.copyOf(found.keySet())).reversed().stream()
+        .dropWhile(key -> !found.containsKey(key))
+        .map(key -> found.getOrDefault(key, new MissingKey(key)))
+        .toList()
+        .reversed();
+  }
+
+  /**
+   * Reads the keys for a node's start, and completes their list. Their {@link
+   * ValidatorKeys#rotation} stores the next key.
    *
    * @param random generates next keys; empty on a machine of a clustered validator, whose operator
    *     must put the same next key on every machine
@@ -72,12 +144,13 @@ public record ValidatorKeyFiles(Path first) {
    */
   public ValidatorKeys load(Path passphraseFile, Optional<SecureRandom> random)
       throws KeyFileException {
-    Passphrase passphrase = Passphrase.read(passphraseFile);
-    List<KeyPair> all = new ArrayList<>(List.of(KeyFile.read(first, passphrase)));
-    for (Path file : numbered(all.getFirst().publicKey()).values()) {
-      all.add(KeyFile.read(file, passphrase));
+    ValidatorKeys keys = new ValidatorKeys(read(Passphrase.read(passphraseFile)));
+    try {
+      writeList(keys);
+    } catch (IOException e) {
+      throw new KeyFileException(
+          KeyFileProblem.unusable(listFile(), KeyFile.reason(e), "a file that can be written"));
     }
-    ValidatorKeys keys = new ValidatorKeys(all);
     keys.rotateWith(() -> prepare(keys, passphraseFile, random));
     return keys;
   }
@@ -88,6 +161,7 @@ public record ValidatorKeyFiles(Path first) {
         if (keys.all().getLast().equals(keys.current())) {
           keys.add(next(keys, passphraseFile, random));
         }
+        writeList(keys);
         return keys.all().getLast();
       } catch (KeyFileException | IOException | UncheckedIOException e) {
         throw new SignerRefused(
@@ -118,10 +192,25 @@ public record ValidatorKeyFiles(Path first) {
                   + passphraseFile
                   + "', copy that file into keys/ on the other machines and restart them. Then repeat this command."));
     }
-    KeyFile.read(first, passphrase); // a passphrase that has changed would lock the new key away
+    if (files.isEmpty()) {
+      KeyFile.read(first, passphrase); // a passphrase that has changed would lock the new key away
+    }
     KeyPair key = KeyPair.generate(random.get());
     KeyFile.write(writableDirectory().resolve(name), key, passphrase, random.get());
     return key;
+  }
+
+  private void writeList(ValidatorKeys keys) throws IOException {
+    List<PublicKey> all = withListed(keys.all().stream().map(Signer::publicKey).toList());
+    if (all.size() > 1 && !all.equals(listed())) {
+      Path directory = writableDirectory();
+      Path file = directory.resolve(PublicKeyFile.of(first).getFileName());
+      Path next = directory.resolve("." + file.getFileName() + ".new");
+      Files.deleteIfExists(next);
+      KeyFile.writeSynced(next, PublicKeyFile.text(all));
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      KeyFile.syncDirectory(directory);
+    }
   }
 
   private Path writableDirectory() throws IOException {

@@ -15,7 +15,8 @@ import org.alphadelta.core.chain.CommitteeHistory;
 
 /**
  * The keys that one validator holds, oldest first. It has several after a rotation, and signs each
- * height with the key that the chain names there. Keys are only ever added. Thread-safe.
+ * height with the key that the chain names there. Keys are only ever added. An earlier key may be a
+ * {@link MissingKey}. Thread-safe.
  */
 public final class ValidatorKeys {
   private final List<Signer> keys;

@@ -2,6 +2,9 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,16 +23,15 @@ class ValidatorCommandsIT {
   @TempDir private Path directory;
 
   @Test
-  void rotatesTwiceAndKeepsSigningAfterARestart() {
+  void rotatesTwiceAndKeepsSigningWithoutItsOldKeys() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
       sole.awaitBlocks(2);
       type(sole, "rotate-key").exitsWith(ExitCode.NOT_CONFIRMED);
-      type(sole, "rotate-key", "--yes", "--wait").exitsWith(0);
-      type(sole, "rotate-key", "--yes", "--wait").exitsWith(0);
-      sole.stop();
-      sole.start();
-      sole.awaitBlocks(2);
+      assertThat(key(sole, 1).findValuesAsText("code")).containsExactly("committee");
+      rotateAndDestroy(sole, 1);
+      rotateAndDestroy(sole, 2);
+      assertThat(key(sole, 1).path("needed_for")).as("its attestation is still served").isEmpty();
 
       ValidatorsJson now =
           Json.read(type(sole, "list", "-o", "json").exitsWith(0).out(), ValidatorsJson.class);
@@ -50,6 +52,30 @@ class ValidatorCommandsIT {
       type(sole, "vote", "5f0c93ab", "yes").isRefused(3, "unknown-change");
       type(sole, "vote", "5f0c93ab", "abstain").isRefused(2, "yes, no");
     }
+  }
+
+  /**
+   * Rotates, types the commands that {@code keys list} suggests, and restarts without the old key.
+   */
+  private static void rotateAndDestroy(SoleValidator sole, int number) throws IOException {
+    type(sole, "rotate-key", "--yes", "--wait").exitsWith(0);
+    JsonNode old = key(sole, number);
+    assertThat(old.path("safe_to_destroy").asBoolean()).isFalse();
+    assertThat(old.findValuesAsText("code")).containsExactly("credits", "credits");
+    for (String sentence : old.findValuesAsText("sentence")) {
+      new Cli().type(sentence.substring(sentence.indexOf("tx transfer"))).exitsWith(0);
+    }
+    assertThat(key(sole, number).path("safe_to_destroy").asBoolean()).isTrue();
+    Files.delete(Path.of(old.path("file").asText()));
+    sole.stop();
+    sole.start();
+    sole.awaitBlocks(2);
+  }
+
+  private static JsonNode key(SoleValidator sole, int number) {
+    return SoleValidator.command("keys", "list", "--home", sole.home().toString())
+        .path("keys")
+        .path(number);
   }
 
   private static Cli.Outcome type(SoleValidator sole, String... words) {

@@ -20,6 +20,8 @@ import org.alphadelta.governance.Actors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ValidatorKeyFilesTest {
   private static final Passphrase PASSPHRASE = Passphrase.of("a passphrase");
@@ -86,5 +88,36 @@ class ValidatorKeyFilesTest {
     Files.writeString(home.resolve("keys/passphrase"), "another passphrase\n");
     assertThatThrownBy(() -> keys.rotation().prepare()).isInstanceOf(SignerRefused.class);
     assertThat(files.rotated()).isEmpty();
+  }
+
+  private void rotateAndDestroyTheFirstKey() throws Exception {
+    QuickKeys.write(home.resolve("keys").resolve(SECOND), Actors.pair(2), PASSPHRASE);
+    load(false);
+    Files.delete(files.first());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"keys", ValidatorKeyFiles.SPARE_DIRECTORY})
+  void aDestroyedFirstKeyStillNamesTheSigningStates(String listDirectory) throws Exception {
+    rotateAndDestroyTheFirstKey();
+    Files.move(
+        files.listFile(),
+        Files.createDirectories(home.resolve(listDirectory)).resolve("validator.pub"));
+
+    assertThat(load(false).all()).hasSize(2).first().isEqualTo(new MissingKey(Actors.v(1)));
+    assertThat(KeyFile.publicKey(files.first())).contains(Actors.v(1));
+  }
+
+  @Test
+  void aRotatedKeyNeverBecomesAFirstKey() throws Exception {
+    rotateAndDestroyTheFirstKey();
+    Files.move(home.resolve("keys").resolve(SECOND), files.first());
+    assertThatThrownBy(() -> load(false))
+        .isInstanceOf(KeyFileException.class)
+        .hasMessageContaining(SECOND);
+
+    Files.move(files.first(), home.resolve("keys").resolve(SECOND));
+    Files.delete(files.listFile());
+    assertThatThrownBy(() -> load(false)).isInstanceOf(KeyFileException.class);
   }
 }

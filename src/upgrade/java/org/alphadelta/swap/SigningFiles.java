@@ -52,6 +52,7 @@ record SigningFiles(NodeEnvironment environment) {
     }
     return switch (outcome) {
       case AttestationSlot.Recorded recorded -> Optional.empty();
+      case AttestationSlot.KeyMissing missing -> Optional.empty();
       case AttestationSlot.Refused refused ->
           Optional.of(Obstacle.attested(refused.earlier().attestation().pair(), upgrade.target()));
     };

@@ -69,11 +69,11 @@ final class OwnTransactions {
 
   private Optional<CommandResult> attempt(Waiting first) {
     Payload payload = first.submit().payload();
-    if (!(first.signer() instanceof RemoteSigner remote)) {
-      Transaction draft = pool.draft(first.signer(), payload);
-      return Optional.of(pool.add(SignedTransaction.sign(draft, first.signer())));
-    }
     try {
+      if (!(first.signer() instanceof RemoteSigner remote)) {
+        Transaction draft = pool.draft(first.signer(), payload);
+        return Optional.of(pool.add(SignedTransaction.sign(draft, first.signer())));
+      }
       if (sent.isEmpty()) {
         Transaction draft = pool.draft(remote, payload);
         sent =

@@ -117,6 +117,7 @@ final class GenesisAttester {
             governor.publicKey());
     return switch (slot.attest(pair, governor)) {
       case AttestationSlot.Recorded recorded -> new Prepared(Optional.of(recorded.attestation()));
+      case AttestationSlot.KeyMissing missing -> new Prepared(Optional.empty());
       case AttestationSlot.Refused refused ->
           new Refused(
               "this governor has already attested "

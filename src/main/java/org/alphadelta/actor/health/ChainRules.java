@@ -145,6 +145,13 @@ final class ChainRules {
   }
 
   private static Optional<String> whyNotSigning(Facts facts, Chain chain, Facts.Signing own) {
+    // A node that is catching up passes heights of keys that have left since.
+    if (own.missingKey().isPresent() && behind(facts, chain).isEmpty()) {
+      return Optional.of(
+          lenientFormat(
+              "%s needs this validator's key %s, whose file is missing; restore it into keys/ and restart the node",
+              chain.name(), own.missingKey().get().brief()));
+    }
     if (chain.height() < own.withheldHeight()) {
       return Optional.of(
           lenientFormat(

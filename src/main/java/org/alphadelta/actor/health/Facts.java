@@ -100,8 +100,10 @@ public record Facts(
    *     height after which its key joined. Certificates leave out the slowest validators, although
    *     they vote.
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
+   * @param missingKey its key in the committee, if that key's file is gone
    */
-  public record Signing(long signedHeight, long votedHeight, long withheldHeight) {}
+  public record Signing(
+      long signedHeight, long votedHeight, long withheldHeight, Optional<PublicKey> missingKey) {}
 
   /**
    * The connections for the current chains, or for the search for a genesis.

@@ -19,6 +19,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.MissingKey;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
@@ -92,10 +93,18 @@ final class NodeFacts {
         catchUp(chain.view().head()));
   }
 
-  private static Facts.Signing signing(ChainPair.Advanced chain, PublicKey self) {
+  private Facts.Signing signing(ChainPair.Advanced chain, PublicKey self) {
     long joined = chain.view().head().committees().joinedAfter(self);
     return new Facts.Signing(
-        chain.view().signedHeight(), Math.max(chain.votedHeight(), joined), chain.withheldHeight());
+        chain.view().signedHeight(),
+        Math.max(chain.votedHeight(), joined),
+        chain.withheldHeight(),
+        setup
+            .environment()
+            .keys()
+            .flatMap(own -> own.get(self))
+            .filter(MissingKey.class::isInstance)
+            .map(Signer::publicKey));
   }
 
   /** Returns the key with which this process can sign in a committee, if any. */

@@ -19,6 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.MissingKey;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.wire.Limits;
@@ -209,7 +210,7 @@ final class ServedPairs {
    * the newest one, which the chains may name next.
    */
   List<Signer> shown(ValidatorKeys own) {
-    List<Signer> all = own.all();
+    List<Signer> all = own.all().stream().filter(key -> !(key instanceof MissingKey)).toList();
     Stream<PublicKey> wanted =
         Stream.concat(
             Stream.of(all.getLast().publicKey()).filter(key -> !isRetired(key)),

@@ -262,4 +262,27 @@ public interface ValidatorApi {
       Address sender,
       String summary,
       Optional<OutlookJson> outlook) {}
+
+  /** The keys of this node's validator, oldest first. */
+  record OwnKeysJson(List<OwnKeyJson> keys) {}
+
+  /**
+   * One key of this node's validator.
+   *
+   * @param neededFor why the private key must be kept; empty if it is safe to destroy
+   */
+  record OwnKeyJson(PublicKey key, List<KeyNeedJson> neededFor) {}
+
+  /**
+   * One reason to keep a private key.
+   *
+   * @param code committee, unused, delta, proposal, attestation, credits, last-key, key-list or
+   *     behind
+   * @param sentence the reason, and what to do. In a command, KEY_OPTIONS stands for the options
+   *     that name the key file and the node.
+   */
+  record KeyNeedJson(String code, String sentence) {
+    /** The placeholder for options that only the client knows. */
+    public static final String KEY_OPTIONS = "KEY_OPTIONS";
+  }
 }

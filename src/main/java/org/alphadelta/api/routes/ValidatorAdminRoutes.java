@@ -3,9 +3,11 @@ package org.alphadelta.api.routes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.alphadelta.actor.CommandResult;
+import org.alphadelta.actor.chain.LedgerView;
 import org.alphadelta.actor.node.NodePort;
 import org.alphadelta.actor.node.ValidatorPort;
 import org.alphadelta.api.http.Answer;
@@ -22,6 +24,7 @@ import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.DepartureRequestJson;
 import org.alphadelta.api.json.ValidatorApi.OutlookJson;
+import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -73,7 +76,12 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
             .named("rotateKey", SubmittedChangeJson.class),
         post("/departure", "Take this validator out of the committee", SMALL, this::leave)
             .named("leaveCommittee", SubmittedChangeJson.class)
-            .accepting(DepartureRequestJson.class));
+            .accepting(DepartureRequestJson.class),
+        Operation.get(
+                PATH + "/keys",
+                "List this validator's keys, and why each is still needed",
+                this::ownKeys)
+            .named("listOwnKeys", OwnKeysJson.class));
   }
 
   private static Operation post(
@@ -92,6 +100,14 @@ record ValidatorAdminRoutes(NodeClient client, ValidatorPort validator) {
             throw refused(Rejection.of("not-ready", String.valueOf(e.getMessage())));
           }
         });
+  }
+
+  private CompletionStage<Answer> ownKeys(Call call) {
+    List<PublicKey> own = Json.list(keys().all(), Signer::publicKey);
+    LedgerView alpha =
+        client.chain(call, ChainKind.ALPHA, view -> view).toCompletableFuture().join();
+    return CompletableFuture.completedFuture(
+        Answer.ok(KeyNeeds.read(client.node(), alpha, own).json()));
   }
 
   private ApplicationJson apply(Call call) {

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;

@@ -23,14 +23,13 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.AccountsRoot;
-import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
@@ -141,7 +140,7 @@ final class GenesisImport extends ContextCommand {
               && signer.filter(pair.committee().keys(Role.GOVERNOR)::contains).isPresent();
       Optional<SignedAttestation> attestation =
           attests && !config.hasRemoteSigner()
-              ? Optional.of(attest(layout, pair, HomeFiles.validatorKey(config)))
+              ? attest(layout, pair, HomeFiles.readKeys(config).current())
               : Optional.empty();
       if (attests && config.hasRemoteSigner()) {
         shell()
@@ -263,21 +262,14 @@ final class GenesisImport extends ContextCommand {
     }
   }
 
-  private SignedAttestation attest(HomeLayout layout, GenesisPair pair, KeyPair validator) {
-    Attestation unsigned = Attestation.of(pair, validator.publicKey());
+  private Optional<SignedAttestation> attest(
+      HomeLayout layout, GenesisPair pair, Signer validator) {
     AttestationSlot slot =
         new AttestationSlot(
             disk, layout, pair.id().network(), pair.id().generation(), validator.publicKey());
-    Optional<SignedAttestation> earlier = slot.read();
-    if (earlier.isPresent()) {
-      if (!earlier.get().attestation().equals(unsigned)) {
-        throw attestedOther(earlier.get(), pair);
-      }
-      return earlier.get();
-    }
-    var signed = new SignedAttestation(unsigned, validator.sign(unsigned.signingBytes()));
-    return switch (slot.record(signed)) {
-      case AttestationSlot.Recorded recorded -> recorded.attestation();
+    return switch (slot.attest(pair, validator)) {
+      case AttestationSlot.Recorded recorded -> Optional.of(recorded.attestation());
+      case AttestationSlot.KeyMissing missing -> Optional.empty();
       case AttestationSlot.Refused refused -> throw attestedOther(refused.earlier(), pair);
     };
   }

@@ -1,7 +1,5 @@
 package org.alphadelta.cli.node;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,12 +10,7 @@ import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.ContextCommand;
-import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
@@ -26,8 +19,6 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.crypto.PublicKeyFile;
-import org.alphadelta.crypto.ValidatorKeyFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +37,7 @@ public final class KeysCommand extends CommandGroup {
     return new CommandLine(new KeysCommand())
         .addSubcommand(new Generate(context.shell()))
         .addSubcommand(new Show(context.shell()))
-        .addSubcommand(new ListOfHome(context))
+        .addSubcommand(new KeysList(context))
         .addSubcommand(new KeysNewValidator(context));
   }
 
@@ -136,67 +127,6 @@ public final class KeysCommand extends CommandGroup {
     protected int run() throws KeyFileException {
       PublicKey key = KeyFile.readPlainOrEncrypted(file, passphraseFile).publicKey();
       print(addresses.text(key), addresses.json(key));
-      return ExitCode.DONE;
-    }
-  }
-
-  @Command(
-      name = "list",
-      description = "List the keys in a node's home directory.",
-      footer = "  adn keys list --home node1 -o json")
-  static final class ListOfHome extends ContextCommand {
-
-    @Mixin private final HomeOption home = new HomeOption();
-
-    ListOfHome(CliContext context) {
-      super(context);
-    }
-
-    @Override
-    protected boolean showsNames() {
-      return false;
-    }
-
-    @Override
-    protected int run() throws KeyFileException, ConfigException, IOException {
-      NodeConfig config = HomeFiles.config(home.existing(), context);
-      Passphrase passphrase = Passphrase.read(config.passphraseFile());
-      NetworkId network = HomeFiles.network(config);
-      List<String> lines = new ArrayList<>();
-      record Key(String name, String file, PublicKey key, Address address) {}
-      List<Key> keys = new ArrayList<>();
-      List<Map.Entry<String, Path>> files = new ArrayList<>();
-      files.add(Map.entry("node", config.nodeKeyFile()));
-      files.add(Map.entry("validator", config.home().validatorKey()));
-      new ValidatorKeyFiles(config.home().validatorKey())
-          .rotated()
-          .forEach(file -> files.add(Map.entry("rotated", file)));
-      for (Map.Entry<String, Path> entry : files) {
-        if (entry.getKey().equals("validator") && config.hasRemoteSigner()) {
-          for (PublicKey key : PublicKeyFile.read(config.validatorFile())) {
-            Address address = new Address(network, key);
-            lines.add("validator  " + key.hex() + " " + address + " (at the remote signer)");
-            keys.add(new Key("validator", config.validatorFile().toString(), key, address));
-          }
-          continue;
-        }
-        if (entry.getKey().equals("validator")
-            && !Files.exists(entry.getValue())
-            && config.role() == NodeConfig.NodeRole.OBSERVER) {
-          continue;
-        }
-        PublicKey key = KeyFile.read(entry.getValue(), passphrase).publicKey();
-        Address address = new Address(network, key);
-        lines.add(
-            String.format(Locale.ROOT, "%-10s %s %s", entry.getKey(), key.hex(), address)
-                + (entry.getKey().equals("rotated") ? " (" + entry.getValue() + ")" : ""));
-        keys.add(new Key(entry.getKey(), entry.getValue().toString(), key, address));
-      }
-      if (files.getLast().getKey().equals("rotated")) {
-        lines.add(
-            "The chain names one of the validator's keys at a time. 'adn status' shows which.");
-      }
-      print(lines, Map.of("keys", keys));
       return ExitCode.DONE;
     }
   }

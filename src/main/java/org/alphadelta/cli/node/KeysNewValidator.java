@@ -1,7 +1,7 @@
 package org.alphadelta.cli.node;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
@@ -19,6 +19,7 @@ import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -52,9 +53,10 @@ final class KeysNewValidator extends ContextCommand {
       throw OperatorError.no(
           "This home shares its key with a cluster or a remote signer. Create a new home with 'adn init'.");
     }
-    if (Files.exists(config.validatorFile())) {
+    List<Path> present = new ValidatorKeyFiles(config.validatorFile()).present();
+    if (!present.isEmpty()) {
       throw OperatorError.no(
-          config.validatorFile()
+          present.getLast()
               + " exists. To change a key that you still have, run 'adn validator rotate-key'. To give it up, move the file away first.");
     }
     HomeLayout layout = HomeFiles.layout(config.home());

@@ -52,14 +52,19 @@ final class KeyLoader {
     };
   }
 
-  /** Writes a key into the signer's directory, encrypted with the directory's passphrase. */
-  HeldKey store(KeyPair key, boolean isImported) throws KeyFileException {
+  /**
+   * Writes a key into the signer's directory, encrypted with the directory's passphrase. A
+   * destroyed key gets an entry without a file.
+   */
+  HeldKey store(Signer key, boolean isImported) throws KeyFileException {
     Path file = Path.of("keys", "validator-" + key.publicKey().brief() + ".key");
-    KeyFile.write(
-        home.root().resolve(file),
-        key,
-        Passphrase.read(home.root().resolve(SignerHome.PASSPHRASE)),
-        shell.random());
+    if (key instanceof KeyPair pair) {
+      KeyFile.write(
+          home.root().resolve(file),
+          pair,
+          Passphrase.read(home.root().resolve(SignerHome.PASSPHRASE)),
+          shell.random());
+    }
     return new HeldKey(
         key.publicKey(), new HeldKey.InFile(file, Optional.of(SignerHome.PASSPHRASE)), isImported);
   }

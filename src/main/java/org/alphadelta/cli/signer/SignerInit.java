@@ -19,6 +19,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
@@ -110,7 +111,7 @@ public final class SignerInit extends ContextCommand {
       throws IOException, KeyFileException {
     HomeLayout layout = HomeFiles.layout(node.home());
     try (HomeLock lock = HomeFiles.lock(node.home())) {
-      List<KeyPair> pairs = keysOf(node);
+      List<Signer> pairs = HomeFiles.readKeys(node).all();
       List<SigningFolder.Entry> signed = movable(node, layout);
       if (given.isPresent()
           && pairs.stream().noneMatch(pair -> pair.publicKey().equals(given.get().publicKey()))) {
@@ -126,7 +127,7 @@ public final class SignerInit extends ContextCommand {
               + ". From then on, only this signer can sign for it.");
       create(home);
       List<HeldKey> keys = new ArrayList<>();
-      for (KeyPair pair : pairs) {
+      for (Signer pair : pairs) {
         boolean isGiven = given.filter(key -> key.publicKey().equals(pair.publicKey())).isPresent();
         keys.add(isGiven ? given.orElseThrow() : loader.store(pair, true));
       }
@@ -150,17 +151,7 @@ public final class SignerInit extends ContextCommand {
     }
   }
 
-  /** Reads the validator's keys, oldest first. */
-  private static List<KeyPair> keysOf(NodeConfig node) throws KeyFileException {
-    KeyPair first = HomeFiles.validatorKey(node);
-    List<KeyPair> all = new ArrayList<>(List.of(first));
-    for (Path file : new ValidatorKeyFiles(node.home().validatorKey()).rotated(first.publicKey())) {
-      all.add(KeyFile.read(file, Passphrase.read(node.passphraseFile())));
-    }
-    return all;
-  }
-
-  /** The first key goes last, because the node refuses to use a remote signer while it exists. */
+  /** The node refuses to use a remote signer until all of these files are gone. */
   private static void deleteKeys(Disk disk, ValidatorKeyFiles files, SignerSettings moved) {
     files.rotated(moved.identity()).forEach(file -> new FileTree(disk, file).delete());
     // A file in keys/ hides one of the same name in the spare directory, which is usually its copy.

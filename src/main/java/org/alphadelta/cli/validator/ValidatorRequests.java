@@ -40,7 +40,10 @@ final class ValidatorRequests {
           shell(),
           "The current key can never be a validator of this chain again. Its credits stay in its account.");
       report(send("/rotation", Bytes.EMPTY).changeId(), change -> true);
-      shell().say("Back up the new key now. The old key alone can no longer run this validator.");
+      shell()
+          .say(
+              "Back up the new key and validator.pub now. The old key alone can no longer run this validator.");
+      shell().say("Keep the old key until 'adn keys list' says that it is safe to destroy.");
       return ExitCode.DONE;
     }
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.ContextCommand;
 import org.alphadelta.cli.HomeFiles;
@@ -102,12 +103,10 @@ final class AddCommand extends ContextCommand {
                 HomeFiles.layout(own).clusterKey(),
                 own.pinFile(),
                 ClusterSettings.authority(own)));
-    new ValidatorKeyFiles(own.validatorKey())
-        .rotated().stream()
-            .map(
-                file ->
-                    own.root().resolve(own.root().toAbsolutePath().normalize().relativize(file)))
-            .forEach(files::add);
+    ValidatorKeyFiles keys = new ValidatorKeyFiles(own.validatorKey());
+    Stream.concat(keys.rotated().stream(), Stream.of(keys.listFile().toAbsolutePath().normalize()))
+        .map(file -> own.root().resolve(own.root().toAbsolutePath().normalize().relativize(file)))
+        .forEach(files::add);
     List<String> lines =
         new ArrayList<>(List.of("created " + created + ", the home of machine " + machine));
     for (Setting<String> secret :

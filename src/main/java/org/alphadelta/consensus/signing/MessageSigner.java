@@ -17,6 +17,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.crypto.MissingKey;
 import org.alphadelta.crypto.ValidatorKeys;
 
 /**
@@ -110,11 +111,12 @@ public final class MessageSigner {
 
   /**
    * Returns the key that signs a height. Returns empty if the committee names none of this
-   * validator's keys, or if the height is above the terminal mark.
+   * validator's keys, if that key's file is missing, or if the height is above the terminal mark.
    */
   public Optional<PublicKey> keyFor(long height, Committee committee)
       throws IOException, SafetyViolation {
-    Optional<PublicKey> named = keys.in(committee).map(Signer::publicKey);
+    Optional<PublicKey> named =
+        keys.in(committee).filter(key -> !(key instanceof MissingKey)).map(Signer::publicKey);
     return named.isEmpty() || open().isPastMark(height) ? Optional.empty() : named;
   }
 

@@ -63,7 +63,7 @@ public enum ConditionCode implements Labeled {
       3,
       "not-signing",
       "This validator is in the committee but does not sign: it has voted on none of the last"
-          + " 20 blocks, its watermark was raised, or none of its machines holds the seat.",
+          + " 20 blocks, its key file is missing, its watermark was raised, or none of its machines holds the seat.",
       "Run 'adn signer status', and check this machine's load, clock and peers."),
   NEW_QUORUM_MISSING(
       CRITICAL,

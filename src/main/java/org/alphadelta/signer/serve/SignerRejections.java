@@ -3,6 +3,7 @@ package org.alphadelta.signer.serve;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Attestation;
@@ -20,7 +21,7 @@ final class SignerRejections {
 
   static Rejection unknownKey(PublicKey key) {
     return Rejection.of(
-        "signer-unknown-key", "The signer does not hold the key " + key.hex() + ".");
+        SignerRefused.UNKNOWN_KEY, "The signer does not hold the key " + key.hex() + ".");
   }
 
   static Rejection otherNetwork(NetworkId network) {

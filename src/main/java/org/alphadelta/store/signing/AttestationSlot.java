@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.genesis.Attestation;
@@ -42,6 +43,9 @@ public final class AttestationSlot {
    */
   public record Refused(SignedAttestation earlier) implements Outcome {}
 
+  /** No attestation is stored, and the private key is gone. The node must go on without it. */
+  public record KeyMissing() implements Outcome {}
+
   public AttestationSlot(
       Disk disk, HomeLayout home, NetworkId network, int generation, PublicKey key) {
     this.path = home.attestation(network.number(), generation, key);
@@ -78,7 +82,14 @@ public final class AttestationSlot {
           ? new Recorded(earlier.get())
           : new Refused(earlier.get());
     }
-    return record(new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));
+    try {
+      return record(new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));
+    } catch (SignerRefused refused) {
+      if (refused.lacksKey()) {
+        return new KeyMissing();
+      }
+      throw refused;
+    }
   }
 
   public Outcome record(SignedAttestation signed) {

@@ -106,11 +106,14 @@ public final class SigningFolder {
    * missing. The list is empty if the home has no validator key.
    */
   List<Damaged> lacking(GenesisPairId pair) {
-    if (!disk.exists(home.validatorKey()) && !disk.exists(PublicKeyFile.of(home.validatorKey()))) {
+    Optional<PublicKey> own = KeyFile.publicKey(home.validatorKey());
+    if (own.isEmpty()
+        && !disk.exists(home.validatorKey())
+        && !disk.exists(PublicKeyFile.of(home.validatorKey()))) {
       return List.of();
     }
     List<String> names = disk.list(home.signing());
-    Optional<PublicKey> own = KeyFile.publicKey(home.validatorKey());
+
     List<Damaged> lacking = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {
       ChainId chain = pair.chain(kind);

@@ -47,7 +47,8 @@ class ConditionRulesTest {
     assertThat(codes(with(observer, "peers", new Facts.Peers(1, Set.of(), 1, List.of()))))
         .isEmpty();
     assertThat(codes(sole)).as("tolerates no fault, and needs no peer").isEmpty();
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0, 0))))).isEmpty();
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(81, 0, 0, Optional.empty())))))
+        .isEmpty();
     assertThat(codes(with(HEALTHY, "peers", with(HEALTHY.peers(), "foreign", List.of("devnet")))))
         .as("one peer stayed behind in an upgrade")
         .isEmpty();
@@ -76,23 +77,27 @@ class ConditionRulesTest {
     Facts.Chain stalled = SampleFacts.causing(CHAIN_STALLED).chains().getFirst();
     assertThat(codes(with(stalled, "freshness", OLD))).containsExactly(CHAIN_STALLED);
     assertThat(codes(with(old, "clockAheadMillis", 60_000L))).containsExactly(CLOCK_WRONG);
-    assertThat(codes(with(old, "signing", Optional.of(new Facts.Signing(1, 0, 0)))))
+    assertThat(
+            codes(with(old, "signing", Optional.of(new Facts.Signing(1, 0, 0, Optional.empty())))))
         .containsExactly(NODE_BEHIND);
     assertThat(codes(with(old, "current", false))).isEmpty();
   }
 
   @Test
   void aRaisedWatermarkOrAVacantSeatMeansNotSigning() {
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(99, 0, 101)))))
+    assertThat(
+            codes(chain("signing", Optional.of(new Facts.Signing(99, 0, 101, Optional.empty())))))
         .containsExactly(NOT_SIGNING);
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 0, 100))))).isEmpty();
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 0, 100, Optional.empty())))))
+        .isEmpty();
     assertThat(codes(SampleFacts.seat(false, Optional.empty()))).containsExactly(NOT_SIGNING);
   }
 
   @Test
   void aSlowValidatorSignsAlthoughNoCertificateNamesIt() {
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 81, 0))))).isEmpty();
-    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 80, 0)))))
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 81, 0, Optional.empty())))))
+        .isEmpty();
+    assertThat(codes(chain("signing", Optional.of(new Facts.Signing(0, 80, 0, Optional.empty())))))
         .containsExactly(NOT_SIGNING);
   }
 
@@ -170,5 +175,12 @@ class ConditionRulesTest {
           .extracting(Condition::code)
           .isSubsetOf(ConditionCode.CHANGE_PENDING);
     }
+  }
+
+  @Test
+  void aMissingKeyThatTheCommitteeNamesIsReportedAtOnce() {
+    Facts.Signing own = new Facts.Signing(100, 0, 0, Optional.of(Actors.v(1)));
+    assertThat(codes(chain("signing", Optional.of(own))))
+        .containsExactly(ConditionCode.NOT_SIGNING);
   }
 }

@@ -41,7 +41,7 @@ public final class SampleFacts {
           Actors.committee(4, 0),
           new Liveness(400, false, 4, List.of(), List.of()),
           Freshness.of(Freshness.State.CURRENT),
-          Optional.of(new Facts.Signing(100, 0, 0)),
+          Optional.of(new Facts.Signing(100, 0, 0, Optional.empty())),
           0,
           new Facts.CatchUp(0, Optional.empty(), Optional.empty()));
 
@@ -124,7 +124,8 @@ public final class SampleFacts {
           with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
       case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));
       case SWAP_BLOCKED -> upgrades("blocked", Optional.of("disk-failed"));
-      case NOT_SIGNING -> chain("signing", Optional.of(new Facts.Signing(80, 0, 0)));
+      case NOT_SIGNING ->
+          chain("signing", Optional.of(new Facts.Signing(80, 0, 0, Optional.empty())));
       case CHAIN_STALLED -> stalled(List.of(v(3), v(4)), List.of());
       case EVIDENCE_FOUND -> with(HEALTHY, "offenders", List.of(v(2)));
       case DISK_LOW -> disk(999);

@@ -24,8 +24,9 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.store.signing.SigningFolder;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("campaign")
 class SignerMoveTest {
@@ -35,8 +36,10 @@ class SignerMoveTest {
   @TempDir private Path directory;
   private final Cli cli = new Cli();
 
-  @Test
-  void aValidatorMovesWithItsWatermarkOnceTheOperatorConfirms() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aValidatorMovesWithItsWatermarkOnceTheOperatorConfirms(boolean firstKeyIsGone)
+      throws Exception {
     HomeLayout node = new HomeLayout(directory.resolve("node"));
     SignerHome signer = SignerHome.of(directory.resolve("signer"));
     Cli.init(node.home(), "devnet");
@@ -54,6 +57,9 @@ class SignerMoveTest {
     String move = "signer init --home %s --network devnet --from %s";
     cli.type(move, signer.root(), node.home()).exitsWith(ExitCode.NOT_CONFIRMED);
     assertThat(node.validatorKey()).exists();
+    if (firstKeyIsGone) {
+      Files.delete(node.validatorKey());
+    }
     cli.type(move + " --yes", signer.root(), node.home()).exitsWith(ExitCode.DONE);
 
     assertThat(signer.settings().publicKeys()).isEqualTo(keys).endsWith(next.publicKey());

@@ -84,7 +84,10 @@ public final class ChaosNode {
     OwnVoteFilter.install();
     NodeConfig config = HomeFiles.config(home, context);
     KeyPair nodeKey = HomeFiles.nodeKey(config);
-    KeyPair key = Files.exists(home.validatorKey()) ? HomeFiles.validatorKey(config) : nodeKey;
+    KeyPair key =
+        Files.exists(home.validatorKey())
+            ? (KeyPair) HomeFiles.readKeys(config).all().getFirst()
+            : nodeKey;
     Watermarks watermarks = new Watermarks(HomeFiles.layout(home));
     Behaviors behaviors =
         Behaviors.consensus()

@@ -1,0 +1,172 @@
+package org.alphadelta.api.routes;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.actor.chain.Activity;
+import org.alphadelta.actor.chain.LedgerView;
+import org.alphadelta.actor.genesis.ServedGenesis;
+import org.alphadelta.actor.node.NodePort;
+import org.alphadelta.actor.node.NodeStatus;
+import org.alphadelta.actor.node.PairName;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
+import org.alphadelta.api.json.ValidatorApi.OwnKeyJson;
+import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.governance.GovernanceState;
+import org.alphadelta.governance.ValidatorChanges;
+import org.alphadelta.ledger.Account;
+
+/**
+ * Finds the reasons to keep each of a validator's private keys. Destroying a key is final, so
+ * whatever this node does not know yet counts as a reason.
+ *
+ * @param own the validator's keys, oldest first
+ * @param followed all chains that this node follows, including the source chains of an upgrade
+ */
+record KeyNeeds(
+    List<PublicKey> own,
+    LedgerView alpha,
+    Optional<LedgerView> delta,
+    List<LedgerView> followed,
+    Optional<ServedGenesis> genesis,
+    boolean isBehind) {
+
+  /** Waits for the node, so it must run on a request's thread. */
+  static KeyNeeds read(NodePort node, LedgerView alpha, List<PublicKey> own) {
+    NodeStatus status = node.status().toCompletableFuture().join();
+    List<NodeStatus.ChainProgress> live =
+        status.chains().stream()
+            .filter(chain -> !chain.concluded() && chain.activity() != Activity.ARCHIVED)
+            .toList();
+    return new KeyNeeds(
+        own,
+        alpha,
+        open(node, alpha.chain(), ChainKind.DELTA),
+        live.stream()
+            .flatMap(one -> open(node, one.pair().chain(one.kind()), one.kind()).stream())
+            .toList(),
+        node.genesis().toCompletableFuture().join(),
+        status.conditions().stream().anyMatch(one -> one.code() == ConditionCode.NODE_BEHIND));
+  }
+
+  private static Optional<LedgerView> open(NodePort node, ChainId ofPair, ChainKind kind) {
+    PairName pair = new PairName(Optional.of(ofPair.network()), Optional.of(ofPair.generation()));
+    return node.read(pair, kind, view -> view).toCompletableFuture().join();
+  }
+
+  OwnKeysJson json() {
+    return new OwnKeysJson(Json.list(own, key -> new OwnKeyJson(key, of(key))));
+  }
+
+  private List<KeyNeedJson> of(PublicKey key) {
+    if (alpha.nextCommittee().contains(key)) {
+      return List.of(member(alpha));
+    }
+    if (!isSuperseded(key)) {
+      return List.of(
+          new KeyNeedJson(
+              "unused", "it is in no committee yet, but a change or an upgrade may name it"));
+    }
+    return Stream.of(
+            followed.stream()
+                .filter(chain -> chain.nextCommittee().contains(key))
+                .map(KeyNeeds::member),
+            when(
+                !hasLeftDelta(key),
+                "delta",
+                "Delta has not made the change yet; keep the node running"),
+            proposals(key),
+            when(
+                !hasAttested(key),
+                "attestation",
+                "its attestation of the genesis is not stored; restart the node with this key, and see 'adn status'"),
+            Stream.concat(Stream.of(alpha), delta.stream()).flatMap(chain -> credits(chain, key)),
+            when(
+                key.equals(own.getLast()),
+                "last-key",
+                "a validator's node needs one key to start; set adn.role = observer as the last step"),
+            when(isBehind, "behind", "this node is behind; ask again when it has caught up"))
+        .flatMap(needs -> needs)
+        .toList();
+  }
+
+  /** A key that left before an upgrade is known only by a later key that these chains name. */
+  private boolean isSuperseded(PublicKey key) {
+    return own.subList(own.indexOf(key), own.size()).stream()
+        .anyMatch(one -> alpha.nextCommittee().contains(one) || changes().ended(one).isPresent());
+  }
+
+  /** Delta's committee does not tell, because Delta may not even have admitted the key yet. */
+  private boolean hasLeftDelta(PublicKey key) {
+    return delta.isPresent()
+        && changes().ended(key).stream()
+            .allMatch(
+                end -> changes().deltaClosingHeight(end, delta.get().committees()).isPresent());
+  }
+
+  private boolean hasAttested(PublicKey key) {
+    return genesis
+        .filter(
+            served ->
+                !served.pair().committee().keys(Role.GOVERNOR).contains(key)
+                    || served.attestations().stream()
+                        .anyMatch(one -> one.attestation().governor().equals(key)))
+        .isPresent();
+  }
+
+  private Stream<KeyNeedJson> proposals(PublicKey key) {
+    GovernanceState state = alpha.state().governance();
+    return Stream.concat(state.open().stream(), state.approved().stream())
+        .filter(one -> one.terms().successor().contains(key))
+        .map(
+            one ->
+                new KeyNeedJson(
+                    "proposal",
+                    "an upgrade names it in the new committee; see 'adn proposal show "
+                        + one.id().brief()
+                        + "'"));
+  }
+
+  private Stream<KeyNeedJson> credits(LedgerView chain, PublicKey key) {
+    Optional<PublicKey> current = own.stream().filter(alpha.nextCommittee()::contains).findFirst();
+    boolean isNew = current.map(chain.state()::account).orElse(Account.EMPTY).equals(Account.EMPTY);
+    // Credits that do not cover the fee cannot be moved.
+    long amount =
+        chain.state().account(key).balance() - chain.genesis().parameters().chain().fee(0, isNew);
+    String to =
+        current.map(one -> new Address(alpha.chain().network(), one).toString()).orElse("ADDRESS");
+    String kind = chain.chain().kind().label();
+    return when(
+        amount > 0,
+        "credits",
+        lenientFormat(
+            "it has credits on %s; run: adn tx transfer %s --chain %s --to %s --amount %s --wait",
+            kind, KeyNeedJson.KEY_OPTIONS, kind, to, amount));
+  }
+
+  private ValidatorChanges changes() {
+    return alpha.state().governance().changes();
+  }
+
+  private static KeyNeedJson member(LedgerView view) {
+    ChainId chain = view.chain();
+    return new KeyNeedJson(
+        "committee",
+        lenientFormat(
+            "it is in the committee of %s g%s %s",
+            chain.network(), chain.generation(), chain.kind()));
+  }
+
+  private static Stream<KeyNeedJson> when(boolean applies, String code, String sentence) {
+    return applies ? Stream.of(new KeyNeedJson(code, sentence)) : Stream.empty();
+  }
+}

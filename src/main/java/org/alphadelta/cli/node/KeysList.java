@@ -1,0 +1,186 @@
+package org.alphadelta.cli.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.KeyNeedJson;
+import org.alphadelta.api.json.ValidatorApi.OwnKeysJson;
+import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.ContextCommand;
+import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.client.AdminFile;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.ValidatorKeyFiles;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code adn keys list}: the keys of a home, and whether each validator key is still needed. */
+@Command(
+    name = "list",
+    description =
+        "List the keys in a node's home directory. If the node runs, also say which validator keys are safe to destroy.",
+    footer = "  adn keys list --home node1 -o json")
+final class KeysList extends ContextCommand {
+  @Mixin private final HomeOption home = new HomeOption();
+
+  /**
+   * One key.
+   *
+   * @param file empty if the key's file is gone
+   * @param safeToDestroy false also if the node could not be asked
+   */
+  private record Key(
+      String name,
+      Optional<String> file,
+      PublicKey key,
+      Address address,
+      boolean safeToDestroy,
+      List<KeyNeedJson> neededFor) {}
+
+  KeysList(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  protected boolean showsNames() {
+    return false;
+  }
+
+  @Override
+  protected int run() throws KeyFileException, ConfigException, IOException {
+    NodeConfig config = HomeFiles.config(home.existing(), context);
+    NetworkId network = HomeFiles.network(config);
+    PublicKey node = HomeFiles.nodeKey(config).publicKey();
+    List<Key> keys = new ArrayList<>();
+    keys.add(
+        new Key(
+            "node",
+            Optional.of(config.nodeKeyFile().toString()),
+            node,
+            new Address(network, node),
+            false,
+            List.of()));
+    Map<PublicKey, Optional<Path>> files = validatorFiles(config);
+    Map<PublicKey, List<KeyNeedJson>> verdicts = askNode(config, files.size() > 1);
+    files.forEach(
+        (key, file) -> {
+          List<KeyNeedJson> needs =
+              new ArrayList<>(
+                  Json.list(
+                      verdicts.getOrDefault(key, List.of()), need -> filled(need, config, file)));
+          if (files.size() > 1
+              && !new ValidatorKeyFiles(config.home().validatorKey()).listed().contains(key)) {
+            needs.add(
+                new KeyNeedJson(
+                    "key-list",
+                    "validator.pub does not list it; restart the node, which writes that file"));
+          }
+          keys.add(
+              new Key(
+                  keys.size() == 1 || config.hasRemoteSigner() ? "validator" : "rotated",
+                  file.map(Path::toString),
+                  key,
+                  new Address(network, key),
+                  verdicts.containsKey(key) && needs.isEmpty(),
+                  needs));
+        });
+    print(keys.stream().flatMap(key -> text(key, config).stream()).toList(), Map.of("keys", keys));
+    return ExitCode.DONE;
+  }
+
+  /**
+   * Returns the validator's keys, oldest first. It decrypts each file, to show that it is usable.
+   */
+  private static Map<PublicKey, Optional<Path>> validatorFiles(NodeConfig config)
+      throws KeyFileException {
+    Map<PublicKey, Optional<Path>> found = new LinkedHashMap<>();
+    if (config.hasRemoteSigner()) {
+      PublicKeyFile.read(config.validatorFile())
+          .forEach(key -> found.put(key, Optional.of(config.validatorFile())));
+      return found;
+    }
+    ValidatorKeyFiles files = new ValidatorKeyFiles(config.validatorFile());
+    files.publicKeys().forEach(key -> found.put(key, Optional.empty()));
+    Passphrase passphrase = Passphrase.read(config.passphraseFile());
+    boolean lacksAll = found.isEmpty() && config.role() == NodeConfig.NodeRole.VALIDATOR;
+    for (Path file : lacksAll ? List.of(files.first()) : files.present()) {
+      found.put(KeyFile.read(file, passphrase).publicKey(), Optional.of(file));
+    }
+    return found;
+  }
+
+  private Map<PublicKey, List<KeyNeedJson>> askNode(NodeConfig config, boolean hasRotated)
+      throws IOException {
+    Map<PublicKey, List<KeyNeedJson>> verdicts = new HashMap<>();
+    try {
+      AdminFile.node(config.home())
+          .get("/v1/admin/validators/keys", OwnKeysJson.class)
+          .keys()
+          .forEach(one -> verdicts.put(one.key(), one.neededFor()));
+    } catch (OperatorError unanswered) {
+      if (hasRotated) {
+        shell().say("note: cannot tell which keys are still needed: " + unanswered.getMessage());
+      }
+    }
+    return verdicts;
+  }
+
+  private static KeyNeedJson filled(KeyNeedJson need, NodeConfig config, Optional<Path> file) {
+    String options =
+        file.filter(local -> !config.hasRemoteSigner())
+            .map(local -> "--key " + local + " --passphrase-file " + config.passphraseFile())
+            .orElse("--key FILE --passphrase-file FILE");
+    return new KeyNeedJson(
+        need.code(),
+        need.sentence()
+            .replace(KeyNeedJson.KEY_OPTIONS, "--home " + config.home() + " " + options));
+  }
+
+  private static List<String> text(Key key, NodeConfig config) {
+    boolean isRemote = config.hasRemoteSigner() && key.name().equals("validator");
+    String place =
+        isRemote
+            ? " (at the remote signer)"
+            : key.name().equals("rotated") || key.file().isEmpty()
+                ? " (" + key.file().orElse("no file") + ")"
+                : "";
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        String.format(
+            Locale.ROOT, "%-10s %s %s%s", key.name(), key.key().hex(), key.address(), place));
+    key.neededFor()
+        .forEach(
+            need ->
+                lines.add((key.file().isPresent() ? "  keep: " : "  MISSING: ") + need.sentence()));
+    if (key.safeToDestroy()) {
+      lines.add(
+          key.file()
+              .map(
+                  file ->
+                      "  safe to destroy: "
+                          + (isRemote
+                              ? "the private key, but keep its entry in signer.conf"
+                              : file))
+              .orElse("  no longer needed"));
+    }
+    return lines;
+  }
+}
