@@ -27,7 +27,7 @@ final class ProofDefences {
           row(
               "PIN_HISTORY",
               "ledger.FollowedChangesTest",
-              edit("ledger.BlockPin", "history(chain, changes, height).equals(history)", "true")),
+              edit("ledger.BlockPin", "found.history.equals(history)", "true")),
           row(
               "PIN_IN_BLOCK_SYNC",
               "actor.chain.PinnedLedgerTest",
@@ -113,8 +113,8 @@ final class ProofDefences {
               "PROOF_FURTHER_BLOCKS",
               "cli.node.ProofCommandTest#refusesResponsesAndFieldsThatTheProofDoesNotCover",
               edit(
-                  "cli.node.SavedResponses",
-                  "proven.trust().checkHeader(header, certificate, proven.split())",
+                  "cli.node.SavedHistory",
+                  "signers.checkHeader(header, certificate, before)",
                   "Optional.empty()")),
           row(
               "PROOF_KEY_SPELLING",
@@ -136,7 +136,7 @@ final class ProofDefences {
               "cli.proposal.ProposalVerifyTest#aBlockNeedsTheCertificateOfItsCommittee",
               edit(
                   "cli.client.ProvenEntry",
-                  "trust.checkState(header, certificate, proof.mappings(), split)",
+                  "signers.checkState(header, certificate, proof.mappings(), split)",
                   "Optional.empty()")),
           row(
               "VOTER_WARNED_OF_DROPPED_BALANCES",
@@ -163,7 +163,7 @@ final class ProofDefences {
               "cli.proposal.ProposalVerifyTest#oldPinsReachOnlyTheGenesisThatTheCertificatesName",
               edit(
                   "cli.client.RemoteGenesis",
-                  "line.newest().equals(Optional.of(pair.id()))",
+                  "line.newest().stream().allMatch(pair::equals)",
                   "true")),
           row(
               "CERTIFICATE_SOURCE",
@@ -199,7 +199,10 @@ final class ProofDefences {
           row(
               "CERTIFICATE_CONTRADICTION",
               "cli.genesis.CertificateCommandTest",
-              edit("genesis.Succession", "if (next.isPresent() &&", "if (false &&")),
+              edit(
+                  "cli.genesis.CertificateCommand",
+                  "if (trust.contradiction().isPresent())",
+                  "if (false)")),
           row(
               "RETIRED_CERTIFICATE_IS_EVIDENCE",
               "actor.genesis.HeldCertificatesTest",

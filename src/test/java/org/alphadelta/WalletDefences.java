@@ -5,7 +5,7 @@ import static org.alphadelta.RemovedDefence.row;
 
 import java.util.List;
 
-/** The defences of the wallet commands. See {@link RemovedDefence}. */
+/** The defences of the wallet and the other verifying commands. See {@link RemovedDefence}. */
 final class WalletDefences {
   private static final String TX = "cli.wallet.TxCommandsTest#";
 
@@ -16,8 +16,45 @@ final class WalletDefences {
               "cli.wallet.AccountShowTest#aFalseBalanceIsRefusedWithPinsAndMarkedAsUnprovenWithout",
               edit(
                   "cli.wallet.AccountShow",
-                  "Balance.proven( client, trusted.get(), PinFile.read(pins), kind,",
+                  "Balance.proven(trusted.get(), kind,",
                   "Balance.believed(client, kind,")),
+          row(
+              "FILE_BLOCKS_RETIRE_SIGNERS",
+              "cli.node.ProofCommandTest#aChangeOrSplitAnywhereInTheFileRetiresItsSigners",
+              edit("cli.node.SavedHistory", "client.show(signers, Optional.of(last));", "")),
+          row(
+              "FILE_OTHER_CHAIN_COUNTS",
+              "cli.node.ProofCommandTest#aChangeOrSplitAnywhereInTheFileRetiresItsSigners",
+              edit("cli.client.LightClient", "made >= known", "true")),
+          row(
+              "FILE_RIVAL_PAGES",
+              "cli.node.ProofCommandTest#rivalChangesInOneFileAreADispute",
+              edit("cli.node.SavedHistory", "throw rivals(after);", "")),
+          row(
+              "FILE_CHAINS_AGREE",
+              "cli.node.ProofCommandTest#rivalChangesInOneFileAreADispute",
+              edit(
+                  "cli.client.LightClient", "!alpha.get(epoch).equals(delta.get(epoch))", "false")),
+          row(
+              "FILE_OLD_BLOCKS",
+              "cli.node.ProofCommandTest#aBlockBelowACheckpointPassesOnlyIfHashesLinkIt",
+              edit("cli.node.SavedHistory", "requireTrusted(block);", "")),
+          row(
+              "FILE_HASH_LINKS",
+              "cli.node.ProofCommandTest#aBlockBelowACheckpointPassesOnlyIfHashesLinkIt",
+              edit("cli.node.SavedHistory", "!linked.equals(header.hash())", "false")),
+          row(
+              "CLIENT_PAGES_COUNT",
+              "cli.client.LightClientTest#aChangeBetweenTwoRequestsIsWaitedOut",
+              edit("cli.client.RemoteProofs", "client.show(claim, Optional.empty());", "")),
+          row(
+              "CLIENT_PIN_WAITS_FOR_DELTA",
+              "cli.client.LightClientTest#aPinWaitsUntilDeltaHasMadeTheChangesOfAlpha",
+              edit("cli.client.RemoteProofs", "entry.checkCurrent(client)", "entry.check(client)")),
+          row(
+              "CLIENT_ASKS_AGAIN",
+              "cli.node.CertifiedHeightsTest",
+              edit("cli.client.LightClient", "trust.known().equals(before)", "true")),
           row(
               "WALLET_MAX_AGE",
               "cli.wallet.AccountShowTest#provesPresenceAndAbsenceAndSaysHowOldTheyAre",

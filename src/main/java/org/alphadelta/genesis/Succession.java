@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.ProposalTerms;
@@ -92,43 +91,6 @@ public sealed interface Succession {
           "two valid upgrade certificates of %s contradict each other: blocks %s and %s",
           UpgradeCertificates.source(one), one.activation().hash(), other.activation().hash());
     }
-  }
-
-  /**
-   * Picks from unordered certificates the longest sequence of consecutive, valid upgrades, at most
-   * {@link #MAX_UPGRADES}. The first must be approved by the governors in {@code pins}.
-   * Certificates that do not fit the sequence are skipped.
-   *
-   * @param source the id of the chains that the first upgrade starts from, if it is known
-   */
-  static Succession longest(
-      Pins pins,
-      Optional<GenesisPairId> source,
-      Collection<UpgradeCertificate> heap,
-      SignatureVerifier verifier) {
-    Line line = new Line(pins, List.of());
-    Optional<GenesisPairId> pair = source;
-    while (line.certificates().size() < MAX_UPGRADES) {
-      Optional<UpgradeCertificate> next = Optional.empty();
-      for (UpgradeCertificate candidate : heap) {
-        if (UpgradeCertificates.verify(candidate, line.pins(), pair, verifier)
-            instanceof UpgradeVerdict.Refused) {
-          continue;
-        }
-        if (next.isPresent() && UpgradeCertificates.contradict(next.get(), candidate)) {
-          return new Contradiction(next.get(), candidate);
-        }
-        next = next.or(() -> Optional.of(candidate));
-      }
-      if (next.isEmpty()) {
-        return line;
-      }
-      List<UpgradeCertificate> longer = new ArrayList<>(line.certificates());
-      longer.add(next.get());
-      line = new Line(pins, longer);
-      pair = line.newest();
-    }
-    return line;
   }
 
   /**

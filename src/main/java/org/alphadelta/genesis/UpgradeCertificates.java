@@ -141,7 +141,7 @@ public final class UpgradeCertificates {
 
   /**
    * Verifies an upgrade certificate offline. {@code trusted} must list the governors of the chain
-   * that approved the upgrade.
+   * that approved the upgrade. Only {@link Trust} compares it with a pinned block.
    */
   public static UpgradeVerdict verify(
       UpgradeCertificate certificate, Pins trusted, SignatureVerifier verifier) {
@@ -166,32 +166,11 @@ public final class UpgradeCertificates {
 
   /**
    * Returns whether two valid certificates prove conflicting upgrades of the same network and
-   * generation. They conflict if they differ in the old chain's genesis, the proposal or the
+   * generation. They conflict if they differ in the old chain's genesis, a validator change or the
    * activation block.
    */
   public static boolean contradict(UpgradeCertificate one, UpgradeCertificate other) {
-    return one.source().network() == other.source().network()
-        && one.source().generation() == other.source().generation()
-        && !isSame(one, other);
-  }
-
-  /** Returns whether two certificates prove the same upgrade, possibly with different signers. */
-  public static boolean isSame(UpgradeCertificate one, UpgradeCertificate other) {
-    return one.source().equals(other.source())
-        && one.proposal().equals(other.proposal())
-        && one.activation().hash().equals(other.activation().hash());
-  }
-
-  /** Finds two certificates that contradict each other. All given certificates must be valid. */
-  public static Optional<Succession.Contradiction> contradiction(List<UpgradeCertificate> held) {
-    for (UpgradeCertificate one : held) {
-      for (UpgradeCertificate other : held) {
-        if (contradict(one, other)) {
-          return Optional.of(new Succession.Contradiction(one, other));
-        }
-      }
-    }
-    return Optional.empty();
+    return one.history().contradicts(other.history());
   }
 
   /**

@@ -17,7 +17,6 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.ProposalRules;
-import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -192,13 +191,8 @@ final class UpgradeCheck {
       case ChainTrust.Followed.Proven(ChainTrust trust) ->
           trust
               .checkSplit(certificate.activation(), certificate.commit(), certificate.stayers())
-              .or(() -> trusted.block(chain).flatMap(pin -> checkPinned(pin, trust)))
               .map(why -> GenesisRejections.certificatePartRefused("activation block", why));
     };
-  }
-
-  private Optional<Rejection> checkPinned(BlockPin pin, ChainTrust trust) {
-    return pin.checkChanges(trust).or(() -> pin.checkBlock(certificate.activation()));
   }
 
   /** Validates the target committee's keys. This comes last, so that a forgery cannot cause it. */

@@ -4,10 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -35,78 +32,36 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
     checkArgument(height >= 0, "a pinned height must not be negative, found %s", height);
   }
 
-  /** Pins a block of the chain that {@code trust} has followed at least up to that block. */
-  public static BlockPin of(ChainTrust trust, long height, Hash hash, Optional<Header> split) {
+  /** Pins a block of a history that is complete at least up to that block. */
+  public static BlockPin of(History known, long height, Hash hash) {
+    Stream<Hash> changes =
+        known.changes().stream().filter(block -> block.height() <= height).map(Anchor::hash);
+    List<Bytes> parts =
+        Stream.concat(Stream.of(known.chain().genesis()), changes).map(Hash::bytes).toList();
     return new BlockPin(
         height,
         hash,
-        history(trust.chain(), trust.changes(), height),
-        split.filter(header -> header.height() <= height).map(Header::hash));
-  }
-
-  private static Hash history(ChainId chain, SortedMap<Long, Hash> changes, long height) {
-    Stream<Hash> blocks =
-        changes.entrySet().stream().filter(one -> one.getKey() <= height).map(Map.Entry::getValue);
-    List<Bytes> parts = Stream.concat(Stream.of(chain.genesis()), blocks).map(Hash::bytes).toList();
-    return Sha256.tagged("adn/committee-history", Bytes.join(parts));
+        Sha256.tagged("adn/committee-history", Bytes.join(parts)),
+        known.split().filter(block -> block.height() <= height).map(Anchor::hash));
   }
 
   /**
    * Checks that a history has exactly the changes, and the split, that precede the pinned block.
    */
   public Optional<Rejection> check(History shown) {
-    SortedMap<Long, Hash> changes = new TreeMap<>();
-    shown.changes().forEach(block -> changes.put(block.height(), block.hash()));
-    return checkChanges(shown.chain(), changes)
+    BlockPin found = of(shown, height, hash);
+    return require(
+            found.history.equals(history),
+            "The genesis and the validator changes of %s do not lead to the pinned block %s.",
+            shown.chain(),
+            height)
         .or(
             () ->
                 require(
-                    shown
-                        .split()
-                        .filter(block -> block.height() <= height)
-                        .map(Anchor::hash)
-                        .equals(split),
+                    found.split.equals(split),
                     "The history of %s omits or invents an upgrade before the pinned block %s.",
                     shown.chain(),
                     height));
-  }
-
-  /** Checks that the followed validator changes lead to the pinned block. */
-  public Optional<Rejection> checkChanges(ChainTrust trust) {
-    return checkChanges(trust.chain(), trust.changes());
-  }
-
-  private Optional<Rejection> checkChanges(ChainId chain, SortedMap<Long, Hash> changes) {
-    return require(
-        history(chain, changes, height).equals(history),
-        "The genesis and the validator changes of %s do not lead to the pinned block %s.",
-        chain,
-        height);
-  }
-
-  /**
-   * Checks that one chain can contain both the pinned block and a header. This does not vouch for a
-   * header below the pin.
-   *
-   * @param shown the header of the split that comes with it, if any
-   */
-  public Optional<Rejection> checkHeader(Header header, Optional<Header> shown) {
-    boolean splitShown =
-        split.isEmpty() || header.height() < height || shown.or(() -> upgrade(header)).isPresent();
-    return checkBlock(header)
-        .or(() -> shown.flatMap(this::checkBlock))
-        .or(
-            () ->
-                require(
-                    splitShown,
-                    "Block %s of %s omits the upgrade that came before the pinned block %s.",
-                    header.height(),
-                    header.chain(),
-                    height));
-  }
-
-  private static Optional<Header> upgrade(Header header) {
-    return Optional.of(header).filter(one -> one.upgrade().isPresent());
   }
 
   /** Checks that a header is not another block of the pinned height, nor another split. */
@@ -127,12 +82,7 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
     if (store.height() < height) {
       return Optional.empty();
     }
-    SortedMap<Long, Hash> changes = new TreeMap<>();
-    store.changes().forEach(one -> changes.put(one.header().height(), one.header().hash()));
-    Optional<Header> shown = store.split().map(SplitProof::header);
-    return checkChanges(chain, changes)
-        .or(() -> store.header(height).flatMap(this::checkBlock))
-        .or(() -> store.header(store.height()).flatMap(head -> checkHeader(head, shown)));
+    return check(History.of(chain, store)).or(() -> store.header(height).flatMap(this::checkBlock));
   }
 
   private static Optional<Rejection> require(boolean holds, String message, Object... values) {

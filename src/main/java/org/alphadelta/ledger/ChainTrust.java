@@ -2,6 +2,7 @@ package org.alphadelta.ledger;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -123,6 +124,15 @@ public final class ChainTrust {
                 .toList(),
             Optional.empty());
     return split.map(SplitProof::header).map(followed::with).orElse(followed);
+  }
+
+  /** Returns the verifier that has followed at most the first {@code count} of these changes. */
+  public ChainTrust first(int count) {
+    if (count >= changes.size()) {
+      return this;
+    }
+    long end = Iterables.get(changes.keySet(), count);
+    return new ChainTrust(chain, committees.before(end), verifier, changes.headMap(end));
   }
 
   /**

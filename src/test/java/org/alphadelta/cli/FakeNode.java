@@ -17,6 +17,7 @@ import org.alphadelta.api.json.Json;
 public final class FakeNode implements AutoCloseable {
   private final HttpServer server;
   private final Map<String, Reply> replies = new ConcurrentHashMap<>();
+  private final Map<String, Runnable> actions = new ConcurrentHashMap<>();
   private final List<String> asked = java.util.Collections.synchronizedList(new ArrayList<>());
 
   private volatile Reply otherwise =
@@ -54,6 +55,11 @@ public final class FakeNode implements AutoCloseable {
     return on(request, 200, Json.write(body).utf8());
   }
 
+  /** Runs an action once, just after the response to a request has been chosen. */
+  public void after(String request, Runnable action) {
+    actions.put(request, action);
+  }
+
   /** Sets the response to all other requests. */
   public FakeNode otherwise(int status, String body) {
     otherwise = new Reply(status, body);
@@ -76,6 +82,7 @@ public final class FakeNode implements AutoCloseable {
             + " "
             + new String(sent, StandardCharsets.UTF_8));
     Reply reply = replies.getOrDefault(request, otherwise);
+    Optional.ofNullable(actions.remove(request)).ifPresent(Runnable::run);
     byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("Content-Type", "application/json");
     exchange.sendResponseHeaders(reply.status(), body.length);

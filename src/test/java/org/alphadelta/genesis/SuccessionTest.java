@@ -58,18 +58,14 @@ class SuccessionTest {
   }
 
   private static Succession.Line line(GenesisPair pinned, List<UpgradeCertificate> certificates) {
-    return (Succession.Line)
-        Succession.longest(Pairs.pins(pinned), Optional.empty(), certificates, VERIFIER);
+    return Trust.of(Pairs.pins(pinned)).withCertificates(certificates, VERIFIER).line();
   }
 
   @Test
   void findsTheLongestSeriesAmongUnorderedCertificates() {
     assertThat(line(THIRD, FIRST, SECOND, FIRST).certificates())
         .isEqualTo(certificates(FIRST, SECOND, THIRD));
-    Succession.Line two =
-        (Succession.Line)
-            Succession.longest(PINS, Optional.of(G0.id()), certificates(SECOND, FIRST), VERIFIER);
-    assertThat(two.newest()).contains(SECOND.target().id());
+    assertThat(line(SECOND, FIRST).newest()).contains(SECOND.target().id());
   }
 
   @Test
@@ -118,7 +114,8 @@ class SuccessionTest {
     for (List<UpgradeCertificate> heap :
         List.of(certificates(FIRST, rival, SECOND), certificates(rival, SECOND, FIRST))) {
       Succession.Contradiction both =
-          (Succession.Contradiction) Succession.longest(PINS, Optional.empty(), heap, VERIFIER);
+          Trust.of(PINS).withCertificates(heap, VERIFIER).contradiction().orElseThrow();
+      assertThat(line(G0, heap).certificates()).isEmpty();
       assertThat(List.of(both.one(), both.other()))
           .containsExactlyInAnyOrder(FIRST.certificate(), rival.certificate());
     }
@@ -128,8 +125,7 @@ class SuccessionTest {
   void anInvalidRivalIsPassedOver() {
     UpgradeCertificate good = FIRST.certificate();
     UpgradeCertificate forged = Records.with(good, "sequence", good.sequence() + 1);
-    assertThat(Succession.longest(PINS, Optional.empty(), List.of(forged, good), VERIFIER))
-        .isInstanceOf(Succession.Line.class);
+    assertThat(line(G0, List.of(forged, good)).certificates()).containsExactly(good);
   }
 
   private static List<UpgradeCertificate> certificates(TestGenesis.Upgrade... upgrades) {

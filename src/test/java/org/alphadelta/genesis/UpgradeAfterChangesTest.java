@@ -43,7 +43,6 @@ import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.RatifierState;
 import org.alphadelta.ledger.BlockPin;
-import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
@@ -65,18 +64,14 @@ class UpgradeAfterChangesTest {
 
   @Test
   void aPinnedBlockRefusesTheCertificateThatTheFounderSignsAlone() {
-    ChainTrust trust =
-        new ChainTrust(SOURCE.alpha().header().chain(), SOURCE.committee(), VERIFIER)
-            .follow(CHANGES)
-            .orThrow(why -> new IllegalStateException(why.sentence()));
     Header last = CHANGES.getLast().header();
-    BlockPin pin = BlockPin.of(trust, last.height(), last.hash(), Optional.empty());
+    BlockPin pin = BlockPin.of(ChangedUpgrade.CERTIFICATE.history(), last.height(), last.hash());
     Pins pins = Records.with(Pairs.pins(SOURCE), "blocks", Map.of(ChainKind.ALPHA, pin));
 
-    assertThat(UpgradeCertificates.verify(ChangedUpgrade.CERTIFICATE, pins, VERIFIER))
-        .isNotInstanceOf(UpgradeVerdict.Refused.class);
-    assertThat(UpgradeCertificates.verify(ChangedUpgrade.FORGED, pins, VERIFIER))
-        .isInstanceOf(UpgradeVerdict.Refused.class);
+    assertThat(Trust.of(pins).judge(ChangedUpgrade.CERTIFICATE, VERIFIER))
+        .isInstanceOf(Trust.Verdict.New.class);
+    assertThat(Trust.of(pins).judge(ChangedUpgrade.FORGED, VERIFIER))
+        .isInstanceOf(Trust.Verdict.RuledOut.class);
   }
 
   @Test

@@ -356,8 +356,6 @@ class UpgradeCertificatesTest {
     TestGenesis.Upgrade other =
         TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, committee(4, 1), List.of(1, 2, 3, 5));
     assertThat(UpgradeCertificates.contradict(GOOD, other.certificate())).isTrue();
-    assertThat(UpgradeCertificates.contradiction(List.of(GOOD, other.certificate())))
-        .contains(new Succession.Contradiction(GOOD, other.certificate()));
     List<PublicKey> all = SOURCE.committee().keys();
     UpgradeCertificate more =
         with(
@@ -366,7 +364,6 @@ class UpgradeCertificatesTest {
             TestChains.commit(GOOD.source().chain(), 30, 0, GOOD.commit().value(), all));
     assertThat(verdict(more)).isInstanceOf(UpgradeVerdict.Verified.class);
     assertThat(UpgradeCertificates.contradict(GOOD, more)).isFalse();
-    assertThat(UpgradeCertificates.contradiction(List.of(GOOD, more))).isEmpty();
   }
 
   private static UpgradeVerdict verdict(UpgradeCertificate certificate) {

@@ -98,23 +98,23 @@ class FollowedChangesTest {
     Header pinned = REAL.block(55).block().header();
     SignedHistory sameEnd = FOUNDED.to(1, 3, 4, 5).to(3, 4, 5).to(4, 5).to(5).to(5, 6);
 
-    assertThat(pin.checkChanges(REAL.to(5, 6, 7).trust())).isEmpty();
+    assertThat(pin.check(REAL.to(5, 6, 7).trust().history(Optional.empty()))).isEmpty();
     assertThat(pin.checkBlock(pinned)).isEmpty();
-    assertThat(pin.checkChanges(FOUNDED.trust())).isPresent();
-    assertThat(pin.checkChanges(sameEnd.trust())).isPresent();
+    assertThat(pin.check(FOUNDED.trust().history(Optional.empty()))).isPresent();
+    assertThat(pin.check(sameEnd.trust().history(Optional.empty()))).isPresent();
     assertThat(pin.checkBlock(with(pinned, "stateRoot", hash("other")))).isPresent();
     assertThat(pin.checkBlock(ALPHA_SPLIT.header())).as("an earlier upgrade").isPresent();
   }
 
   @Test
   void aPinAfterAnUpgradeDemandsItsSplit() {
-    Optional<Header> split = Optional.of(ALPHA_SPLIT.header());
+    Header split = ALPHA_SPLIT.header();
+    History founded = History.of(split.chain());
     Header last = CHAINS.alphaBlocks.getLast().block().header();
-    BlockPin pin = BlockPin.of(FOUNDED.trust(), last.height(), last.hash(), split);
-    Header later = FOUNDED.block(last.height() + 1).block().header();
+    BlockPin pin = BlockPin.of(founded.with(split), last.height(), last.hash());
 
-    assertThat(pin.checkHeader(last, split)).isEmpty();
-    assertThat(pin.checkHeader(later, Optional.empty())).isPresent();
-    assertThat(pin.checkHeader(later, split.map(one -> with(one, "timeMillis", 7L)))).isPresent();
+    assertThat(pin.check(founded.with(split))).isEmpty();
+    assertThat(pin.check(founded)).isPresent();
+    assertThat(pin.check(founded.with(with(split, "timeMillis", 7L)))).isPresent();
   }
 }

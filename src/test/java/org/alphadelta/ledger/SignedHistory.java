@@ -58,6 +58,6 @@ public record SignedHistory(Block model, Committee founders, List<CommitteeChang
   }
 
   public BlockPin pin(long height) {
-    return BlockPin.of(trust(), height, block(height).block().hash(), Optional.empty());
+    return BlockPin.of(trust().history(Optional.empty()), height, block(height).block().hash());
   }
 }

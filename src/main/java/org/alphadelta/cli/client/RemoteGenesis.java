@@ -16,6 +16,8 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -28,6 +30,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
@@ -84,16 +87,36 @@ public final class RemoteGenesis {
    */
   public static GenesisPair pair(NodeHttpClient node, Optional<Path> pins, Shell shell)
       throws IOException, ConfigException {
-    GenesisPair pair = pair(node);
     if (pins.isPresent()) {
-      Pins pinned = PinFile.read(pins.get());
-      Pins governors = pinned.areOf(pair.id()) ? pinned : successors(node, pair, pinned);
-      WrongPins.requireMatch(node, pair, governors, pins.get());
-      requireAttested(node, pair, governors);
-    } else {
-      shell.say(UNVERIFIED);
+      return verified(node, pins.get()).pair();
     }
+    GenesisPair pair = pair(node);
+    shell.say(UNVERIFIED);
     return pair;
+  }
+
+  /**
+   * Verifies the node's genesis from a pin file, and returns a client that knows the pins and the
+   * node's upgrade certificates. Fails with exit code 3 if the genesis is unproven or disputed.
+   */
+  public static LightClient verified(NodeHttpClient node, Path pins) throws ConfigException {
+    GenesisPair pair = pair(node);
+    SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
+    Trust trust = Trust.of(PinFile.read(pins)).withCertificates(upgrades(node), verifier);
+    LightClient.require(trust.dispute(), node);
+    Pins governors = governors(node, pair.id(), trust);
+    WrongPins.requireMatch(node, pair, governors, pins);
+    requireAttested(node, pair, governors);
+    LightClient client = new LightClient(pair, trust, verifier);
+    LightClient.require(client.checkUndisputed(), node);
+    return client;
+  }
+
+  /** Returns a client that trusts a genesis and knows the node's upgrade certificates. */
+  public static LightClient trusting(NodeHttpClient node, GenesisPair pair) {
+    LightClient client = LightClient.of(pair, Optional.empty());
+    client.show(upgrades(node));
+    return client;
   }
 
   /** Fetches the node's upgrade certificates, without verifying them. */
@@ -106,25 +129,20 @@ public final class RemoteGenesis {
   }
 
   /** Follows the node's upgrade certificates from the pinned governors to those of {@code pair}. */
-  private static Pins successors(NodeHttpClient node, GenesisPair pair, Pins pinned) {
-    List<UpgradeCertificate> certificates = upgrades(node);
-    return switch (Succession.longest(
-        pinned, Optional.empty(), certificates, new VerifiedSignatures(Ed25519.verifier()))) {
-      case Succession.Contradiction both ->
-          throw OperatorError.no(node + ": " + both.sentence() + ". Use a newer pin file.");
-      case Succession.Line all ->
-          all.until(pair.id())
-              .filter(line -> line.newest().equals(Optional.of(pair.id())))
-              .map(Succession.Line::pins)
-              .orElseThrow(
-                  () ->
-                      OperatorError.no(
-                          lenientFormat(
-                              "%s: the node runs %s, and its upgrade certificates do not lead there"
-                                  + " from the pinned governors of %s g%s. Check the pin file, or"
-                                  + " try another node.",
-                              node, pair.id(), pinned.network(), pinned.generation())));
-    };
+  private static Pins governors(NodeHttpClient node, GenesisPairId pair, Trust trust) {
+    return trust
+        .line()
+        .until(pair)
+        .filter(line -> line.newest().stream().allMatch(pair::equals))
+        .map(Succession.Line::pins)
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    lenientFormat(
+                        "%s: the node runs %s, and its upgrade certificates do not lead there"
+                            + " from the pinned governors of %s g%s. Check the pin file, or"
+                            + " try another node.",
+                        node, pair, trust.pins().network(), trust.pins().generation())));
   }
 
   private static void requireAttested(NodeHttpClient node, GenesisPair pair, Pins pins) {

@@ -14,6 +14,7 @@ import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.WrongPins;
+import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.MinHeightOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
@@ -21,12 +22,14 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
@@ -155,27 +158,31 @@ public final class CertificateCommand extends CommandGroup {
       for (Path file : files) {
         certificates.add(read(file));
       }
-      return switch (Succession.longest(
-          pinned, Optional.empty(), certificates, new VerifiedSignatures(Ed25519.verifier()))) {
-        case Succession.Line line -> follow(certificates, line);
-        case Succession.Contradiction both ->
-            throw new OperatorError(
-                ExitCode.SAFETY_STOP,
-                both.sentence()
-                    + ", in "
-                    + files.get(certificates.indexOf(both.one()))
-                    + " and "
-                    + files.get(certificates.indexOf(both.other())));
-      };
+      Trust trust =
+          Trust.of(pinned)
+              .withCertificates(certificates, new VerifiedSignatures(Ed25519.verifier()));
+      if (trust.contradiction().isPresent()) {
+        Succession.Contradiction both = trust.contradiction().get();
+        throw new OperatorError(
+            ExitCode.SAFETY_STOP,
+            lenientFormat(
+                "%s, in %s and %s. Run 'adn genesis pin' on a node that you trust to decide between them.",
+                both.sentence(),
+                files.get(certificates.indexOf(both.one())),
+                files.get(certificates.indexOf(both.other()))));
+      }
+      LightClient.require(trust.dispute(), pins);
+      return follow(certificates, trust);
     }
 
-    private int follow(List<UpgradeCertificate> all, Succession.Line line) {
+    private int follow(List<UpgradeCertificate> all, Trust trust) {
+      Succession.Line line = trust.line();
       for (int i = 0; i < all.size(); i++) {
         if (!line.certificates().contains(all.get(i))) {
           throw OperatorError.no(
               files.get(i)
                   + " is not part of the verified sequence of upgrades: "
-                  + why(all.get(i), line));
+                  + why(all.get(i), trust));
         }
       }
       UpgradeCertificate last = line.certificates().getLast();
@@ -221,7 +228,8 @@ public final class CertificateCommand extends CommandGroup {
     }
 
     /** Judges a certificate by the governors of its own generation, if the line reaches it. */
-    private String why(UpgradeCertificate certificate, Succession.Line line) {
+    private String why(UpgradeCertificate certificate, Trust trust) {
+      Succession.Line line = trust.line();
       if (line.pinned().retires(certificate.source().chain())) {
         return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
       }
@@ -244,7 +252,11 @@ public final class CertificateCommand extends CommandGroup {
           before.newest(),
           new VerifiedSignatures(Ed25519.verifier()))) {
         case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
-        case UpgradeVerdict.Verified twice -> "the same upgrade was given twice";
+        case UpgradeVerdict.Verified valid ->
+            trust
+                .rulesOut(certificate.history())
+                .map(Rejection::sentence)
+                .orElse("the same upgrade was given twice");
       };
     }
   }

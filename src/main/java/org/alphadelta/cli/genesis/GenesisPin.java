@@ -11,13 +11,16 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
@@ -71,13 +74,22 @@ final class GenesisPin extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException {
     NodeHttpClient client = NodeHttpClient.at(node);
-    Optional<Pins> present = PinFile.read(pins);
+
     progress().busy("Asking the node");
-    GenesisPair pair = RemoteGenesis.pair(client, pins, shell());
+    LightClient known =
+        pins.isPresent()
+            ? RemoteGenesis.verified(client, pins.get())
+            : RemoteGenesis.trusting(client, RemoteGenesis.pair(client, pins, shell()));
+    GenesisPair pair = known.pair();
+    RemoteProofs proofs = new RemoteProofs(client, known);
+    // Neither chain may be behind, or the pin would leave it to keys that have left the other.
+    List<ProvenEntry> heads =
+        known.settled(
+            () -> Stream.of(ChainKind.values()).map(kind -> latest(proofs, kind)).toList());
     Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
     List<PinnedJson> shown = new ArrayList<>();
-    for (ChainKind kind : ChainKind.values()) {
-      ProvenEntry latest = latest(client, pair, kind).requirePinned(present, client);
+    for (ProvenEntry latest : heads) {
+      ChainKind kind = latest.trust().chain().kind();
       BlockPin pin = latest.pin();
       blocks.put(kind, pin);
       shown.add(
@@ -92,10 +104,10 @@ final class GenesisPin extends AdnCommand {
   }
 
   /** Any state proof brings the latest certified header, and the changes that lead to it. */
-  private static ProvenEntry latest(NodeHttpClient client, GenesisPair pair, ChainKind kind) {
+  private static ProvenEntry latest(RemoteProofs proofs, ChainKind kind) {
+    GenesisPair pair = proofs.client().pair();
     Address anybody = new Address(pair.id().network(), pair.committee().keys().getFirst());
-    return ProvenEntry.fetch(
-        client, pair, new StateKey(Mappings.program(kind), Mappings.ACCOUNT, anybody.toString()));
+    return proofs.prove(new StateKey(Mappings.program(kind), Mappings.ACCOUNT, anybody.toString()));
   }
 
   private static String line(PinnedJson block) {

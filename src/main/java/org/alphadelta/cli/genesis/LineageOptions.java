@@ -95,11 +95,11 @@ final class LineageOptions {
     }
     if (isUrl) {
       NodeHttpClient node = NodeHttpClient.at(url(from.get()));
-      GenesisPair pair = RemoteGenesis.pair(node, pins, context.shell());
       return after(
           pins.isPresent()
-              ? SourcePair.proven(node, pair)
-              : SourcePair.at(node, pair, OptionalLong.empty()),
+              ? SourcePair.proven(node, RemoteGenesis.verified(node, pins.get()))
+              : SourcePair.at(
+                  node, RemoteGenesis.pair(node, pins, context.shell()), OptionalLong.empty()),
           Optional.of(node));
     }
     Path home = path(from.get());

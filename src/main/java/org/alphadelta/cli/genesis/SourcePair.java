@@ -2,9 +2,11 @@ package org.alphadelta.cli.genesis;
 
 import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
@@ -44,10 +46,11 @@ public record SourcePair(GenesisPair pair, Committee members) {
    *
    * @throws OperatorError with exit code 3 if the node does not prove them
    */
-  static SourcePair proven(NodeHttpClient node, GenesisPair pair) {
+  static SourcePair proven(NodeHttpClient node, LightClient client) {
+    GenesisPair pair = client.pair();
     // Any entry comes with a certified header, which names the next committee.
     StateKey any = Mappings.proposal(ChainKind.ALPHA, pair.id().alpha());
-    ProvenEntry entry = ProvenEntry.fetch(node, pair, any);
+    ProvenEntry entry = new RemoteProofs(node, client).prove(any);
     SourcePair claimed = at(node, pair, OptionalLong.of(entry.height() + 1));
     Hash named = entry.header().map(Header::nextCommittee).orElse(pair.committee().hash());
     if (!claimed.members().hash().equals(named)) {

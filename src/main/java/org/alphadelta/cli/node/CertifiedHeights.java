@@ -3,22 +3,24 @@ package org.alphadelta.cli.node;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
+import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -31,7 +33,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.OwnSignatures;
@@ -47,10 +49,12 @@ final class CertifiedHeights {
 
   private final List<NodeHttpClient> nodes = new ArrayList<>();
   private final Map<ChainKind, ChainTip> tips = new EnumMap<>(ChainKind.class);
-  private final List<GenesisPair> pairs = new ArrayList<>();
+  private final Map<NodeHttpClient, RemoteProofs> proofs = new HashMap<>();
   private final long beganMillis = System.currentTimeMillis();
   private final Shell shell;
-  private final Pins pinned;
+
+  /** Shared by all nodes, so that one honest node exposes the keys that have left. */
+  private final LightClient client;
 
   /** The validator's keys, oldest first. */
   private final List<PublicKey> keys;
@@ -64,26 +68,30 @@ final class CertifiedHeights {
    * here or later, is skipped with a note. The error of the last remaining node ends the command.
    */
   CertifiedHeights(List<NodeHttpClient> named, Path pins, List<PublicKey> keys, Shell shell)
-      throws IOException, ConfigException {
+      throws ConfigException {
     this.shell = shell;
-    this.pinned = PinFile.read(pins);
     this.keys = keys;
+    List<LightClient> clients = new ArrayList<>();
+    List<UpgradeCertificate> upgrades = new ArrayList<>();
     nodes.addAll(named);
     for (NodeHttpClient node : named) {
       try {
-        pairs.add(RemoteGenesis.pair(node, Optional.of(pins), shell));
+        upgrades.addAll(RemoteGenesis.upgrades(node));
+        clients.add(RemoteGenesis.verified(node, pins));
       } catch (OperatorError failure) {
         skip(node, failure);
       }
     }
-    if (pairs.stream().map(GenesisPair::id).distinct().count() > 1) {
+    if (clients.stream().map(one -> one.pair().id()).distinct().count() > 1) {
       throw OperatorError.no(
           "The nodes run different generations. Name only nodes of this validator's chains.");
     }
+    client = clients.getFirst();
+    client.show(upgrades);
   }
 
   GenesisPair pair() {
-    return pairs.getFirst();
+    return client.pair();
   }
 
   /**
@@ -110,9 +118,7 @@ final class CertifiedHeights {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.millis() + patience.toMillis();
     while (true) {
-      for (ChainKind kind : kinds) {
-        poll(kind);
-      }
+      pollAll(kinds);
       boolean seenEnough = newBlocks.size() >= blocks;
       if (tips.values().stream()
               .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey())
@@ -128,11 +134,25 @@ final class CertifiedHeights {
     return isMember || keys.stream().anyMatch(pair().committee()::contains);
   }
 
-  private void poll(ChainKind kind) {
+  /**
+   * A newly shown change discards all earlier answers, because departed keys may have given them.
+   */
+  private void pollAll(List<ChainKind> kinds) {
+    tips.putAll(
+        client.settled(
+            () -> {
+              Map<ChainKind, ChainTip> polled = Maps.toMap(kinds, this::poll);
+              tips.clear();
+              return polled;
+            }));
+  }
+
+  private ChainTip poll(ChainKind kind) {
     Optional<ChainTip> before = Optional.ofNullable(tips.get(kind));
+    List<ChainTip> answers = new ArrayList<>(before.stream().toList());
     for (NodeHttpClient node : List.copyOf(nodes)) {
       try {
-        tips.merge(kind, ask(node, kind, before), (a, b) -> b.height() > a.height() ? b : a);
+        answers.add(ask(node, kind, before));
       } catch (OperatorError failure) {
         if (failure.exitCode() == ExitCode.SAFETY_STOP) {
           throw failure;
@@ -140,15 +160,17 @@ final class CertifiedHeights {
         skip(node, failure);
       }
     }
+    return answers.stream().reduce((a, b) -> b.height() > a.height() ? b : a).orElseThrow();
   }
 
   private ChainTip ask(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
     // A state proof brings the latest certified header, and proves any change of the committee.
     String account = new Address(pair().id().network(), keys.getFirst()).toString();
+    // Delta may need this very validator to make the change that Alpha has made.
     ProvenEntry latest =
-        ProvenEntry.fetch(
-                node, pair(), new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account))
-            .requirePinned(Optional.of(pinned), node);
+        proofs
+            .computeIfAbsent(node, one -> new RemoteProofs(one, client))
+            .proveEvenIfBehind(new StateKey(Mappings.program(kind), Mappings.ACCOUNT, account));
     Optional<Header> made =
         latest
             .header()
@@ -174,7 +196,7 @@ final class CertifiedHeights {
         node.get("/network/" + header.chain().kind().label() + "/block/" + header.height());
     CommitCertificate certificate =
         ProvenEntry.canonical(block.path("certificate"), CommitCertificate.CODEC, node);
-    ProvenEntry.require(latest.trust().checkHeader(header, certificate, latest.split()), node);
+    LightClient.require(latest.trust().checkHeader(header, certificate, latest.split()), node);
     newBlocks.add(header.hash());
     if (keys.contains(header.proposer())
         || !new OwnSignatures(keys::contains).in(certificate).isEmpty()) {

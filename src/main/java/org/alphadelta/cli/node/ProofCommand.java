@@ -21,6 +21,7 @@ import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.WrongPins;
+import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.MinHeightOption;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.config.ConfigException;
@@ -107,7 +108,7 @@ public final class ProofCommand extends CommandGroup {
       Failures.requireValid(genesis, GenesisGenerator.check(pair));
       Optional<Pins> pinned = PinFile.read(pins);
       pinned.ifPresent(all -> WrongPins.requireMatch(genesis, pair, all, pins.orElseThrow()));
-      ProvenEntry proven = SavedResponses.read(file).verify(pair).requirePinned(pinned, file);
+      ProvenEntry proven = SavedResponses.read(file).verify(LightClient.of(pair, pinned));
       expected.ifPresent(at -> proven.requireKey(at, file));
       minHeight.require(proven.height(), file);
       printResult(proven);

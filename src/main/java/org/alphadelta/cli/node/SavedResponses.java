@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
@@ -18,24 +19,26 @@ import org.alphadelta.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi.ChangeProofsJson;
 import org.alphadelta.cli.InputFile;
+import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.SplitProof;
 
 /**
  * A file with a node's JSON responses: one state entry with its proof, the block at its height, the
- * pages of validator changes if the proof needs any, and optionally earlier blocks and committees
- * of the same chain.
+ * pages of validator changes if the proof needs any, and optionally committees of the same chain
+ * and further blocks and changes of either chain.
  *
  * <p>People and scripts believe the readable fields of a file that has passed. Each response is
  * therefore rebuilt from verified data, and every field in the file must equal the rebuilt field.
@@ -66,15 +69,22 @@ record SavedResponses(Path file, List<JsonNode> responses) {
   }
 
   /** Verifies every response, and returns the entry. Fails like {@link ProvenEntry#verify}. */
-  ProvenEntry verify(GenesisPair pair) {
+  ProvenEntry verify(LightClient client) {
     List<JsonNode> entries = responses.stream().filter(one -> one.has("proof")).toList();
     if (entries.size() != 1) {
       throw no("exactly one response must contain a proof. Request the key with ?proof=true.");
     }
     JsonNode entry = entries.getFirst();
-    ProvenEntry proven = ProvenEntry.verify(pair, trust(pair, entry), entry, block(entry), file);
+    ChainKind kind = ProvenEntry.kind(entry, file);
+    Optional<JsonNode> block = block(entry, kind);
+    SavedHistory own = shown(client, kind, entry);
+    SavedHistory other =
+        shown(client, kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA, entry);
+    ProvenEntry proven = ProvenEntry.verify(client, own.claim(), entry, block, file);
+    List.of(own, other).forEach(SavedHistory::requireProven);
     for (JsonNode response : responses) {
-      JsonNode rebuilt = Json.parse(Json.write(rebuilt(response, proven)).utf8());
+      JsonNode rebuilt =
+          Json.parse(Json.write(rebuilt(response, proven, client.pair().id())).utf8());
       compare("", response, rebuilt);
       if (response.has("proof")) {
         requireWholeValue(response, rebuilt.path("value"));
@@ -83,30 +93,24 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     return proven;
   }
 
-  /** Follows the pages of validator changes in the order of the file. */
-  private ChainTrust trust(GenesisPair pair, JsonNode entry) {
-    ChainTrust trust = ProvenEntry.genesisTrust(pair, entry, file);
-    for (JsonNode page : responses) {
-      if (page.has("changes")) {
-        if (page.path("from").asInt(trust.changes().size()) != trust.changes().size()) {
-          throw no("the pages of validator changes must be in order, beginning with from=0.");
-        }
-        trust = ProvenEntry.follow(trust, ProvenEntry.changes(page, file), file);
-      }
+  /** Shows the client every validator change and block of one chain. */
+  private SavedHistory shown(LightClient client, ChainKind kind, JsonNode entry) {
+    Stream<CommitteeChange> changes =
+        responses.stream()
+            .flatMap(page -> ProvenEntry.changes(page, file).stream())
+            .filter(change -> change.header().chain().kind() == kind);
+    SavedHistory history = new SavedHistory(file, client, kind, changes);
+    if (kind == ProvenEntry.kind(entry, file)) {
+      history.requireChanges(ProvenEntry.statedChanges(entry));
     }
-    if (trust.changes().size() < ProvenEntry.statedChanges(entry)) {
-      throw new OperatorError(
-          ExitCode.CANNOT_TELL,
-          lenientFormat(
-              "%s: the proof needs %s validator changes, and the file has %s. Add the response of"
-                  + " /network/%s/committee-changes?from=%s.",
-              file,
-              ProvenEntry.statedChanges(entry),
-              trust.changes().size(),
-              trust.chain().kind().label(),
-              trust.changes().size()));
-    }
-    return trust;
+    Optional<SplitProof> split = ProvenEntry.statedSplit(entry, file);
+    blocks(kind).forEach(block -> history.show(header(block), certificate(block), split));
+    return history;
+  }
+
+  private Stream<JsonNode> blocks(ChainKind kind) {
+    return responses.stream()
+        .filter(one -> one.has("header") && header(one).chain().kind() == kind);
   }
 
   /** Refuses an entry that shows its key but hides its value, which would read as "absent". */
@@ -119,18 +123,19 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     }
   }
 
-  /** Returns the highest block, which must have the entry's height, or empty for the genesis. */
-  private Optional<JsonNode> block(JsonNode entry) {
+  /** Returns the block at the entry's height, by default the highest, or empty for the genesis. */
+  private Optional<JsonNode> block(JsonNode entry, ChainKind kind) {
     Optional<JsonNode> block =
-        responses.stream()
-            .filter(one -> one.has("header"))
-            .max(Comparator.comparingLong(one -> header(one).height()));
+        blocks(kind)
+            .filter(one -> header(one).height() == entry.path("height").asLong())
+            .findFirst()
+            .or(() -> blocks(kind).max(Comparator.comparingLong(one -> header(one).height())));
     String height = Long.toString(block.map(one -> header(one).height()).orElse(0L));
     String stated = entry.path("height").asText(block.isPresent() ? height : "");
     if (!stated.equals(height)) {
       throw no(
           block.isEmpty()
-              ? "none of the responses is a block. Add the block at the proof's height."
+              ? "no response is a block of the proof's chain. Add the block at the proof's height."
               : lenientFormat(
                   "the proof claims height %s, but the block has height %s. Request the block at"
                       + " the proof's height; a proof at height 0 needs no block.",
@@ -143,30 +148,47 @@ record SavedResponses(Path file, List<JsonNode> responses) {
     return ProvenEntry.canonical(block.path("header"), Header.CODEC, file);
   }
 
-  private Record rebuilt(JsonNode response, ProvenEntry proven) {
+  private CommitCertificate certificate(JsonNode block) {
+    return ProvenEntry.canonical(block.path("certificate"), CommitCertificate.CODEC, file);
+  }
+
+  private Record rebuilt(JsonNode response, ProvenEntry proven, GenesisPairId pair) {
     if (response.has("proof")) {
       return proven.json();
     }
     if (response.has("header")) {
-      return rebuiltBlock(response, proven);
+      return rebuiltBlock(response);
     }
     if (response.has("members")) {
       return rebuiltCommittee(response, proven);
     }
     if (response.has("changes")) {
-      return ChangeProofsJson.of(
-          proven.trust().chain(),
-          response.path("from").asInt(),
-          ProvenEntry.changes(response, file));
+      return rebuiltPage(response, pair);
     }
     throw no("a response is not a proof, a block, a committee or a page of changes. Remove it.");
   }
 
-  private BlockJson rebuiltBlock(JsonNode response, ProvenEntry proven) {
+  private ChangeProofsJson rebuiltPage(JsonNode response, GenesisPairId pair) {
+    List<CommitteeChange> changes = ProvenEntry.changes(response, file);
+    if (changes.isEmpty()) {
+      boolean isDelta = response.at("/chain/chain").asText().equals(ChainKind.DELTA.label());
+      return ChangeProofsJson.of(
+          pair.chain(isDelta ? ChainKind.DELTA : ChainKind.ALPHA),
+          response.path("from").asInt(),
+          changes);
+    }
+    Header first = changes.getFirst().header();
+    for (int i = 0; i < changes.size(); i++) {
+      Header header = changes.get(i).header();
+      if (!header.chain().equals(first.chain()) || header.epoch() != first.epoch() + i) {
+        throw no("the validator changes on a page must be consecutive. Request the page again.");
+      }
+    }
+    return ChangeProofsJson.of(first.chain(), first.epoch(), changes);
+  }
+
+  private BlockJson rebuiltBlock(JsonNode response) {
     Header header = header(response);
-    CommitCertificate certificate =
-        ProvenEntry.canonical(response.path("certificate"), CommitCertificate.CODEC, file);
-    ProvenEntry.require(proven.trust().checkHeader(header, certificate, proven.split()), file);
     List<SignedTransaction> transactions =
         Streams.stream(response.path("transactions"))
             .map(one -> ProvenEntry.canonical(one, SignedTransaction.CODEC, file))
@@ -175,7 +197,7 @@ record SavedResponses(Path file, List<JsonNode> responses) {
         && !Block.transactionRoot(transactions).equals(header.transactionRoot())) {
       throw no("the transactions of block " + header.height() + " do not match its header.");
     }
-    return BlockJson.of(new CertifiedBlock(new Block(header, transactions), certificate));
+    return BlockJson.of(new CertifiedBlock(new Block(header, transactions), certificate(response)));
   }
 
   private CommitteeAtJson rebuiltCommittee(JsonNode response, ProvenEntry proven) {

@@ -13,11 +13,13 @@ import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.client.LightClient;
 import org.alphadelta.cli.client.MinHeightOption;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.cli.genesis.SourcePair;
@@ -30,6 +32,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
@@ -102,18 +105,18 @@ final class ProposalVerify extends ReviewingCommand {
     }
     NodeHttpClient client = node.publicPort(context);
     Gateways gateways = gateway.gateways(node.home(), context);
-    GenesisPair running = running(client);
+    RemoteProofs running = new RemoteProofs(client, running(client));
     ProposalLookup lookup = new ProposalLookup(client);
     Hash id = lookup.id(typed);
     progress().busy("Verifying");
     Found found = find(id, running, lookup);
-    found.proven().requirePinned(PinFile.read(pins), client);
+
     minHeight.require(found.proven().height(), client);
     Proposal proposal = proposal(id, found.proven(), client);
     ProposalTerms terms = proposal.terms();
     TermsJson shown = TermsJson.of(terms);
     warnFirst(shown);
-    sayWhatIsTrusted(id);
+    sayWhatIsTrusted(id, found.source().id());
     progress().busy("Verifying");
     ProposedFiles files = lookup.files(id, params, node.home());
     GenesisPair rebuilt =
@@ -142,9 +145,9 @@ final class ProposalVerify extends ReviewingCommand {
    * before, so an earlier genesis is as trusted as the running one. If no chain has the proposal,
    * returns the proof that the running chain lacks it.
    */
-  private static Found find(Hash id, GenesisPair running, ProposalLookup lookup) {
+  private static Found find(Hash id, RemoteProofs running, ProposalLookup lookup) {
     StateKey key = Mappings.proposal(ChainKind.ALPHA, id);
-    Found first = new Found(running, ProvenEntry.fetch(lookup.node(), running, key));
+    Found first = new Found(running.client().pair(), running.prove(key));
     Found at = first;
     while (at.proven().proof().value().isEmpty()) {
       Optional<GenesisPair> before =
@@ -155,12 +158,18 @@ final class ProposalVerify extends ReviewingCommand {
         }
         return first;
       }
-      at = new Found(before.get(), ProvenEntry.fetchEarlier(lookup.node(), before.get(), key));
+      at = new Found(before.get(), running.earlier(before.get()).prove(key));
     }
     return at;
   }
 
-  private void sayWhatIsTrusted(Hash id) {
+  private void sayWhatIsTrusted(Hash id, GenesisPairId source) throws ConfigException {
+    if (PinFile.read(pins).filter(pinned -> pinned.retires(source)).isPresent()) {
+      shell()
+          .say(
+              "note: the proposal is from before the pinned generation. Its id proves its terms,"
+                  + " but its status rests on keys that the pin file no longer trusts.");
+    }
     if (node.home().isEmpty() && pins.isEmpty()) {
       shell().say(RemoteGenesis.UNVERIFIED);
     }
@@ -182,17 +191,18 @@ final class ProposalVerify extends ReviewingCommand {
   }
 
   /**
-   * Returns the genesis blocks of the chains that the node runs. They list the validators whose
+   * Returns a client for the chains that the node runs. Their genesis lists the validators whose
    * block signatures are needed to check the proposal's Merkle proof.
    */
-  private GenesisPair running(NodeHttpClient client) throws IOException, ConfigException {
+  private LightClient running(NodeHttpClient client) throws IOException, ConfigException {
     Optional<Path> home = node.home();
     if (home.isPresent()) {
-      return GenesisViews.held(HomeFiles.existing(home.get()), context);
+      return RemoteGenesis.trusting(
+          client, GenesisViews.held(HomeFiles.existing(home.get()), context));
     }
     return pins.isPresent()
-        ? RemoteGenesis.pair(client, pins, shell())
-        : RemoteGenesis.pair(client);
+        ? RemoteGenesis.verified(client, pins.get())
+        : RemoteGenesis.trusting(client, RemoteGenesis.pair(client));
   }
 
   private GenesisPair rebuilt(

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
@@ -16,8 +17,8 @@ import org.alphadelta.cli.Quantities;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.NodeOption;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -36,7 +37,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Show the balance and the next sequence number of an address on Alpha and Delta.",
       "With --pins, each balance is proven against a block that the validators signed, and a "
-          + "false answer exits with 3. Exits with 4 if a chain has not started yet."
+          + "false answer exits with 3. Exits with 4 if a chain has not started yet, or lacks a "
+          + "validator change of the other chain."
     },
     footer = {
       "  adn account show " + Examples.ADDRESS + Examples.NODE,
@@ -82,7 +84,7 @@ final class AccountShow extends ContextCommand {
       @Json.Numeric Optional<Long> ageSeconds,
       boolean upgraded) {}
 
-  /** A chain that has not started on the node is empty. */
+  /** A chain that has not started on the node, or is behind the other, is empty. */
   record Report(
       Address address,
       PairJson pair,
@@ -103,22 +105,24 @@ final class AccountShow extends ContextCommand {
   protected int run() throws IOException, ConfigException {
     NodeHttpClient client = node.publicPort(context);
     progress().busy("Asking the node");
-    Optional<GenesisPair> trusted =
+    Optional<RemoteProofs> trusted =
         pins.isPresent()
-            ? Optional.of(RemoteGenesis.pair(client, pins, shell()))
+            ? Optional.of(new RemoteProofs(client, RemoteGenesis.verified(client, pins.get())))
             : Optional.empty();
     PairJson pair =
         trusted
-            .map(genesis -> PairJson.of(genesis.id()))
+            .map(proofs -> PairJson.of(proofs.client().pair().id()))
             .orElseGet(() -> client.get("/network/genesis/hash", PairJson.class));
     requireNetwork(pair);
-    Report report =
-        new Report(
-            address.orElseThrow(),
-            pair,
-            trusted.isPresent(),
-            read(client, trusted, ChainKind.ALPHA),
-            read(client, trusted, ChainKind.DELTA));
+    Supplier<Report> ask =
+        () ->
+            new Report(
+                address.orElseThrow(),
+                pair,
+                trusted.isPresent(),
+                read(client, trusted, ChainKind.ALPHA),
+                read(client, trusted, ChainKind.DELTA));
+    Report report = trusted.map(proofs -> proofs.client().settled(ask)).orElseGet(ask);
     print(lines(report), report);
     warn(Stream.concat(report.alpha().stream(), report.delta().stream()).toList());
     return report.alpha().isPresent() && report.delta().isPresent()
@@ -142,19 +146,18 @@ final class AccountShow extends ContextCommand {
   }
 
   private Optional<OnChain> read(
-      NodeHttpClient client, Optional<GenesisPair> trusted, ChainKind kind) throws ConfigException {
+      NodeHttpClient client, Optional<RemoteProofs> trusted, ChainKind kind) {
     Balance balance;
     try {
-      if (trusted.isPresent() && lacksProof(client, trusted.get(), kind)) {
+      if (trusted.isPresent() && lacksProof(client, trusted.get().client().pair(), kind)) {
         return Optional.empty();
       }
       balance =
           trusted.isPresent()
-              ? Balance.proven(
-                  client, trusted.get(), PinFile.read(pins), kind, address.orElseThrow())
+              ? Balance.proven(trusted.get(), kind, address.orElseThrow())
               : Balance.believed(client, kind, address.orElseThrow());
     } catch (OperatorError failure) {
-      if (NodeHttpClient.isChainNotOpen(failure)) {
+      if (NodeHttpClient.isChainNotOpen(failure) || isBehind(failure, trusted, kind)) {
         return Optional.empty();
       }
       throw failure;
@@ -183,6 +186,13 @@ final class AccountShow extends ContextCommand {
             balance.isUpgraded()));
   }
 
+  /** A stalled Delta must not hide the balance on Alpha. */
+  private static boolean isBehind(
+      OperatorError failure, Optional<RemoteProofs> trusted, ChainKind kind) {
+    return failure.exitCode() == ExitCode.CANNOT_TELL
+        && trusted.flatMap(proofs -> proofs.client().checkCaughtUp(kind)).isPresent();
+  }
+
   /** Only block 1 certifies the balances that a chain has inherited. */
   private static boolean lacksProof(NodeHttpClient client, GenesisPair pair, ChainKind kind) {
     return pair.of(kind).header().inherits()
@@ -204,7 +214,7 @@ final class AccountShow extends ContextCommand {
 
   private static String line(Optional<OnChain> found) {
     if (found.isEmpty()) {
-      return "unknown, because the chain has not started on this node; try again later";
+      return "unknown, because the chain has not started on this node, or lacks a validator change of the other chain; try again later";
     }
     OnChain chain = found.get();
     return lenientFormat(

@@ -7,11 +7,10 @@ import org.alphadelta.api.json.StateApi.ProofJson;
 import org.alphadelta.cli.client.NodeHttpClient;
 import org.alphadelta.cli.client.ProvenEntry;
 import org.alphadelta.cli.client.RemoteGenesis;
+import org.alphadelta.cli.client.RemoteProofs;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Pins;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.tree.StateKey;
 
@@ -24,10 +23,9 @@ import org.alphadelta.ledger.tree.StateKey;
  */
 record Balance(Optional<AccountJson> account, Optional<Header> header, boolean isAfterSplit) {
   /** Verifies the node's answer from a trusted genesis. Fails with exit code 3 if it is false. */
-  static Balance proven(
-      NodeHttpClient node, GenesisPair pair, Optional<Pins> pins, ChainKind kind, Address address) {
+  static Balance proven(RemoteProofs proofs, ChainKind kind, Address address) {
     StateKey key = new StateKey(Mappings.program(kind), Mappings.ACCOUNT, address.toString());
-    ProvenEntry entry = ProvenEntry.fetch(node, pair, key).requirePinned(pins, node);
+    ProvenEntry entry = proofs.prove(key);
     return new Balance(
         entry.json().value().map(AccountJson.class::cast),
         entry.header(),

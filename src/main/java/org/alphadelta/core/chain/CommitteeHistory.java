@@ -49,6 +49,14 @@ public record CommitteeHistory(
         Collections.unmodifiableNavigableMap(gone));
   }
 
+  /** Returns the history without the changes in blocks at or above a height. */
+  public CommitteeHistory before(long height) {
+    NavigableMap<PublicKey, Long> gone = new TreeMap<>(departed);
+    gone.values().removeIf(last -> last >= height);
+    return new CommitteeHistory(
+        founders, successors.headMap(height, false), Collections.unmodifiableNavigableMap(gone));
+  }
+
   /** Returns the committee that signs a height, assuming that no unknown change comes before. */
   public Committee at(long height) {
     Map.Entry<Long, Committee> change = successors.lowerEntry(height);

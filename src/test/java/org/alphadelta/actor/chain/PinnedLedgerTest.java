@@ -63,7 +63,7 @@ class PinnedLedgerTest {
 
   private ChainEnvironment pinning(long height, Hash hash) {
     ChainTrust trust = new ChainTrust(chains.alpha.chain(), PAIR.committee(), TestChains.VERIFIER);
-    BlockPin pin = BlockPin.of(trust, height, hash, Optional.empty());
+    BlockPin pin = BlockPin.of(trust.history(Optional.empty()), height, hash);
     Pins pins = Records.with(Pairs.pins(PAIR), "blocks", Map.of(ChainKind.ALPHA, pin));
     return new ChainEnvironment(
         Pairs.machine(home, pins, Optional.empty()), Pairs.settings(Actors.v(1)));

@@ -151,7 +151,7 @@ class HeldCertificatesTest {
         new ChainTrust(head.chain(), ChangedUpgrade.SOURCE.committee(), TestChains.VERIFIER)
             .follow(ChangedUpgrade.CERTIFICATE.changes())
             .orThrow(why -> new IllegalStateException(why.sentence()));
-    BlockPin block = BlockPin.of(followed, head.height(), head.hash(), Optional.empty());
+    BlockPin block = BlockPin.of(followed.history(Optional.empty()), head.height(), head.hash());
     return Records.with(Pins.of(ChangedUpgrade.SOURCE), "blocks", Map.of(ChainKind.ALPHA, block));
   }
 

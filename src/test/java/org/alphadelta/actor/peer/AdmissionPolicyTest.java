@@ -14,7 +14,8 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.wire.Admission;
@@ -57,9 +58,9 @@ class AdmissionPolicyTest {
   }
 
   private static GenesisPairId newest(GenesisPair pinned, Set<UpgradeCertificate> known) {
-    return ((Succession.Line)
-            Succession.longest(
-                Pairs.pins(pinned), Optional.of(pinned.id()), known, Ed25519.verifier()))
+    return Trust.of(Pins.of(pinned))
+        .withCertificates(known, Ed25519.verifier())
+        .line()
         .newest()
         .orElse(pinned.id());
   }

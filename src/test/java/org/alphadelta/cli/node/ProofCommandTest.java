@@ -1,5 +1,7 @@
 package org.alphadelta.cli.node;
 
+import static org.alphadelta.cli.client.ProofCase.ALPHA;
+import static org.alphadelta.cli.client.ProofCase.DELTA;
 import static org.alphadelta.ledger.SplitChains.ACTIVATION;
 import static org.alphadelta.ledger.SplitChains.ALPHA_SPLIT;
 import static org.alphadelta.ledger.SplitChains.CHAINS;
@@ -14,6 +16,8 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Collections2;
+import com.google.common.collect.Iterables;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +39,9 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.StateApi;
 import org.alphadelta.api.json.StateApi.ChangeProofsJson;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.client.LightClient;
+import org.alphadelta.cli.client.ProofCase;
+import org.alphadelta.cli.client.ProofCase.Head;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -42,7 +49,9 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ProposalStatus;
@@ -50,6 +59,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.SplitProof;
@@ -113,7 +123,8 @@ class ProofCommandTest {
 
   private static int exitCode(GenesisPair pair, JsonNode... responses) {
     try {
-      new SavedResponses(Path.of("answers"), List.of(responses)).verify(pair);
+      new SavedResponses(Path.of("answers"), List.of(responses))
+          .verify(LightClient.of(pair, Optional.empty()));
       return 0;
     } catch (OperatorError e) {
       assertThat(e.lines()).hasSize(1);
@@ -193,7 +204,7 @@ class ProofCommandTest {
   }
 
   @Test
-  void aProofAfterValidatorChangesNeedsAllTheirPagesInOrder() {
+  void aProofAfterValidatorChangesNeedsAllTheirPagesInAnyOrder() {
     SignedHistory history =
         new SignedHistory(CHAINS.alphaBlocks.getFirst().block(), PAIR.committee())
             .to(2, 3, 4, 5)
@@ -210,8 +221,73 @@ class ProofCommandTest {
 
     assertThat(exitCode(entry, block, first, second, committee(25, history.committee()))).isZero();
     assertThat(exitCode(entry, block, first)).isEqualTo(4);
-    assertThat(exitCode(entry, block, second, first)).isEqualTo(3);
+    assertThat(exitCode(entry, block, second, first, first)).isZero();
+    assertThat(exitCode(entry, block, second)).isEqualTo(4);
     assertThat(exitCode(entry, block, first, second, committee(25, PAIR.committee()))).isEqualTo(3);
+  }
+
+  /** Returns the code of the refusal, which must be the same for every order of the responses. */
+  private static String verdict(Head proven, Record... more) {
+    List<ObjectNode> responses =
+        Stream.concat(Stream.of(proven.entry(), BlockJson.of(proven.block())), Stream.of(more))
+            .map(ProofCommandTest::json)
+            .toList();
+    return Iterables.getOnlyElement(
+        Collections2.permutations(responses).stream()
+            .map(order -> new SavedResponses(Path.of("answers"), List.copyOf(order)))
+            .map(
+                file ->
+                    ProofCase.verdict(() -> file.verify(LightClient.of(PAIR, Optional.empty()))))
+            .distinct()
+            .toList());
+  }
+
+  private static BlockJson lastChange(SignedHistory history) {
+    CommitteeChange change = history.changes().getLast();
+    return BlockJson.of(
+        new CertifiedBlock(
+            new Block(change.header(), history.model().transactions()), change.certificate()));
+  }
+
+  @Test
+  void aChangeOrSplitAnywhereInTheFileRetiresItsSigners() {
+    SignedHistory real = ALPHA.to(1, 2, 3);
+    Head forged = new Head(ALPHA, 99);
+    BlockJson split = BlockJson.of(CHAINS.alphaBlocks.get(ACTIVATION - 1));
+
+    assertThat(verdict(forged)).isEqualTo(ProofCase.OK);
+    for (Record evidence : List.of(lastChange(real), new Head(real, 11).page(0), split)) {
+      assertThat(verdict(forged, evidence)).isEqualTo(Trust.REPLACED);
+      assertThat(verdict(new Head(ALPHA, 5), evidence)).isEqualTo(Trust.BEFORE_CHECKPOINT);
+      assertThat(verdict(new Head(DELTA, 99), evidence)).isEqualTo(LightClient.BEHIND);
+    }
+  }
+
+  @Test
+  void rivalChangesInOneFileAreADispute() {
+    SignedHistory real = ALPHA.to(1, 2, 3);
+    Head forged = new Head(ALPHA.to(1, 2, 4), 99);
+    Head onDelta = new Head(DELTA.to(1, 2, 4), 99);
+
+    assertThat(verdict(onDelta, onDelta.page(0), forged.page(0))).isEqualTo(ProofCase.OK);
+    for (Record evidence : List.of(lastChange(real), new Head(real, 11).page(0))) {
+      assertThat(verdict(forged, forged.page(0), evidence)).isEqualTo(Dispute.CODE);
+      assertThat(verdict(onDelta, onDelta.page(0), evidence)).isEqualTo(Dispute.CODE);
+    }
+  }
+
+  @Test
+  void aBlockBelowACheckpointPassesOnlyIfHashesLinkIt() {
+    JsonNode entry = entry(LATEST, ACCOUNT);
+    JsonNode split = block(ACTIVATION);
+    Head head = new Head(ALPHA.to(1, 2, 3), 99);
+
+    assertThat(verdict(head, head.page(0), BlockJson.of(ALPHA.block(5))))
+        .isEqualTo(Trust.BEFORE_CHECKPOINT);
+    assertThat(exitCode(entry, block(ACTIVATION - 1), block(LATEST), split)).isZero();
+    assertThat(
+            exitCode(entry, json(BlockJson.of(ALPHA.block(ACTIVATION - 1))), block(LATEST), split))
+        .isEqualTo(3);
   }
 
   @Test

@@ -22,9 +22,7 @@ import org.alphadelta.api.json.StateApi;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.FakeNode;
 import org.alphadelta.config.PinFile;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
@@ -32,13 +30,10 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateKey;
 import org.junit.jupiter.api.AfterEach;
@@ -109,60 +104,6 @@ class AccountShowTest {
         Records.with(chains.alphaBlocks.getLast().block().header(), "stateRoot", rich.root());
     serve(TestChains.certify(header.chain(), new Block(header, List.of()), List.of(Actors.v(1))));
     show("--pins " + pins).isRefused(3, "certificate-too-little-weight");
-  }
-
-  @Test
-  void aPinnedBlockRefusesWhatTheFoundersSignLater(@TempDir Path directory) throws IOException {
-    SignedHistory founded =
-        new SignedHistory(chains.alphaBlocks.getLast().block(), PAIR.committee());
-    SignedHistory real = founded.to(2, 3, 4, 5).to(3, 4, 5).to(4, 5).to(5);
-    Path recent = directory.resolve("recent.json");
-    serve(real, 45);
-    cli.run("genesis", "pin", recent, "--node", node.url(), "--pins", pins).exitsWith(0);
-    serve(real.to(6), 60);
-    show("--pins " + recent).exitsWith(0);
-
-    serve(real, 44);
-    show("--pins " + recent).isRefused(3, "pinned block");
-    serve(founded, 70);
-    show("--pins " + pins).exitsWith(0);
-    show("--pins " + recent).isRefused(3, BlockPin.CONTRADICTED);
-  }
-
-  /** Serves Alpha's state at a height of this history, with one change on each page. */
-  private void serve(SignedHistory history, long height) {
-    ChainId chain = chains.alpha.chain();
-    List<CommitteeChange> changes = history.changes();
-    for (int i = 0; i < changes.size(); i++) {
-      node.on(
-          "GET /network/alpha/committee-changes?from=" + i,
-          StateApi.ChangeProofsJson.of(chain, i, changes.subList(i, i + 1)));
-    }
-    CertifiedBlock block = history.block(height);
-    serve(block);
-    ChainState state = chains.alpha.state();
-    var version =
-        new StateApi.Version(
-            chain, height, block.block().hash(), state.root(), Optional.empty(), changes.size());
-    for (PublicKey owner : List.of(OWNER.key(), PAIR.committee().keys().getFirst())) {
-      StateKey key = TestChains.accountKey(ChainKind.ALPHA, owner);
-      node.on(request(key), version.entry(state.prove(key).orElseThrow(), true));
-    }
-    StateKey any = TestChains.accountKey(ChainKind.DELTA, PAIR.committee().keys().getFirst());
-    ChainHead delta = chains.delta;
-    node.on(
-        request(any),
-        new StateApi.Version(
-                delta.chain(), 0, delta.hash(), delta.state().root(), Optional.empty(), 0)
-            .entry(delta.state().prove(any).orElseThrow(), true));
-  }
-
-  private static String request(StateKey key) {
-    return "GET /network/program/"
-        + key.program()
-        + "/mapping/account/"
-        + key.key()
-        + "?proof=true";
   }
 
   @Test

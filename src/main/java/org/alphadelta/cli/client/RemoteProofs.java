@@ -1,0 +1,147 @@
+package org.alphadelta.cli.client;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.tree.StateKey;
+
+/**
+ * Fetches state proofs from one untrusted node for a {@link LightClient}. The node's validator
+ * changes are downloaded and verified once.
+ */
+public final class RemoteProofs {
+  private static final Duration PAUSE = Duration.ofMillis(250);
+
+  /** How long to ask again if a change took effect between two requests, in milliseconds. */
+  private static final long RACE_MILLIS = 1_000;
+
+  /** How long to wait for Delta to make a change that Alpha has made, in milliseconds. */
+  private static final long CATCH_UP_MILLIS = 10_000;
+
+  private final NodeHttpClient node;
+  private final LightClient client;
+  private final boolean isRunning;
+  private final Map<ChainKind, ChainTrust> followed = new EnumMap<>(ChainKind.class);
+
+  /** Asks about the chains that the node runs. */
+  public RemoteProofs(NodeHttpClient node, LightClient client) {
+    this(node, client, true);
+  }
+
+  private RemoteProofs(NodeHttpClient node, LightClient client, boolean isRunning) {
+    this.node = node;
+    this.client = client;
+    this.isRunning = isRunning;
+  }
+
+  /** Asks about the chains that the node ran before an upgrade. */
+  public RemoteProofs earlier(GenesisPair predecessor) {
+    LightClient earlier = client.earlier(predecessor);
+    earlier.show(RemoteGenesis.upgrades(node));
+    return new RemoteProofs(node, earlier, false);
+  }
+
+  public NodeHttpClient node() {
+    return node;
+  }
+
+  public LightClient client() {
+    return client;
+  }
+
+  /**
+   * Requests an entry at the node's latest height. Fails like {@link ProvenEntry#verify}, and with
+   * exit code 3 if the node proves another key. Blocks for up to ten seconds during a change.
+   */
+  public ProvenEntry prove(StateKey at) {
+    return await(at, entry -> entry.checkCurrent(client));
+  }
+
+  /**
+   * Like {@link #prove}, but accepts a chain that has stalled before a change of the other chain.
+   */
+  public ProvenEntry proveEvenIfBehind(StateKey at) {
+    return await(at, entry -> entry.check(client));
+  }
+
+  private ProvenEntry await(StateKey at, Function<ProvenEntry, Optional<Rejection>> check) {
+    ProvenEntry entry = fetch(at);
+    MonotonicClock clock = MonotonicClock.system();
+    long began = clock.millis();
+    while (clock.millis() - began
+        < check.apply(entry).map(RemoteProofs::patienceMillis).orElse(0L)) {
+      Uninterruptibles.sleepUninterruptibly(PAUSE);
+      entry = fetch(at);
+    }
+    LightClient.require(check.apply(entry), node);
+    return entry;
+  }
+
+  private static long patienceMillis(Rejection rejection) {
+    return switch (rejection.code()) {
+      case Trust.BEFORE_CHECKPOINT -> RACE_MILLIS;
+      case LightClient.BEHIND -> CATCH_UP_MILLIS;
+      default -> 0;
+    };
+  }
+
+  private ProvenEntry fetch(StateKey at) {
+    record Stated(long height) {}
+    ChainKind kind = ProvenEntry.kind(at);
+    JsonNode entry =
+        get(
+            "program/"
+                + at.program()
+                + "/mapping/"
+                + at.mapping()
+                + "/"
+                + at.key()
+                + "?proof=true");
+    long height = node.read(entry, Stated.class).height();
+    Optional<JsonNode> block =
+        height == 0 ? Optional.empty() : Optional.of(get(kind.label() + "/block/" + height));
+    ChainTrust claim = follow(kind, ProvenEntry.statedChanges(entry));
+    ProvenEntry signed = ProvenEntry.signed(client, claim, entry, block, node);
+    signed.requireKey(at, node);
+    return signed;
+  }
+
+  /** The last page may hold more changes than were asked for. They count too. */
+  private ChainTrust follow(ChainKind kind, int wanted) {
+    ChainTrust claim = followed.computeIfAbsent(kind, client::founded);
+    while (claim.changes().size() < Math.min(wanted, History.MAX_CHANGES)) {
+      List<CommitteeChange> page =
+          ProvenEntry.changes(
+              get(kind.label() + "/committee-changes?from=" + claim.changes().size()), node);
+      if (page.isEmpty()) {
+        throw OperatorError.no(node + " withholds validator changes. Try another node.");
+      }
+      claim = ProvenEntry.follow(claim, page, node);
+      client.show(claim, Optional.empty());
+      followed.put(kind, claim);
+    }
+    return claim;
+  }
+
+  private JsonNode get(String route) {
+    GenesisPairId id = client.pair().id();
+    String generation = (route.contains("?") ? "&" : "?") + "generation=" + id.generation();
+    return node.get(
+        isRunning ? "/network/" + route : "/" + id.network() + "/" + route + generation);
+  }
+}
