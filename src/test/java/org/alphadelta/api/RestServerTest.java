@@ -153,6 +153,7 @@ class RestServerTest {
             "/network/genesis/certificate",
             "/network/alpha/block/1",
             "/network/alpha/block/999999",
+            "/network/alpha/committee-changes",
             "/network/program/credits.alpha/mapping/account/nobody")) {
       assertThat(allowedOrigins("null", target)).as(target).containsExactly("null");
       assertThat(allowedOrigins("https://other.example", target)).as(target).isEmpty();

@@ -16,12 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.api.console.VerifierFiles;
+import org.alphadelta.cli.client.ProofCase;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -46,12 +46,9 @@ import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
-import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainTrust;
-import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Mappings;
-import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateProof;
 import org.alphadelta.ledger.TestChains;
@@ -60,6 +57,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The saved verifier, opened in Chromium, gives the same verdicts as the node's own code. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -70,10 +69,10 @@ class VerifierVerdictsIT {
   private static final String CALL =
       """
       async (values) => {
-        const names = ['ed25519', 'messages', 'pins', 'chain', 'upgrades'];
+        const names = ['ed25519', 'messages', 'pins', 'chain', 'upgrades', 'trust', 'verify'];
         const modules = await Promise.all(names.map((name) => import(link(`verifier/${name}.js`))));
         try {
-          return String((FUNCTION)(Object.assign({}, ...modules), ...values));
+          return String(await (FUNCTION)(Object.assign({}, ...modules), ...values));
         } catch (error) {
           if (!error.code) throw error;
           return error.code;
@@ -180,7 +179,7 @@ class VerifierVerdictsIT {
   private String upgrades(Pins pins, String... certificates) {
     return call(
         "(v, pins, all) =>"
-            + " [...v.succession(v.parsePins(pins), all.map(v.UpgradeCertificate.decode))].length",
+            + " [...v.succession(new v.Trust(v.parsePins(pins)), all.map(v.UpgradeCertificate.decode))].length",
         PinFile.text(pins),
         List.of(certificates));
   }
@@ -248,73 +247,34 @@ class VerifierVerdictsIT {
         .contains("split-contradicted", "governance-rewritten", "other-state", "split-wrong");
   }
 
-  @Test
-  void onValidatorChangesAndPinnedBlocks() {
-    SignedHistory founded =
-        new SignedHistory(CHAINS.alphaBlocks.getFirst().block(), PAIR.committee());
-    SignedHistory real = founded.to(2, 3, 4, 5).to(3, 4, 5);
-    List<CommitteeChange> both = real.changes();
-    BlockPin pin = real.pin(25);
-
-    assertThat(judge(both, real.block(25), pin)).isEqualTo(OK);
-    assertThat(judge(both, real.block(26), pin)).isEqualTo(OK);
-    assertThat(
-            List.of(
-                judge(both.subList(1, 2), real.block(26), pin),
-                judge(List.of(both.get(0), both.get(0)), real.block(26), pin),
-                judge(founded.to(1, 2).changes(), real.block(26), pin),
-                judge(founded.to(1, 2, 3).to(1, 2, 3, 4).changes(), real.block(26), pin),
-                judge(both, founded.block(10), pin),
-                judge(both, founded.block(11), pin),
-                judge(List.of(), founded.block(26), pin),
-                judge(both, real.block(25), with(pin, "hash", hash("other")))))
-        .containsExactly(
-            "wrong-committee",
-            "change-out-of-order",
-            "change-wrong",
-            "change-wrong",
-            "change-contradicted",
-            "wrong-committee",
-            BlockPin.CONTRADICTED,
-            BlockPin.CONTRADICTED);
-  }
-
-  /** Returns the code on which the browser, {@link ChainTrust} and {@link BlockPin} agree. */
-  private String judge(List<CommitteeChange> changes, CertifiedBlock block, BlockPin pin) {
-    Header header = block.block().header();
-    List<Hash> trees =
-        CHAINS.alphaHeads.get(1).state().trees().stream().map(tree -> tree.root().hash()).toList();
-    String expected =
-        new ChainTrust(header.chain(), PAIR.committee(), TestChains.VERIFIER)
-            .follow(changes)
-            .check(
-                trust ->
-                    trust
-                        .checkState(header, block.certificate(), trees, Optional.empty())
-                        .or(() -> pin.checkChanges(trust))
-                        .or(() -> pin.checkHeader(header, Optional.empty())))
-            .map(Rejection::code)
-            .orElse(OK);
-    Map<ChainKind, BlockPin> blocks = Map.of(ChainKind.ALPHA, pin, ChainKind.DELTA, pin);
-    String found =
+  /** {@code LightClientTest} expects the same verdicts of the commands. */
+  @ParameterizedTest
+  @MethodSource("org.alphadelta.cli.client.ProofCase#all")
+  void onEverythingThatNodesShow(ProofCase one) {
+    String verdict =
         call(
             """
-            (v, founders, changes, encoded, trees, pins) => {
-              const block = v.CertifiedBlock.decode(encoded);
-              const { header } = block.block;
-              const trust = v.follow({ chain: header.chain, founders: v.Committee.decode(founders) },
-                changes.map((one) => v.CommitteeChange.decode(one)));
-              v.verifyBlock(trust, block, trees, null);
-              v.checkPinned(trust, v.parsePins(pins).blocks.alpha, [header]);
-              return 'ok';
+            async (v, pins, address, nodes) => {
+              const memory = new Map();
+              let result;
+              for (const responses of nodes) {
+                globalThis.fetch = async ({ pathname, searchParams }) => {
+                  const from = searchParams.has('from') ? `?from=${searchParams.get('from')}` : '';
+                  const path = pathname.replace('testnet', 'network') + from;
+                  const bytes = (hex) => Uint8Array.from(hex.match(/../g), (two) => parseInt(two, 16));
+                  return new Response(searchParams.has('canonical')
+                    ? bytes(responses[`${path}?canonical=true`])
+                    : responses[path] ?? responses[`${path}?proof=true`]);
+                };
+                result = await v.verifyNode({ node: 'localhost', pins, address }, memory);
+              }
+              return (result.refusal ?? result.alpha.refusal ?? result.delta.refusal)?.code ?? 'ok';
             }""",
-            PAIR.committee().canonical().hex(),
-            changes.stream().map(one -> one.canonical().hex()).toList(),
-            block.canonical().hex(),
-            trees.stream().map(Hash::hex).toList(),
-            PinFile.text(with(Pairs.pins(PAIR), "blocks", blocks)));
-    assertThat(found).isEqualTo(expected);
-    return found;
+            PinFile.text(one.pins()),
+            ProofCase.ADDRESS,
+            one.nodes().stream().map(ProofCase.Node::responses).toList());
+
+    assertThat(verdict).isEqualTo(one.verdict());
   }
 
   private static Hash stateRoot(List<Hash> trees) {

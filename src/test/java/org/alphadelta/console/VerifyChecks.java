@@ -48,10 +48,12 @@ final class VerifyChecks implements PageChecks {
     try (Tab tab = scene.watch(scene.node(), "#/verify")) {
       Page page = tab.page();
       fill(scene, page);
+      assertForged(page, CERTIFICATES, json -> json.putArray("upgrades"), "not-reached");
       assertHonest(scene, page);
       tab.inspect("verify");
       assertForgeriesAreRefused(page);
-      assertForged(page, CERTIFICATES, json -> json.putArray("upgrades"), "not-reached");
+      // The page remembers the certificate that the node now withholds.
+      assertForged(page, CERTIFICATES, json -> json.putArray("upgrades"), SIGNED.pattern());
       assertForged(page, GENESIS, VerifyChecks::forgeDelta, "wrong-genesis");
       assertForged(page, GENESIS, VerifyChecks::shrinkCommittee, "wrong-genesis");
       assertForged(page, ACCOUNT, json -> endWith(json, new StateProof.Nothing()), "bad-proof");
@@ -107,7 +109,7 @@ final class VerifyChecks implements PageChecks {
     assertThat(page.locator("[data-balance=Alpha]")).hasCount(0);
   }
 
-  /** Verifies while the responses of one route are altered, and expects this code. */
+  /** Verifies while the responses of one route are altered, and expects a code that matches. */
   private static void assertForged(Page page, Pattern url, Consumer<ObjectNode> lie, String code) {
     page.route(
         url,
@@ -117,7 +119,7 @@ final class VerifyChecks implements PageChecks {
           lie.accept(json);
           route.fulfill(new Route.FulfillOptions().setResponse(honest).setBody(json.toString()));
         });
-    assertThat(verify(page)).hasAttribute("data-code", code);
+    assertThat(verify(page)).hasAttribute("data-code", Pattern.compile("^" + code + "$"));
     page.unroute(url);
   }
 

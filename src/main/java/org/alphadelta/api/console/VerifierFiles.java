@@ -28,7 +28,12 @@ public final class VerifierFiles {
 
   /** The routes that the saved page reads. It verifies their responses, which are public. */
   private static final Set<String> ROUTES =
-      Set.of("getGenesis", "getGenesisCertificate", "getBlock", "getStateEntry");
+      Set.of(
+          "getGenesis",
+          "getGenesisCertificate",
+          "getBlock",
+          "getStateEntry",
+          "getCommitteeChanges");
 
   private static final Pattern INCLUDE = Pattern.compile("(?m)^ *// include (\\S+)$");
 

@@ -1,10 +1,11 @@
-// Blocks and balances, as in the Java classes ChainTrust, BlockPin, Certificates and StateProof.
-// A `trust` is {chain, founders}: a chain's id and the committee of its genesis. `follow` adds the
-// verified `changes` of that committee.
-import { check, hash, merkleRoot, tagged, utf8 } from './encoding.js';
+// Blocks and balances, as in the Java classes ChainTrust, Certificates and StateProof.
+// A `claim` is {chain, founders}: a chain's id and the committee of its genesis. `follow` adds the
+// verified `changes` of that committee. Keys that have left can sign a claim, so trust.js judges it.
+import { check, hash, merkleRoot, utf8 } from './encoding.js';
 import {
   ALPHA, Account, ChainId, Vote, blockHash, committeeHash, hasSigned, isSame, keysOf,
 } from './messages.js';
+import { historyOf } from './trust.js';
 
 const PRECOMMIT = 2n;
 const EMPTY_TREE = '00'.repeat(32);
@@ -36,6 +37,11 @@ function checkCertified({ chain }, header, commit, committee) {
   }
 }
 
+function checkEpoch(header, epoch) {
+  check(Number(header.epoch) === epoch, 'wrong-epoch',
+    `Block ${header.height} follows ${header.epoch} changes of the committee, but ${epoch} were shown.`);
+}
+
 const lastChange = ({ changes }) => changes?.at(-1)?.header.height ?? 0n;
 
 /** Returns the committee of a height, by default the newest one. A split is not considered. */
@@ -43,23 +49,24 @@ export function committeeAt({ founders, changes }, height = Infinity) {
   return changes?.findLast((one) => one.header.height < height)?.next ?? founders;
 }
 
-/** Verifies further CommitteeChanges, oldest first, and returns the trust that knows them. */
-export function follow(trust, changes) {
-  const longer = { ...trust, changes: [...(trust.changes ?? [])], left: new Set(trust.left) };
+/** Verifies further CommitteeChanges, oldest first, and returns the claim that knows them. */
+export function follow(claim, changes) {
+  const longer = { ...claim, changes: [...(claim.changes ?? [])], left: new Set(claim.left) };
   for (const change of changes) {
     const { header, commit, next } = change;
     const before = committeeAt(longer);
-    check(isSame(ChainId, header.chain, trust.chain), 'other-chain',
+    check(isSame(ChainId, header.chain, claim.chain), 'other-chain',
       `Block ${header.height} belongs to another chain.`);
     check(header.height > lastChange(longer), 'change-out-of-order',
       `The validator change in block ${header.height} is out of order.`);
-    checkCertified(trust, header, commit, before);
+    checkCertified(claim, header, commit, before);
     const added = next.members.filter(({ key, role }) =>
       !before.members.some((one) => one.key === key && one.role === role));
     const removed = before.members.length + added.length - next.members.length;
     check(header.upgrade === null && header.nextCommittee === committeeHash(next)
       && Math.max(added.length, removed) === 1 && !added.some(({ key }) => longer.left.has(key)),
     'change-wrong', `Block ${header.height} does not change one validator as claimed.`);
+    checkEpoch(header, longer.changes.length);
     const staying = keysOf(next);
     keysOf(before).filter((key) => !staying.includes(key)).forEach((key) => longer.left.add(key));
     longer.changes.push(change);
@@ -68,52 +75,28 @@ export function follow(trust, changes) {
 }
 
 /** Verifies that the newest committee passed the chain to `stayers` in a block. */
-export function checkSplit(trust, { header, commit, stayers }) {
+export function checkSplit(claim, { header, commit, stayers }) {
   const splits = header.nextCommittee === committeeHash(stayers)
-    && header.nextCommittee !== committeeHash(committeeAt(trust))
-    && header.upgrade !== null && header.height > lastChange(trust);
+    && header.nextCommittee !== committeeHash(committeeAt(claim))
+    && header.upgrade !== null && header.height > lastChange(claim);
   check(splits, 'split-wrong',
     `Block ${header.height} does not pass the chain to the claimed committee.`);
-  checkCertified(trust, header, commit, committeeAt(trust));
+  checkCertified(claim, header, commit, committeeAt(claim));
+  checkEpoch(header, claim.changes.length);
 }
 
 /** Verifies that one chain can contain both a header and the verified header of its split. */
-export function checkFits(trust, header, split) {
+function checkFits(claim, header, split) {
   const isLater = header.height > split.height;
   const anchorHeight = (one) => one.anchor?.height ?? 0n;
   const next = isLater
-    ? split.nextCommittee : committeeHash(committeeAt(trust, header.height + 1n));
+    ? split.nextCommittee : committeeHash(committeeAt(claim, header.height + 1n));
   const fits = header.height === split.height
     ? blockHash(header) === blockHash(split)
     : header.upgrade === null && header.nextCommittee === next
       && (!isLater || (header.committee === next && anchorHeight(header) >= anchorHeight(split)));
   check(fits, 'split-contradicted', `Block ${header.height} contradicts block ${split.height}, `
     + 'in which an upgrade changed the committee.');
-}
-
-/** Up to the last change, only the blocks of the changes may name another committee. */
-function checkAgainstChanges(trust, header) {
-  const change = trust.changes?.find((one) => one.header.height === header.height);
-  const fits = change
-    ? blockHash(change.header) === blockHash(header)
-    : header.height > lastChange(trust)
-      || (header.upgrade === null && header.nextCommittee === header.committee);
-  check(fits, 'change-contradicted',
-    `Block ${header.height} contradicts the proven validator changes.`);
-}
-
-/** Verifies that one chain can contain a pinned block, the followed changes and some headers. */
-export function checkPinned(trust, pin, headers) {
-  const changes = (trust.changes ?? []).filter((one) => one.header.height <= pin.height);
-  const history = tagged('adn/committee-history',
-    trust.chain.genesis + changes.map((one) => blockHash(one.header)).join(''));
-  const splits = headers.filter((one) => one.upgrade !== null);
-  const splitFits = pin.split
-    ? splits.length > 0 && splits.every((one) => blockHash(one) === pin.split)
-    : splits.every((one) => one.height > pin.height);
-  check(history === pin.history && splitFits
-    && headers.every((one) => one.height !== pin.height || blockHash(one) === pin.hash),
-  'pin-contradicted', `The node's history does not contain the pinned block ${pin.height}.`);
 }
 
 function checkTrees(header, trees) {
@@ -125,24 +108,27 @@ function checkTrees(header, trees) {
 
 /**
  * Verifies a CertifiedBlock and the roots of its state trees. `split` is the node's SplitProof or
- * null. Returns the committee that certified the block.
+ * null. Returns the `committee` that certified the block, and the `history` that it claims.
  */
-export function verifyBlock(trust, { block: { header, transactions }, commit }, trees, split) {
+export function verifyBlock(shown, { block: { header, transactions }, commit }, trees, split) {
+  const last = split?.header ?? header;
+  const claim = { ...shown, changes: (shown.changes ?? []).slice(0, Number(last.epoch)) };
   if (split) {
-    checkSplit(trust, split);
+    checkSplit(claim, split);
     checkTrees(split.header, split.trees);
-    checkFits(trust, header, split.header);
+    checkFits(claim, header, split.header);
   }
-  checkAgainstChanges(trust, header);
   const isAfterSplit = split !== null && header.height > split.header.height;
-  const committee = isAfterSplit ? split.stayers : committeeAt(trust, header.height);
-  checkCertified(trust, header, commit, committee);
+  const committee = isAfterSplit ? split.stayers : committeeAt(claim, header.height);
+  checkCertified(claim, header, commit, committee);
+  const earlier = claim.changes.filter((one) => one.header.height < header.height);
+  checkEpoch(header, earlier.length + (isAfterSplit ? 1 : 0));
   check(merkleRoot(transactions) === header.transactionRoot, 'other-transactions',
     `The transactions of block ${header.height} were altered.`);
   checkTrees(header, trees);
   check(!isAfterSplit || String(trees.slice(1)) === String(split.trees.slice(1)),
     'governance-rewritten', 'The validators that remained have changed proposals or votes.');
-  return committee;
+  return { committee, history: historyOf(claim, last) };
 }
 
 /**

@@ -9,7 +9,13 @@ import { verifyNode } from './verify.js';
 /** How far a block's time may be from this computer's clock before the page warns. */
 const MAX_AGE_MILLIS = 60_000;
 /** The refusals that do not accuse the node of lying. */
-const UNDECIDED = ['bad-node', 'bad-pins', 'bad-address', 'no-answer', 'no-block', 'not-reached'];
+const UNDECIDED = [
+  'bad-node', 'bad-pins', 'bad-address', 'no-answer', 'no-block', 'not-reached',
+  'before-checkpoint', 'chain-behind',
+];
+const RETRIES = 10;
+/** What this page has verified since it was loaded. */
+const memory = new Map();
 const EXAMPLE = '{\n  "network": "testnet",\n  "generation": 0,\n  "governors": ["axtest1…"]\n}';
 const VERDICTS = {
   refused: { tone: 'bad', title: 'Refused' },
@@ -137,7 +143,7 @@ export function openVerifier({ show, aside, node }) {
   async function submit(event) {
     event.preventDefault();
     const typed = [...new FormData(event.target)].map(([name, text]) => [name, text.trim()]);
-    const started = (run = verifyNode({ node, ...Object.fromEntries(typed) }));
+    const started = (run = verifyNode({ node, ...Object.fromEntries(typed) }, memory, RETRIES));
     update(notice('info', 'Asking the node and checking signatures…'));
     const result = await started;
     if (run !== started) return;

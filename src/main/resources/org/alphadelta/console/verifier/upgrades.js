@@ -1,13 +1,14 @@
 // Attestations and upgrade certificates, as in the Java classes AttestationTally, UpgradeCheck,
 // ProposalRules, Approval and Succession.
-import { agreementNeeded, checkPinned, checkSplit, committeeAt, follow } from './chain.js';
+import { agreementNeeded, checkSplit, committeeAt, follow } from './chain.js';
 import { isValidKey } from './ed25519.js';
 import { check, tagged } from './encoding.js';
 import {
-  ALPHA, Attestation, ChainId, DELTA, GOVERNOR, PUBLIC, PairId, VoteTransaction, YES, blockHash,
+  ALPHA, Attestation, ChainId, DELTA, GOVERNOR, PUBLIC, PairId, VoteTransaction, YES,
   chainOf, committeeHash, genesisHash, hasSigned, isSame, keysOf, proposalId,
 } from './messages.js';
 import { admits, nameOf } from './pins.js';
+import { historyOf } from './trust.js';
 
 /** The most upgrades that are followed from one pin file. */
 export const MAX_UPGRADES = 64;
@@ -35,9 +36,10 @@ function genuine(pins, attestations) {
 
 /**
  * Returns the equal attestations of at least 67 % of the pinned governors, or an empty list. Each
- * counts for exactly what it names. Throws a Refusal if the pins admit two such pairs.
+ * counts for exactly what it names. Throws a Refusal if the pins admit two such pairs. The optional
+ * `trust` learns of each.
  */
-export function agreed(pins, attestations) {
+export function agreed(pins, attestations, trust) {
   const all = genuine(pins, attestations).filter((one) => admits(pins, one.pair));
   const answer = (one) => Attestation.encode({ ...one, governor: '' });
   const groups = new Map();
@@ -46,6 +48,7 @@ export function agreed(pins, attestations) {
   }
   const needed = governanceNeeded(pins.governors.length);
   const enough = [...groups.values()].filter((group) => group.length >= needed);
+  enough.forEach(([one]) => trust?.attested(one.pair));
   check(enough.every(([one]) => isSame(PairId, one.pair, enough[0][0].pair)), 'contradiction',
     'The pinned governors attest two genesis pairs. Use a pin file with the genesis hashes.');
   return enough[0] ?? [];
@@ -118,8 +121,8 @@ export function verifyUpgrade(certificate, pins) {
   const { founders, changes, terms, proposal, activation, commit, stayers } = certificate;
   const from = verifySource(certificate, pins);
   const chain = chainOf(certificate.source);
-  const trust = follow({ chain, founders }, changes);
-  const committee = committeeAt(trust);
+  const claim = follow({ chain, founders }, changes);
+  const committee = committeeAt(claim);
   const members = keysOf(committee);
   require(proposal === proposalId(chain, certificate) && members.includes(certificate.proposer),
     'has other terms than were proposed');
@@ -127,8 +130,7 @@ export function verifyUpgrade(certificate, pins) {
   checkApproval(terms, committee, verifyVotes(certificate, committee, chain));
   require(activation.height === terms.activationHeight && activation.upgrade === proposal
     && members.includes(activation.proposer), 'has a block that does not activate its proposal');
-  checkSplit(trust, { header: activation, commit, stayers });
-  if (pins.blocks) checkPinned(trust, pins.blocks.alpha, [activation]);
+  checkSplit(claim, { header: activation, commit, stayers });
   require(keysOf(terms.successor).every((key) => members.includes(key) || isValidKey(key)),
     'admits an invalid key');
   const { network, generation, alpha, delta, successor } = terms;
@@ -139,22 +141,23 @@ export function verifyUpgrade(certificate, pins) {
 }
 
 /**
- * Yields the consecutive upgrades that start at `pinned`. Where a node skips an invalid
- * certificate, this throws a Refusal: the visitor should learn that the node sends forgeries.
+ * Adds certificates to a Trust, and yields the consecutive upgrades that it knows from its pins on.
+ * A certificate that the pins rule out is skipped. Where a node skips an invalid certificate, this
+ * throws a Refusal: the visitor should learn that the node sends forgeries.
  */
-export function* succession(pinned, certificates) {
-  let last = { pins: pinned };
+export function* succession(trust, certificates) {
+  let last = { pins: trust.pins };
   for (let count = 0; count < MAX_UPGRADES; count++) {
-    const { pins, to } = last;
-    const upgrades = certificates
-      .filter((one) => nameOf(one.source) === nameOf(pins))
-      .map((one) => verifyUpgrade(one, pins));
-    if (upgrades.length === 0) return;
-    require(!to || upgrades.every((one) => isSame(PairId, one.from, to)),
-      'does not start where the previous one ends');
-    const blocks = new Set(upgrades.map((one) => blockHash(one.certificate.activation)));
-    check(blocks.size === 1, 'contradiction', `Two valid upgrade certificates of ${nameOf(pins)} `
-      + 'contradict each other. Use a newer pin file.');
-    yield (last = upgrades[0]);
+    const { pins } = last;
+    for (const certificate of certificates.filter((one) => nameOf(one.source) === nameOf(pins))) {
+      const { source, attestations, changes, activation } = certificate;
+      const history = historyOf({ chain: chainOf(source), changes }, activation);
+      if (trust.admits(history) && attestations.every((one) => admits(pins, one.attestation.pair))) {
+        trust.certified(verifyUpgrade(certificate, pins), history);
+      }
+    }
+    last = trust.upgradeOf(pins);
+    if (!last) return;
+    yield last;
   }
 }

@@ -1,6 +1,6 @@
 // Asks a node for its genesis, certificates, newest blocks and an account, and believes only what
 // follows from the pin file. Nothing that the node merely states reaches the findings.
-import { checkFits, checkPinned, committeeAt, follow, verifyAccount, verifyBlock } from './chain.js';
+import { follow, verifyAccount, verifyBlock } from './chain.js';
 import { Refusal, check, toHex } from './encoding.js';
 import {
   ALPHA, CertifiedBlock, Committee, CommitteeChange, DELTA, GOVERNOR, GenesisHeader, NETWORKS,
@@ -8,11 +8,17 @@ import {
   committeeHash, genesisHash, isSame, keysOf,
 } from './messages.js';
 import { addressOf, keyOf, nameOf, parsePins } from './pins.js';
+import { Trust, historyOf } from './trust.js';
 import { MAX_UPGRADES, agreed, succession } from './upgrades.js';
 
-const KINDS = { alpha: ALPHA, delta: DELTA };
+const KINDS = ['alpha', 'delta'];
 const TIMEOUT_MILLIS = 15_000;
 const MAX_ATTESTATIONS = 400;
+/** As History.MAX_CHANGES in Java. */
+const MAX_CHANGES = 100_000;
+/** The refusals that an honest node earns while a validator change takes effect. */
+const PASSING = ['before-checkpoint', 'chain-behind'];
+const RETRY_MILLIS = 500;
 
 /** Returns a route's body as `read` takes it from the response. */
 async function request(node, path, read = (response) => response.json()) {
@@ -58,9 +64,10 @@ function claimedGenesis(json) {
 }
 
 /** Verifies that the pins lead to a genesis. Returns how many pinned governors attest it. */
-function verifyGenesis({ pair, founders }, pins, upgrades, attestations) {
+function verifyGenesis({ pair, founders }, trust, upgrades, attestations) {
+  const { pins } = trust;
   const name = nameOf(pair);
-  const named = upgrades.flatMap((one) => [one.from, one.to]).filter((id) => nameOf(id) === name);
+  const named = upgrades.map((one) => one.to).filter((id) => nameOf(id) === name);
   check(named.every((id) => isSame(PairId, id, pair)), 'wrong-genesis',
     `The node's genesis is not the genesis of ${name} that the upgrade certificates name.`);
   if (name !== nameOf(pins)) {
@@ -69,7 +76,7 @@ function verifyGenesis({ pair, founders }, pins, upgrades, attestations) {
       + 'node.');
     return 0;
   }
-  const equal = agreed(pins, attestations);
+  const equal = agreed(pins, attestations, trust);
   check(String(keysOf(founders, GOVERNOR)) === String(pins.governors)
     && equal.length > 0 && isSame(PairId, equal[0].pair, pair), 'not-attested',
   "The pinned governors do not confirm the node's genesis. Check the pin file, or try another "
@@ -78,7 +85,7 @@ function verifyGenesis({ pair, founders }, pins, upgrades, attestations) {
 }
 
 /** Returns the verified genesis, with the `upgrades` before it and the `next` one, if any. */
-async function findGenesis(node, pins) {
+async function findGenesis(node, trust) {
   const served = await request(node, 'network/genesis/certificate');
   const { network, generation } = served.pair;
   const query = new URLSearchParams({ network, generation });
@@ -87,35 +94,37 @@ async function findGenesis(node, pins) {
     items.slice(0, most).map((one) => type.decode(one.canonical));
   const certificates = decoded(UpgradeCertificate, served.upgrades, 2 * MAX_UPGRADES);
   const upgrades = [];
-  for (const upgrade of succession(pins, certificates)) {
+  for (const upgrade of succession(trust, certificates)) {
     upgrades.push(upgrade);
     await new Promise((resume) => setTimeout(resume)); // Keeps the page responsive.
   }
   const attestations = decoded(SignedAttestation, served.attestations, MAX_ATTESTATIONS);
+  const attested = verifyGenesis(genesis, trust, upgrades, attestations);
+  trust.checkUndisputed(genesis.pair);
   const isFrom = (id) => (upgrade) => nameOf(upgrade.from) === nameOf(id);
   return {
     ...genesis,
     upgrades,
-    blocks: nameOf(pins) === nameOf(genesis.pair) ? pins.blocks : undefined,
-    attested: verifyGenesis(genesis, pins, upgrades, attestations),
+    attested,
     next: upgrades.find(isFrom(genesis.pair)),
     unchecked: certificates.filter((one) => !upgrades.some(isFrom(one.source))).length,
   };
 }
 
 /** Follows the pages of validator changes at `path` until `count` changes are verified. */
-async function findChanges(node, path, genesis, count) {
-  let trust = follow(genesis, []);
-  while (trust.changes.length < count) {
-    const { changes } = await request(node, `${path}&from=${trust.changes.length}`);
+async function findChanges(node, trust, path, genesis, count) {
+  let claim = follow(genesis, []);
+  while (claim.changes.length < Math.min(count, MAX_CHANGES)) {
+    const { changes } = await request(node, `${path}&from=${claim.changes.length}`);
     check(changes.length > 0, 'changes-withheld', 'The node withholds validator changes.');
-    trust = follow(trust, changes.map((one) => CommitteeChange.decode(one)));
+    claim = follow(claim, changes.map((one) => CommitteeChange.decode(one)));
+    trust.show(historyOf(claim));
   }
-  return trust;
+  return claim;
 }
 
-/** Returns a chain's newest block and an account in it, both verified. */
-async function findChain(node, { pair, chains, founders, next, blocks }, kind, owner) {
+/** Returns a chain's newest block and an account in it. Its signers are not judged yet. */
+async function findChain(node, trust, { pair, chains, founders, next }, kind, owner) {
   const [network, query] = [NETWORKS[pair.network], `generation=${pair.generation}`];
   const entry = `program/credits.${kind}/mapping/account/${addressOf(pair.network, owner)}`;
   const { proof: json } = await request(node, `${network}/${entry}?${query}&proof=true`);
@@ -126,26 +135,13 @@ async function findChain(node, { pair, chains, founders, next, blocks }, kind, o
     async (response) => toHex(new Uint8Array(await response.arrayBuffer()))));
   const proof = StateProof.decode(json.canonical);
   const split = json.split ? SplitProof.decode(json.split) : null;
-  const trust = await findChanges(node, `${network}/${kind}/committee-changes?${query}`,
+  const claim = await findChanges(node, trust, `${network}/${kind}/committee-changes?${query}`,
     { chain: chains[kind], founders }, json.changes ?? 0);
-  const committee = verifyBlock(trust, certified, proof.trees, split);
+  const { committee, history } = verifyBlock(claim, certified, proof.trees, split);
   const { header, transactions } = certified.block;
-  if (blocks) {
-    check(header.height >= blocks[kind].height, 'pin-contradicted',
-      `The node has not reached the pinned block ${blocks[kind].height}.`);
-    checkPinned(trust, blocks[kind], split ? [header, split.header] : [header]);
-  }
-  if (next && KINDS[kind] === ALPHA) {
-    // The node may have left out the split, or sent another, but the certificate proves it.
-    const { activation, changes } = next.certificate;
-    const whole = follow({ chain: chains[kind], founders }, changes ?? []);
-    check(header.height > activation.height
-      || header.committee === committeeHash(committeeAt(whole, header.height)),
-    'split-contradicted', `Block ${header.height} contradicts the upgrade certificate.`);
-    checkFits(whole, header, activation);
-    if (split) checkFits(whole, split.header, activation);
-  }
+  trust.show(history);
   return {
+    history,
     header,
     transactions: transactions.length,
     signers: certified.commit.signatures.length,
@@ -166,6 +162,26 @@ async function attempt(step) {
   }
 }
 
+/** Returns the findings of both chains. Each is judged with all that the other has shown. */
+async function findChains(node, trust, genesis, owner, retries) {
+  const signed = await Promise.all(
+    KINDS.map((kind) => attempt(() => findChain(node, trust, genesis, kind, owner))));
+  const judged = await Promise.all(signed.map((finding) => attempt(() => {
+    if (!finding.refusal) trust.check(finding.history, finding.header);
+    return finding;
+  })));
+  if (retries === 0 || !judged.some((one) => PASSING.includes(one.refusal?.code))) return judged;
+  await new Promise((resume) => setTimeout(resume, RETRY_MILLIS));
+  return findChains(node, trust, genesis, owner, retries - 1);
+}
+
+/** Returns the Trust that `memory` holds for these pins, which is new at first. */
+function recall(memory, pins) {
+  const key = JSON.stringify(pins, (_, value) => (typeof value === 'bigint' ? `${value}` : value));
+  if (!memory.has(key)) memory.set(key, new Trust(pins));
+  return memory.get(key);
+}
+
 /** Returns the root of a node's API. */
 function parseNode(text) {
   const address = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
@@ -179,17 +195,20 @@ function parseNode(text) {
  * Verifies a node. The arguments are text as the visitor typed it, and `address` may be empty.
  * Returns {pins, address, genesis, alpha, delta}. The result itself, or a chain in it, is
  * {refusal} if it could not be verified.
+ *
+ * Calls with the same `memory` and pins are bound by all that the earlier ones have verified.
+ * `retries` is how often to ask again if a validator change is under way.
  */
-export function verifyNode({ node, pins: pinFile, address }) {
+export function verifyNode({ node, pins: pinFile, address }, memory = new Map(), retries = 0) {
   return attempt(async () => {
     const [root, pins] = [parseNode(node), parsePins(pinFile)];
-    const genesis = await findGenesis(root, pins);
+    const trust = recall(memory, pins);
+    const genesis = await findGenesis(root, trust);
     const { network } = genesis.pair;
     // Only a state proof comes with the proof of a split, so one is needed even without an address.
     const owner = address ? keyOf(network, address) : pins.governors[0];
     check(owner, 'bad-address', `The account is not an address of ${NETWORKS[network]}.`);
-    const [alpha, delta] = await Promise.all(
-      Object.keys(KINDS).map((kind) => attempt(() => findChain(root, genesis, kind, owner))));
+    const [alpha, delta] = await findChains(root, trust, genesis, owner, retries);
     return { pins, address, genesis, alpha, delta };
   });
 }

@@ -183,8 +183,7 @@ class CheckpointSyncTest extends ActorSystemTest {
 
   @Test
   void stopsIfItsBlocksDoNotLeadToThePinnedBlock() {
-    ChainTrust founders = new ChainTrust(REAL.alpha.chain(), PAIR.committee(), TestChains.VERIFIER);
-    BlockPin pin = BlockPin.of(founders, 20, header(REAL, 20).hash(), Optional.empty());
+    BlockPin pin = BlockPin.of(History.of(REAL.alpha.chain()), 20, header(REAL, 20).hash());
     Pins named = Records.with(Pairs.pins(PAIR), "genesis", Optional.of(PAIR.id()));
     start(Records.with(named, "blocks", Map.of(ChainKind.ALPHA, pin)), FORGED, SHARED + 1);
     sendsTrueHeaders(sendsBlocks("honest", REAL));
