@@ -68,9 +68,11 @@ function verifyCommit(chain, committee, encodedHeader, encodedCertificate) {
     hash: tagged("adn/block-header", encodedHeader),
     height: fields.number(2),
     time: new Date(Number(fields.number(3))),
+    previous: fields.bytes(4),
     transactionRoot: fields.bytes(5),
     stateRoot: fields.bytes(6),
     nextCommittee: fields.bytes(8),
+    epoch: Number(fields.number(13)),
     isSplit: fields.has(10),
     isChange: !fields.has(10) && !fields.bytes(8).equals(fields.bytes(7)),
     afterSplit: committee.stayed === true,
@@ -87,32 +89,38 @@ function verifyCommit(chain, committee, encodedHeader, encodedCertificate) {
   return header;
 }
 
-/** Verifies the next encoded `CommitteeChange` of a chain, and returns the chain that knows it. */
+/** Verifies the next encoded `CommitteeChange` of a chain, or its `SplitProof`, and returns the chain that knows it. */
 export function followChange(chain, encoded) {
-  const [change, previous] = [decode(encoded), chain.changes.at(-1)];
+  const change = decode(encoded);
+  const epoch = Number(decode(change.bytes(1)).number(13));
+  check(epoch <= chain.changes.length, "wrong-epoch", "The node has left out a validator change.");
+  const [previous, known] = [chain.changes[epoch - 1], chain.changes[epoch]];
   const last = verifyCommit(chain, previous?.next ?? chain.founders, change.bytes(1), change.bytes(2));
-  const next = committeeOf(change.bytes(3));
-  const follows = last.isChange && last.height > (previous?.height ?? 0n) && last.nextCommittee.equals(next.hash);
-  check(follows, "bad-change", `The validator change in block ${last.height} is not proven.`);
-  return { ...chain, changes: [...chain.changes, { height: last.height, next }] };
+  const next = { ...committeeOf(change.bytes(3)), stayed: last.isSplit };
+  const follows = (last.isChange || last.isSplit) && !last.afterSplit && last.height > (previous?.height ?? 0n);
+  check(follows && last.nextCommittee.equals(next.hash), "bad-change", `The change in block ${last.height} is not proven.`);
+  const rivals = `Blocks ${known?.height} and ${last.height} make rival changes. Use a node that you trust.`;
+  check(!known || known.hash.equals(last.hash), "histories-differ", rivals);
+  return known ? chain : { ...chain, changes: [...chain.changes, { height: last.height, hash: last.hash, next }] };
 }
 
-/** Returns the committee that certifies a height. `split` is the encoded `SplitProof`, if the node sent one. */
-function committeeAt(chain, height, split) {
-  const before = (at) => chain.changes.findLast((change) => change.height < at)?.next ?? chain.founders;
-  if (!split) return before(height);
-  const proof = decode(split);
-  const last = verifyCommit(chain, before(Infinity), proof.bytes(1), proof.bytes(2));
-  const stayers = committeeOf(proof.bytes(3));
-  check(last.isSplit && last.nextCommittee.equals(stayers.hash), "bad-split", "The committee's change is not proven.");
-  return height > last.height ? { ...stayers, stayed: true } : before(height);
-}
+/** Returns the first known change or split at or above a height, if there is one. */
+export const checkpoint = (chain, height) => chain.changes.find((change) => change.height >= height);
 
-/** Verifies an encoded `CertifiedBlock` at the wanted height (a BigInt). Returns its header and its transfers. */
-export function verifyBlock(chain, height, certified, split) {
+/**
+ * Verifies an encoded `CertifiedBlock` at the wanted height (a BigInt). Returns its header and its transfers.
+ * Keys that have left can sign any block below a checkpoint, so such a block needs `linked`: the `previous` of its verified child.
+ */
+export function verifyBlock(chain, height, certified, linked) {
   const block = decode(decode(certified).bytes(1));
-  const header = verifyCommit(chain, committeeAt(chain, height, split), block.bytes(1), decode(certified).bytes(2));
+  const earlier = chain.changes.filter((change) => change.height < height);
+  const header = verifyCommit(chain, earlier.at(-1)?.next ?? chain.founders, block.bytes(1), decode(certified).bytes(2));
   check(header.height === height, "other-height", `The node sent block ${header.height} instead of block ${height}.`);
+  check(header.epoch === earlier.length, "wrong-epoch", `Block ${height} does not follow the known validator changes.`);
+  const next = checkpoint(chain, height);
+  const expected = next?.height === height ? next.hash : linked;
+  check(!next || expected, "before-checkpoint", `Block ${height} comes before a change of the committee. Ask again.`);
+  check(!expected || expected.equals(header.hash), "checkpoint-contradicted", `Block ${height} contradicts a proven block.`);
   check(merkleRoot(block.list(2)).equals(header.transactionRoot), "other-transactions", `Block ${height} was altered.`);
   return { header, transfers: block.list(2).flatMap((signed) => transfersIn(chain, decode(signed).bytes(1))) };
 }

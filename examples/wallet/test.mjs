@@ -15,7 +15,7 @@ const late = vectors.blocks.find((vector) => vector.split);
 const chain = (kind) => verifyGenesis(vectors.chains, kind, vectors.genesis[kind]);
 const refuses = (code, action) => assert.throws(action, { code });
 const block = (vector, certified = hex(vector.certified), split = vector.split && hex(vector.split)) =>
-  verifyBlock(chain(vector.chain), BigInt(vector.height), certified, split);
+  verifyBlock(split ? followChange(chain(vector.chain), split) : chain(vector.chain), BigInt(vector.height), certified);
 const account = (vector, owner, proof) =>
   verifyAccount(chain(vector.chain), block(vector).header, parseAddress("testnet", owner), proof);
 
@@ -95,7 +95,7 @@ test("a smaller committee must be proven", () => {
   const own = encode({ 1: encode({ 1: publicKey(key), 2: 1 }) });
   const unsigned = resigned(split.bytes(2), (all) => all.slice(1));
   refuses("other-committee", () => block({ ...late, split: undefined }));
-  refuses("bad-split", () => block(late, undefined, encode({ ...fields, 3: own })));
+  refuses("bad-change", () => block(late, undefined, encode({ ...fields, 3: own })));
   refuses("not-certified", () => block(late, undefined, encode({ ...fields, 2: unsigned })));
 });
 
@@ -104,9 +104,18 @@ test("validator changes must be proven in order", () => {
   const after = (shown) => shown.map(hex).reduce(followChange, chain("alpha"));
   assert.equal(verifyBlock(after(changes), BigInt(height), hex(certified)).header.afterSplit, false);
   refuses("other-committee", () => verifyBlock(after(changes.slice(0, 1)), BigInt(height), hex(certified)));
-  refuses("other-committee", () => after(changes.slice(1)));
+  refuses("wrong-epoch", () => after(changes.slice(1)));
   const [one, two] = changes.map((change) => decode(hex(change)));
   refuses("bad-change", () => followChange(chain("alpha"), encode({ 1: one.bytes(1), 2: one.bytes(2), 3: two.bytes(3) })));
+});
+
+test("below a known change only hash links prove a block", () => {
+  const changed = vectors.changed.changes.map(hex).reduce(followChange, chain("alpha"));
+  const old = (linked) => verifyBlock(changed, BigInt(first.height), hex(first.certified), linked);
+  refuses("before-checkpoint", () => old());
+  refuses("checkpoint-contradicted", () => old(Buffer.alloc(32)));
+  assert.deepEqual(old(hex(first.hash)).header.hash, hex(first.hash));
+  refuses("histories-differ", () => followChange(changed, hex(late.split)));
 });
 
 test("a node cannot change or hide a balance", () => {

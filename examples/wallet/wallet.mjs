@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { NETWORKS, address, check, hex, parseAddress } from "./encoding.mjs";
-import { followChange, publicKey, signTransfer, verifyAccount, verifyBlock, verifyGenesis } from "./protocol.mjs";
+import { checkpoint, followChange, publicKey, signTransfer, verifyAccount, verifyBlock, verifyGenesis } from "./protocol.mjs";
 
 const USAGE = `Usage: node wallet.mjs COMMAND --chains FILE [--node URL] [--chain alpha|delta]
   new-key KEY_FILE
@@ -15,6 +15,7 @@ const USAGE = `Usage: node wallet.mjs COMMAND --chains FILE [--node URL] [--chai
   follow FIRST_HEIGHT [LAST_HEIGHT]`;
 const OPTIONS = ["chains", "node", "chain", "passphrase-file", "memo", "sequence"];
 const POLL_MILLIS = 250;
+const MAX_RACES = 3;
 const REQUEST_MILLIS = 30_000;
 const INCLUSION_MILLIS = 120_000;
 
@@ -27,7 +28,7 @@ function whole(name, text) {
 class Client {
   static async open({ trusted, node, chain: kind = "alpha" }) {
     check(node && ["alpha", "delta"].includes(kind), "usage", USAGE);
-    const client = Object.assign(new Client(), { trusted, node, kind });
+    const client = Object.assign(new Client(), { trusted, node, kind, hashes: new Map() });
     const running = await client.json("/network/genesis/hash");
     check(
       running[kind] === trusted[kind],
@@ -63,27 +64,38 @@ class Client {
   async proof(owner) {
     const route = `program/credits.${this.kind}/mapping/account/${address(this.trusted.network, owner)}`;
     const { proof } = await this.json(this.path(route, "&proof=true"));
-    this.split ??= proof.split && hex(proof.split);
     await this.followChanges(proof.changes ?? 0);
+    if (proof.split) this.chain = followChange(this.chain, hex(proof.split));
     return proof;
   }
 
   /** Verifies the node's validator changes until `count` of them are known. */
   async followChanges(count) {
     while (this.chain.changes.length < count) {
-      const { changes } = await this.json(this.path(`${this.kind}/committee-changes`, `&from=${this.chain.changes.length}`));
-      check(changes.length > 0, "bad-change", "The node withholds validator changes. Try another node.");
+      const known = this.chain.changes.length;
+      const { changes } = await this.json(this.path(`${this.kind}/committee-changes`, `&from=${known}`));
       this.chain = changes.map(hex).reduce(followChange, this.chain);
+      check(this.chain.changes.length > known, "bad-change", "The node withholds validator changes. Try another node.");
     }
   }
 
-  async block(height) {
+  async block(height, linked) {
     const response = await this.request(this.path(`${this.kind}/block/${height}`, "&canonical=true"));
-    return verifyBlock(this.chain, height, Buffer.from(await response.arrayBuffer()), this.split);
+    return verifyBlock(this.chain, height, Buffer.from(await response.arrayBuffer()), linked);
+  }
+
+  /** Returns a block of any age. Below a checkpoint, it first collects the hashes that lead down to that block. */
+  async linkedBlock(height) {
+    for (let at = checkpoint(this.chain, height)?.height ?? height; at > height && !this.hashes.has(height); at--) {
+      this.hashes.set(at - 1n, (await this.block(at, this.hashes.get(at))).header.previous);
+    }
+    return this.block(height, this.hashes.get(height));
   }
 
   async account(owner) {
-    const proof = await this.proof(owner);
+    let proof = await this.proof(owner);
+    // A change can take effect between the request for the proof and that for the changes.
+    for (let i = 0; i < MAX_RACES && checkpoint(this.chain, BigInt(proof.height) + 1n); i++) proof = await this.proof(owner);
     check(proof.height !== "0", "no-block", "The chain has no block yet. Try again in a few seconds.");
     const { header } = await this.block(BigInt(proof.height));
     if (header.afterSplit) console.error("Warning: an upgrade has left this chain to a smaller committee.");
@@ -98,7 +110,8 @@ class Client {
       const { status, height, dropped } = await this.json(path).catch(unlessUnknown);
       check(status !== "dropped", "dropped", `The node dropped the transfer: ${dropped?.detail}`);
       if (status === "included") {
-        const { transfers } = await this.block(BigInt(height));
+        await this.proof(Buffer.alloc(32)); // The validators may have changed meanwhile.
+        const { transfers } = await this.linkedBlock(BigInt(height));
         check(transfers.some((one) => one.id.equals(id)), "not-included", `Block ${height} lacks the transfer.`);
         return height;
       }
@@ -157,7 +170,7 @@ async function follow(options, first, last) {
   await client.proof(Buffer.alloc(32)); // Every state proof brings the validator changes and the split.
   for (let height = whole("FIRST_HEIGHT", first), known = 0n; height <= end; height++) {
     while (known < height && (known = await client.height()) < height) await sleep(POLL_MILLIS);
-    const { header, transfers } = await client.block(height);
+    const { header, transfers } = await client.linkedBlock(height);
     for (const { sender, recipient, amount } of transfers) console.log(`${height} ${sender} -> ${recipient} ${amount}`);
     if (header.isChange) await client.proof(Buffer.alloc(32));
     if (header.isSplit) return console.log(`${height} is the last block before an upgrade. Get the new genesis hashes.`);
