@@ -24,7 +24,6 @@ import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
-import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
