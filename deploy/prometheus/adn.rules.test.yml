@@ -14,6 +14,7 @@ tests:
       - {series: 'adn_condition{code="other-network", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="other-governors", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="swap-blocked", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="upgrade-stalled", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="not-signing", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="chain-stalled", severity="critical"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="evidence-found", severity="critical"}', values: 0x11 1x5 0x5}
@@ -48,6 +49,7 @@ tests:
           - {labels: '{alertname="AdnOtherNetwork", code="other-network"}', value: 1}
           - {labels: '{alertname="AdnOtherGovernors", code="other-governors"}', value: 1}
           - {labels: '{alertname="AdnSwapBlocked", code="swap-blocked"}', value: 1}
+          - {labels: '{alertname="AdnUpgradeStalled", code="upgrade-stalled"}', value: 1}
           - {labels: '{alertname="AdnNotSigning", code="not-signing"}', value: 1}
           - {labels: '{alertname="AdnChainStalled", code="chain-stalled"}', value: 1}
           - {labels: '{alertname="AdnEvidenceFound", code="evidence-found"}', value: 1}

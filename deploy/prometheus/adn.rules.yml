@@ -132,6 +132,14 @@ groups:
           next_step: "Remove the obstacle, then run 'adn upgrade retry'."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/blocked-upgrade.md"
 
+      - alert: AdnUpgradeStalled
+        expr: adn_condition{code="upgrade-stalled"} == 1
+        for: 15s
+        annotations:
+          summary: "An approved upgrade makes no progress on {{ $labels.instance }}."
+          next_step: "Start or connect the nodes that have what is missing, and run 'adn upgrade status'."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/blocked-upgrade.md"
+
       - alert: AdnNotSigning
         expr: adn_condition{code="not-signing"} == 1
         for: 15s

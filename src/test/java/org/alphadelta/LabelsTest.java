@@ -60,6 +60,7 @@ class LabelsTest {
             "other-network",
             "other-governors",
             "swap-blocked",
+            "upgrade-stalled",
             "not-signing",
             "new-quorum-missing",
             "chain-stalled",

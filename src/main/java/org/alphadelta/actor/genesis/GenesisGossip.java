@@ -106,13 +106,17 @@ final class GenesisGossip {
     committees.put(pair, committee);
   }
 
+  /** Asks for the certificate, and for the attestations with which this node could build it. */
   void findSuccessor(GenesisPair source) {
     GenesisPairId id = source.id();
     Committee members = committees.getOrDefault(id, source.committee());
     connections.stream()
         .filter(of -> !of.inbound() || of.keyIn(members).isPresent())
         .forEach(
-            of -> of.send(new GenesisMessage.CertificatesRequest(id.network(), id.generation())));
+            of -> {
+              askAttestations(of, id);
+              of.send(new GenesisMessage.CertificatesRequest(id.network(), id.generation()));
+            });
   }
 
   /**

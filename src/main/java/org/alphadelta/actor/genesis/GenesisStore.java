@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -136,6 +137,12 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   record AwaitUpgrade(GenesisPair pair, ActorRef<ImportedUpgrade.Status> replyTo)
       implements Command {}
 
+  /** Subscribes to the served genesis pairs. They are sent immediately, and after each change. */
+  public record FollowServed(ActorRef<Serving> replyTo) implements Command {}
+
+  /** All served genesis pairs. */
+  public record Serving(Map<GenesisPairId, ServedGenesis> pairs) implements LocalMessage {}
+
   private record FetchDue() implements Command {}
 
   private record FromGateways(GatewayRequests.Report report) implements Command {}
@@ -205,6 +212,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   private final ActorRef<StateFetcher.Command> fetcher;
 
   private final Set<ActorRef<CertificatesHeld>> certificateFollowers = new LinkedHashSet<>();
+  private final Set<ActorRef<Serving>> servedFollowers = new LinkedHashSet<>();
   private final Set<ActorRef<ContradictionFound>> contradictionFollowers = new LinkedHashSet<>();
 
   /** The certificates that the subscribers were last sent. */
@@ -300,6 +308,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       case FollowCertificates follow -> {
         follow(certificateFollowers, follow.replyTo());
         follow.replyTo().tell(new CertificatesHeld(certificates.all()));
+      }
+      case FollowServed follow -> {
+        follow(servedFollowers, follow.replyTo());
+        offer();
       }
       case FollowContradictions follow -> follow(contradictionFollowers, follow.replyTo());
       case Pin pin -> {
@@ -446,6 +458,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    * serve to peers.
    */
   private void offer() {
+    Serving now =
+        new Serving(
+            Maps.toMap(pool.ids(), id -> pool.served(id, certificates.proven()).orElseThrow()));
+    servedFollowers.forEach(to -> to.tell(now));
     server.tell(new GenesisServer.Offer(pool.files(), pool.attestations(), certificates.proven()));
   }
 

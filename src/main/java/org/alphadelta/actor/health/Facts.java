@@ -6,6 +6,7 @@ import java.util.Set;
 import org.alphadelta.actor.chain.Freshness;
 import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
@@ -123,6 +124,8 @@ public record Facts(
    * @param stale whether only other validators know of that upgrade
    * @param obstacles why this machine could not carry out open proposals
    * @param blocked why an upgrade that this validator voted for cannot continue
+   * @param unattested present while too few founders' attestations are stored for a certificate
+   * @param pending the next step of an approved upgrade that is not complete on this node
    */
   public record Upgrades(
       long height,
@@ -130,7 +133,26 @@ public record Facts(
       Optional<Long> activation,
       boolean stale,
       List<String> obstacles,
-      Optional<String> blocked) {}
+      Optional<String> blocked,
+      Optional<Unattested> unattested,
+      Optional<Pending> pending) {}
+
+  /** An upgrade certificate needs the attestations of {@code needed} more of these founders. */
+  public record Unattested(long needed, List<PublicKey> founders) {}
+
+  /** What an approved upgrade waits for. */
+  public enum Pending implements Labeled {
+    /** The upgrade certificate. */
+    CERTIFICATE,
+    /** The genesis of the target chains, which the node builds or fetches. */
+    GENESIS,
+    /** The first blocks of the target Alpha. */
+    ALPHA,
+    /** The first block of the target Delta. */
+    DELTA,
+    /** The closing block of the source Delta, before a handover. */
+    HANDOVER
+  }
 
   /**
    * The validator changes of the current Alpha at {@code height}.

@@ -11,8 +11,12 @@ import static org.alphadelta.core.condition.ConditionCode.VOTE_NEEDED;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.actor.chain.Liveness;
 import org.alphadelta.actor.health.Facts.Proposal;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 
@@ -32,14 +36,85 @@ final class UpgradeRules {
     now.activation()
         .filter(height -> height > now.height())
         .ifPresent(height -> found.addAll(scheduled(facts, height)));
-    if (!now.obstacles().isEmpty()) {
-      String all = ConditionRules.few(now.obstacles(), "; ", text -> text);
-      found.add(ofNode(facts, PREFLIGHT_FAILED, all).with("obstacles", now.obstacles().size()));
+    List<String> obstacles = new ArrayList<>(now.obstacles());
+    now.unattested()
+        .filter(few -> !now.open().isEmpty())
+        .ifPresent(
+            few ->
+                obstacles.addFirst(
+                    "an approved upgrade would wait for " + attestations(facts, few)));
+    if (!obstacles.isEmpty()) {
+      String all = ConditionRules.few(obstacles, "; ", text -> text);
+      found.add(ofNode(facts, PREFLIGHT_FAILED, all).with("obstacles", obstacles.size()));
     }
+    now.pending()
+        .filter(step -> now.blocked().isEmpty())
+        .flatMap(step -> stalled(facts, step))
+        .ifPresent(found::add);
     now.blocked()
         .ifPresent(why -> found.add(ofNode(facts, SWAP_BLOCKED, "the upgrade is blocked: " + why)));
     facts.awaited().ifPresent(chain -> found.add(awaited(facts, chain)));
     return found.stream();
+  }
+
+  /** Each step is a subject of its own, so the condition's delay starts again after progress. */
+  private static Optional<Condition> stalled(Facts facts, Facts.Pending step) {
+    Optional<Facts.Unattested> few =
+        facts.upgrades().unattested().filter(any -> step == Facts.Pending.CERTIFICATE);
+    Optional<String> missing =
+        switch (step) {
+          case CERTIFICATE ->
+              Optional.of(
+                  few.map(some -> attestations(facts, some))
+                      .orElse(
+                          "its certificate, which needs a peer that has it or the blocks with the Yes votes"));
+          case GENESIS -> Optional.of("the genesis and the initial state of the new chains");
+          case ALPHA -> blocks(facts, ChainKind.ALPHA);
+          case DELTA -> blocks(facts, ChainKind.DELTA);
+          case HANDOVER ->
+              Optional.of(
+                  "the old Delta's closing block, which needs the votes of the old committee");
+        };
+    return missing.map(
+        what ->
+            Condition.of(
+                    ConditionCode.UPGRADE_STALLED,
+                    step.label(),
+                    facts.nowMillis(),
+                    "the approved upgrade waits for " + what)
+                .naming(few.map(Facts.Unattested::founders).orElse(List.of())));
+  }
+
+  /** Says what keeps a target chain from making blocks. Empty while it or its accounts advance. */
+  private static Optional<String> blocks(Facts facts, ChainKind kind) {
+    Optional<Facts.Chain> open =
+        facts.chains().stream()
+            .filter(chain -> chain.current() && chain.name().startsWith(kind.label()))
+            .findFirst();
+    if (open.isPresent()) {
+      return open.filter(chain -> chain.liveness().stalled())
+          .map(chain -> "blocks of " + chain.name() + absent(facts, chain.liveness()));
+    }
+    return facts.awaited().isEmpty()
+        ? Optional.of("the new " + kind + " chain to open")
+        : facts
+            .awaited()
+            .filter(chain -> chain.stage() != AwaitedAccounts.Stage.COPY)
+            .map(chain -> "inherited accounts: " + chain.sentence());
+  }
+
+  private static String absent(Facts facts, Liveness liveness) {
+    List<PublicKey> keys = new ArrayList<>(liveness.notVoting());
+    liveness.missing().forEach(one -> keys.add(one.validator()));
+    return keys.isEmpty()
+        ? ""
+        : ", which lacks the votes of " + ConditionRules.addresses(facts, keys);
+  }
+
+  private static String attestations(Facts facts, Facts.Unattested few) {
+    return lenientFormat(
+        "the genesis attestations of %s more of the founders %s, which its certificate needs",
+        few.needed(), ConditionRules.addresses(facts, few.founders()));
   }
 
   private static Condition awaited(Facts facts, AwaitedAccounts chain) {

@@ -87,6 +87,8 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
 
   private record FromGenesisStore(GenesisStore.Notification notification) implements Command {}
 
+  private record Serving(GenesisStore.Serving now) implements Command {}
+
   private record FromKeeper(EvidenceKeeper.Notification notification) implements Command {}
 
   record FromPair(ChainPair.Notification notification) implements Command {}
@@ -173,6 +175,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                 context.messageAdapter(UpgradeProtocol.Notification.class, FromUpgrade::new),
                 context.messageAdapter(EvidenceKeeper.Notification.class, FromKeeper::new)));
     children.peers().tell(new Peers.Report(new PeerLog(board::names).andThen(feed.peers()::add)));
+    children
+        .genesisStore()
+        .tell(
+            new GenesisStore.FollowServed(
+                context.messageAdapter(GenesisStore.Serving.class, Serving::new)));
     this.fetched = context.messageAdapter(GenesisStore.Stored.class, Fetched::new);
     this.queries =
         new NodeQueries(
@@ -237,6 +244,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case FromRatifier from -> onRatifier(from.notification());
       case FromUpgrade from -> onUpgrade(from.notification());
       case FromFetcher from -> onFetcher(from.notification());
+      case Serving serving -> board.serving(serving.now());
       case FromGenesisStore from -> onGenesisStore(from.notification());
       case FromPair from -> onPair(from.notification());
       case FromInheritor(Inheritor.Progress progress) -> {

@@ -12,6 +12,8 @@ import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.actor.chain.ChainPair;
 import org.alphadelta.actor.chain.EvidenceKeeper;
 import org.alphadelta.actor.genesis.GenesisFetcher;
+import org.alphadelta.actor.genesis.GenesisStore;
+import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.health.AwaitedAccounts;
 import org.alphadelta.actor.health.Facts;
 import org.alphadelta.actor.node.NodePort.Offence;
@@ -51,6 +53,7 @@ final class StatusBoard {
   private Peers.Connections connections =
       new Peers.Connections(List.of(), Map.of(), Optional.empty(), List.of());
   private Optional<GenesisFetcher.Verified> accepted = Optional.empty();
+  private Map<GenesisPairId, ServedGenesis> served = Map.of();
   private boolean searching;
   private Optional<String> missing = Optional.empty();
   private Optional<Rejection> contested = Optional.empty();
@@ -141,6 +144,10 @@ final class StatusBoard {
 
   void proposals(List<String> warnings) {
     aboutProposals = warnings;
+  }
+
+  void serving(GenesisStore.Serving now) {
+    served = now.pairs();
   }
 
   void noUpgrade() {
@@ -236,7 +243,16 @@ final class StatusBoard {
         announced.flatMap(UpgradeAnnouncements::activation),
         announced.filter(UpgradeAnnouncements::isStale).isPresent(),
         obstacles,
-        shown().flatMap(UpgradeProgress::blocked));
+        shown().flatMap(UpgradeProgress::blocked),
+        current.map(served::get).flatMap(UpgradeFacts::unattested),
+        shown().flatMap(UpgradeFacts::begun).or(() -> approved(current)));
+  }
+
+  private Optional<Facts.Pending> approved(Optional<GenesisPairId> current) {
+    return alpha(current)
+        .filter(head -> head.split().isPresent())
+        .flatMap(head -> current.map(served::get))
+        .flatMap(source -> UpgradeFacts.approved(source, searching));
   }
 
   private Optional<ChainHead> alpha(Optional<GenesisPairId> current) {

@@ -57,6 +57,13 @@ public enum ConditionCode implements Labeled {
       "blocked-upgrade",
       "This validator voted Yes, and the upgrade cannot continue on this machine.",
       "Remove the obstacle, then run 'adn upgrade retry'."),
+  UPGRADE_STALLED(
+      CRITICAL,
+      20,
+      0,
+      "blocked-upgrade",
+      "An upgrade is approved, and this node lacks its certificate or makes no progress towards the new chains.",
+      "Start or connect the nodes that have what is missing, and run 'adn upgrade status'."),
   NOT_SIGNING(
       CRITICAL,
       5,

@@ -54,7 +54,15 @@ public final class SampleFacts {
           Facts.Joining.DONE,
           List.of(ALPHA),
           new Facts.Peers(3, Set.of(v(2), v(3), v(4)), 3, List.of()),
-          new Facts.Upgrades(100, List.of(), Optional.empty(), false, List.of(), Optional.empty()),
+          new Facts.Upgrades(
+              100,
+              List.of(),
+              Optional.empty(),
+              false,
+              List.of(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()),
           Optional.empty(),
           Optional.empty(),
           List.of(),
@@ -124,6 +132,7 @@ public final class SampleFacts {
           with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
       case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));
       case SWAP_BLOCKED -> upgrades("blocked", Optional.of("disk-failed"));
+      case UPGRADE_STALLED -> upgrades("pending", Optional.of(Facts.Pending.CERTIFICATE));
       case NOT_SIGNING ->
           chain("signing", Optional.of(new Facts.Signing(80, 0, 0, Optional.empty())));
       case CHAIN_STALLED -> stalled(List.of(v(3), v(4)), List.of());

@@ -1,0 +1,54 @@
+package org.alphadelta.actor.node;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.alphadelta.actor.genesis.ServedGenesis;
+import org.alphadelta.actor.health.Facts;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.Pins;
+
+/** Finds out what an upgrade of the current chains lacks, for the node's conditions. */
+final class UpgradeFacts {
+  private UpgradeFacts() {}
+
+  static Optional<Facts.Unattested> unattested(ServedGenesis source) {
+    Pins founders = Pins.of(source.pair());
+    SortedSet<PublicKey> missing = new TreeSet<>(founders.governors());
+    source.attestations().forEach(one -> missing.remove(one.attestation().governor()));
+    long needed = founders.needed() - source.attestations().size();
+    return needed > 0
+        ? Optional.of(new Facts.Unattested(needed, List.copyOf(missing)))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns what an upgrade waits for that the source Alpha has approved, and that this node has
+   * not begun.
+   *
+   * @param moves whether this node searches for the target genesis
+   */
+  static Optional<Facts.Pending> approved(ServedGenesis source, boolean moves) {
+    if (source.certificates().stream()
+        .noneMatch(one -> one.source().equals(source.pair().alpha().header()))) {
+      return Optional.of(Facts.Pending.CERTIFICATE);
+    }
+    return moves ? Optional.of(Facts.Pending.GENESIS) : Optional.empty();
+  }
+
+  /** Returns what an upgrade waits for that this validator is carrying out. */
+  static Optional<Facts.Pending> begun(NodeStatus.UpgradeProgress upgrade) {
+    boolean handover =
+        upgrade.target().filter(pair -> pair.network() == NetworkId.MAINNET).isPresent();
+    return switch (upgrade.step()) {
+      case ANNOUNCED, PREFLIGHTED, COMPLETED, HANDED_OVER -> Optional.empty();
+      case ACTIVATED -> Optional.of(Facts.Pending.GENESIS);
+      case ALPHA_GENESIS_VERIFIED ->
+          Optional.of(handover ? Facts.Pending.HANDOVER : Facts.Pending.GENESIS);
+      case ALPHA_STARTED -> Optional.of(handover ? Facts.Pending.HANDOVER : Facts.Pending.ALPHA);
+      case ALPHA_STABLE, DELTA_GENESIS_VERIFIED, DELTA_STARTED -> Optional.of(Facts.Pending.DELTA);
+    };
+  }
+}
