@@ -94,6 +94,14 @@ final class GenesisDefences {
               "genesis.DownloadTest",
               edit("genesis.Download", "if (!found.equals(attested))", "if (false)")),
           row(
+              "GENESIS_CATALOGUE_CHUNK_HASH",
+              "chaos.ByzantineGenesisIT#noLieOfTheCatalogueMisleadsAJoiner",
+              edit("genesis.Download", "if (!found.equals(attested))", "if (false)")),
+          row(
+              "GENESIS_CATALOGUE_SIGNATURE",
+              "chaos.ByzantineGenesisIT#noLieOfTheCatalogueMisleadsAJoiner",
+              edit("genesis.AttestationTally", "if (!signed.verify(verifier))", "if (false)")),
+          row(
               "GENESIS_UNASKED_CHUNK",
               "genesis.DownloadTest",
               edit("genesis.Download", "!requests.expects(from, piece) ||", "")),
@@ -146,7 +154,7 @@ final class GenesisDefences {
               edit("genesis.CachedGenesisCheck", "return agreed ?", "return true ?")),
           row(
               "GENESIS_CACHE_PINNED",
-              "actor.genesis.GenesisFetcherTest#rejectsACacheOlderThanThePinnedGeneration",
+              "actor.genesis.GenesisFetcherTest#anImportOfOtherGovernorsThanThePinnedOnesIsRefused",
               edit(
                   "genesis.CachedGenesisCheck",
                   "if (unsound.isPresent() || attestations.isEmpty()) { return unsound;",

@@ -156,6 +156,7 @@ class AccountsJoinIT {
 
     join(pair);
 
+    assertThat(liar.accusation()).contains("entries with hash");
     assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
     assertThat(joined().has(accounts(pair))).isTrue();
     for (StatePart part : served().outline(accounts(pair).root()).orElseThrow().parts()) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.alphadelta.actor.genesis.GenesisSource;
 import org.alphadelta.chaos.attack.Attacks;
 import org.alphadelta.chaos.behavior.FakeHost;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
@@ -176,7 +178,7 @@ class ByzantineGenesisIT {
       await()
           .atMost(PATIENCE)
           .until(() -> peers.stream().allMatch(ByzantineGenesisIT::wasAskedToAttest));
-      joiner.awaits(GenesisFetcher.Progress.class, PATIENCE);
+      joiner.awaitsProgress(now -> now.unpinned().size() == Committee.MAX_MEMBERS, PATIENCE);
       assertThat(joiner.staysUnverified(Duration.ofSeconds(5))).isTrue();
       assertThat(joiner.awaitsProgress("", PATIENCE)).isEqualTo("0 of 5 needed");
     }
@@ -259,6 +261,7 @@ class ByzantineGenesisIT {
     joins(PATIENCE);
 
     assertThat(allHaveActed.getAsBoolean()).isTrue();
+    assertThat(wrong.accusation()).contains("chunk", "which the governors attest");
     assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
   }
 
@@ -294,7 +297,7 @@ class ByzantineGenesisIT {
     }
   }
 
-  /** The liar runs a behaviour of the catalogue. The honest peer waits until it has been asked. */
+  /** The liar runs a behaviour of the catalogue. The honest peer waits until the lie has failed. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -313,27 +316,51 @@ class ByzantineGenesisIT {
         new FakeHost(
             "v4", "joiners = [j1], byzantine.v4 = [{ does = " + lie + " }]", Attacks.behaviors());
     AtomicInteger lies = new AtomicInteger();
-    peer(
-        (request, joiner) -> {
-          List<PeerMessage> answers;
-          synchronized (host) {
-            GenesisPeer.answers(pair, attestations)
-                .apply(request)
-                .ifPresent(truth -> host.says("j1", truth));
-            answers = host.takeSent(PeerMessage.class);
-            lies.set(host.fired.size());
-          }
-          for (PeerMessage answer : answers) {
-            joiner.send(answer);
-          }
-        });
+    AtomicBoolean refused = new AtomicBoolean();
+    GenesisPeer liar =
+        peer(
+            (request, joiner) -> {
+              List<PeerMessage> answers;
+              synchronized (host) {
+                GenesisPeer.answers(pair, attestations)
+                    .apply(request)
+                    .ifPresent(truth -> host.says("j1", truth));
+                answers = host.takeSent(PeerMessage.class);
+                lies.set(host.fired.size());
+              }
+              for (PeerMessage answer : answers) {
+                joiner.send(answer);
+              }
+            });
     peer(
         GenesisPeer.holding(
-            PeerMessage.class,
-            () -> lies.get() > 0,
-            GenesisPeer.honest(pair, attestations.subList(0, 3))));
+            PeerMessage.class, refused::get, GenesisPeer.honest(pair, attestations.subList(0, 3))));
     try (SocketJoiner joiner = joiner(pair)) {
+      await().atMost(PATIENCE).until(() -> lies.get() > 0);
+      awaitRefusal(lie, liar, joiner);
+      refused.set(true);
       assertThat(joiner.awaits(GenesisFetcher.Verified.class, PATIENCE).pair()).isEqualTo(pair);
+    } finally {
+      refused.set(true);
+    }
+  }
+
+  private static void awaitRefusal(String lie, GenesisPeer liar, SocketJoiner joiner) {
+    switch (lie) {
+      case "forged-genesis" ->
+          assertThat(liar.accusation()).contains("chunk", "which the governors attest");
+      case "lying-governors" -> {
+        assertThat(liar.accusation()).contains("invalid signature");
+        joiner.awaitsProgress(now -> now.have() == 1 && now.unpinned().size() == 4, PATIENCE);
+      }
+      case "slow-genesis", "withheld-genesis" ->
+          await("a request that is repeated after its timeout")
+              .atMost(PATIENCE)
+              .until(() -> liar.heard(GenesisMessage.GenesisChunkRequest.class).size() > 1);
+      default -> {
+        assertThat(joiner.awaitsProgress("1 of", PATIENCE)).isEqualTo("1 of 3 needed");
+        assertThat(wasAskedForAChunk(liar)).isFalse();
+      }
     }
   }
 

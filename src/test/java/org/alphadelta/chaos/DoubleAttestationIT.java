@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A governor attests two different genesis pairs for one generation to three real validators.
- * Neither attestation may count, and every validator must show both, even after a kill.
+ * A governor attests two different genesis pairs for one generation to three real validators. The
+ * true attestation must still count, and every validator must show both, even after a kill.
  */
 @NotInMainnetBuild
 class DoubleAttestationIT {
@@ -38,7 +38,7 @@ class DoubleAttestationIT {
   @TempDir private Path directory;
 
   @Test
-  void whoAttestsTwoPairsCountsForNeitherAndIsShownForEver() throws IOException {
+  void aSecondAttestationIsKeptAsEvidenceAndTheFirstStillCounts() throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory.resolve("homes"), 4, 200)) {
       List<LiveMember> honest = network.members().subList(0, 3);
       LiveMember villain = network.members().get(3);
@@ -52,11 +52,11 @@ class DoubleAttestationIT {
       await(() -> proofs(witness).size() == 1 && proofs(other).size() == 1, witness);
       shows(witness, network.pair(), villain);
       assertThat(proofs(other)).as("what was passed on").isEqualTo(proofs(witness));
-      assertThat(attested(witness)).as("it counts for neither").isEqualTo(3);
+      assertThat(attested(witness)).as("the true one still counts").isEqualTo(4);
       List<String> before = proofs(witness);
       network.kill(witness);
       network.start(witness);
-      await(() -> proofs(witness).equals(before) && attested(witness) == 3, witness);
+      await(() -> proofs(witness).equals(before) && attested(witness) == 4, witness);
       shows(witness, network.pair(), villain);
       assertThat(journaled(witness)).as("once").isEqualTo(1);
       assertThat(OperatorCommands.run(List.of("status", "--home", witness.home().toString())))
@@ -93,7 +93,7 @@ class DoubleAttestationIT {
           new Attestation(another, honest.alpha(), honest.delta(), key.publicKey());
       say(line, second, key);
       say(line, second, key);
-      await(() -> attested(witness) == 3, witness);
+      await(() -> proofs(witness).size() == 1, witness);
     }
   }
 
@@ -134,9 +134,7 @@ class DoubleAttestationIT {
         .contains(pair.alpha().hex() + "/" + pair.delta().hex());
     JsonNode governors = witness.ask("/network/governors").orElseThrow().path("governors");
     for (JsonNode governor : governors) {
-      assertThat(governor.path("attested").asBoolean())
-          .as("%s", governor)
-          .isEqualTo(!governor.path("key").asText().equals(villain.key().hex()));
+      assertThat(governor.path("attested").asBoolean()).as("%s", governor).isTrue();
     }
   }
 

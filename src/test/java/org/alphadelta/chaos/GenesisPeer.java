@@ -29,6 +29,7 @@ import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.GoodbyeReason;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.PeerMessage;
 import org.alphadelta.wire.StateMessage;
@@ -122,6 +123,20 @@ public final class GenesisPeer implements AutoCloseable {
   GenesisPeer after(GenesisPeer attacker) {
     admission = attacker.dropped;
     return this;
+  }
+
+  /** Waits until the joiner has accused this peer in a goodbye, and returns the reason. */
+  String accusation() {
+    return await()
+        .atMost(Duration.ofSeconds(30))
+        .until(
+            () ->
+                heard(PeerMessage.Goodbye.class).stream()
+                    .filter(goodbye -> goodbye.reason() == GoodbyeReason.MISBEHAVED)
+                    .findFirst(),
+            Optional::isPresent)
+        .orElseThrow()
+        .text();
   }
 
   /** Returns whether a connection has ended after its handshake. */

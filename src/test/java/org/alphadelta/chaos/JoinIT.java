@@ -209,10 +209,19 @@ class JoinIT {
     GenesisPeer peer = peer(pair, GenesisPeer.honest(pair, attestations(pair)));
     JoinerProcess joiner = joiner(pair, peer);
     joiner.start();
-    assertThat(joiner.awaitEnd(PATIENCE)).isEqualTo(2);
+    assertThat(
+            Waiting.until(
+                PATIENCE,
+                () ->
+                    joiner
+                        .ask("/v1/node/status")
+                        .filter(status -> status.path("conditions").toString().contains("-Xmx"))
+                        .isPresent()))
+        .isTrue();
+    joiner.kill();
     Matcher advice =
         Pattern.compile(
-                " node.failed java heap: found 1\\d\\d MB, expected at least \\d+ MB for a genesis of 15"
+                " java heap: found 1\\d\\d MB, expected at least \\d+ MB for a genesis of 15"
                     + " MB; start with ADN_JAVA_OPTS=(-Xmx\\d+m)")
             .matcher(joiner.said());
     assertThat(advice.find()).as(joiner.said()).isTrue();

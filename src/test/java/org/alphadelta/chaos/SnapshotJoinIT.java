@@ -285,6 +285,7 @@ class SnapshotJoinIT {
 
     assertJoinsAt(then);
 
+    assertThat(liar.accusation()).contains("weight 1");
     assertThat(liar.heard(StateMessage.SnapshotRequest.class)).hasSize(1);
     assertThat(liar.heard(StateMessage.OutlineRequest.class)).isEmpty();
   }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
@@ -102,10 +103,16 @@ public final class SocketJoiner implements AutoCloseable {
 
   /** Waits for a progress message that starts with this text, and returns it. */
   public String awaitsProgress(String beginning, Duration patience) {
-    while (!last.sentence().startsWith(beginning)) {
-      awaits(GenesisFetcher.Progress.class, patience);
-    }
+    awaitsProgress(progress -> progress.sentence().startsWith(beginning), patience);
     return last.sentence();
+  }
+
+  /** Waits for a progress report that passes a test. */
+  void awaitsProgress(Predicate<GenesisFetcher.Progress> wanted, Duration patience) {
+    long end = System.nanoTime() + patience.toNanos();
+    while (!wanted.test(last)) {
+      awaits(GenesisFetcher.Progress.class, Duration.ofNanos(end - System.nanoTime()));
+    }
   }
 
   /** Returns whether only progress reports arrive within this time. */

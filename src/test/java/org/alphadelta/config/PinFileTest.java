@@ -64,6 +64,7 @@ class PinFileTest {
     assertThat(PinFile.read(file(text))).isEqualTo(pins);
     for (String wrong :
         List.of(
+            PinFile.text(Records.with(pins, "genesis", Optional.empty())),
             PinFile.text(Records.with(pins, "blocks", Map.of(ChainKind.ALPHA, plain))),
             text.replace("split", "splat"),
             text.replace(" 7,", " -7,"),

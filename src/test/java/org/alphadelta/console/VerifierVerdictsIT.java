@@ -35,6 +35,7 @@ import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.CertificateSamples;
@@ -346,5 +347,17 @@ class VerifierVerdictsIT {
         "(v, owner, proof) => v.verifyAccount(owner, v.StateProof.decode(proof))?.balance ?? 'absent'",
         owner.bytes().hex(),
         proof.canonical().hex());
+  }
+
+  @Test
+  void thePinnedGenesisRulesOutTheCertificatesOfAnother() {
+    Pins right = Pins.of(ChangedUpgrade.SOURCE);
+    GenesisPairId id = ChangedUpgrade.SOURCE.id();
+    Pins other = Pins.of(with(id, "delta", id.alpha()), ChangedUpgrade.SOURCE.committee());
+    String certificate = ChangedUpgrade.CERTIFICATE.canonical().hex();
+    assertThat(upgrades(right, certificate)).isEqualTo("1");
+    assertThat(upgrades(other, certificate)).isEqualTo("bad-certificate");
+    assertThat(UpgradeCertificates.verify(ChangedUpgrade.CERTIFICATE, other, TestChains.VERIFIER))
+        .isInstanceOf(UpgradeVerdict.Refused.class);
   }
 }

@@ -194,7 +194,7 @@ class BlockFetcherTest extends ActorSystemTest {
     liar.hears(BlocksRequest.class);
     FakePeer honest = peer("honest", 4);
     liar.says(answer(new CertifiedBlock(block(1).block(), block(2).certificate()), block(2)));
-    liar.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("?");
     life.time.timePasses(Duration.ofSeconds(1));
     honest.hears(BlocksRequest.class);
     honest.says(answer(block(1), block(2), block(3), block(4)));

@@ -111,7 +111,7 @@ class ConsensusTest extends ActorSystemTest {
     consensus.tell(new Consensus.Start(1, FOUR));
     SignedVote vote = vote(2, Optional.empty());
     liar.says(frame(new SignedVote(vote(3, Optional.empty()).vote(), vote.signature())));
-    liar.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
     assertThat(standing().heard()).contains(Actors.v(3));
     pair.expectNoMessage(ActorSystemRun.SILENCE);
   }

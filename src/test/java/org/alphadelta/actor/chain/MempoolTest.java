@@ -168,7 +168,7 @@ class MempoolTest extends ActorSystemTest {
     FakePeer sloppy = peer("sloppy");
     sloppy.says(gossip(pay(2, 0), pay(3, 7)));
     sloppy.says(gossip(new SignedTransaction(pay(4, 0).transaction(), pay(3, 0).signature())));
-    sloppy.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(sloppy.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
     gathered(1);
 
     Scrape before = Scrape.of(environment.node().metrics());
@@ -471,7 +471,7 @@ class MempoolTest extends ActorSystemTest {
     SignedTransaction forged =
         new SignedTransaction(pay(2, 1).transaction(), pay(3, 0).signature());
     from.says(gossip(pay(2, 0), forged, pay(3, 0)));
-    from.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(from.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
     awaitWaiting(1);
   }
 
@@ -496,7 +496,7 @@ class MempoolTest extends ActorSystemTest {
   void anUnsignedProposalInAMembersNameEndsTheConnection(long activation) {
     FakePeer from = peer("outsider", PeerClass.STRANGER);
     from.says(gossip(unsigned(proposalWithInvalidKey(activation))));
-    from.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(from.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
   }
 
   @Test
@@ -509,7 +509,7 @@ class MempoolTest extends ActorSystemTest {
   void aSignedProposalWithInvalidTermsEndsTheConnection() {
     FakePeer from = peer("member", PeerClass.MEMBER);
     from.says(gossip(pay(2, 0), proposalWithInvalidKey(40)));
-    from.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(from.isClosed(GoodbyeReason.MISBEHAVED)).contains("key");
     awaitWaiting(1);
   }
 
@@ -518,7 +518,7 @@ class MempoolTest extends ActorSystemTest {
     ChainId foreign = Pairs.testnet(5).id().chain(ChainKind.ALPHA);
     FakePeer from = peer("outsider", PeerClass.STRANGER);
     from.says(gossip(TestChains.sign(foreign, Actors.pair(2), 0, TestChains.pay(Actors.v(3), 1))));
-    from.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(from.isClosed(GoodbyeReason.MISBEHAVED)).contains("wrong-chain");
   }
 
   /** A relay that is a block ahead or behind forwards transactions that this node refuses. */

@@ -452,7 +452,8 @@ class GenesisFetcherTest extends RestartedActorTest {
     FakePeer liar = peer("liar");
     says(liar, Pairs.attestations(RIGHT, 1, 5));
     liar.says(chunk(WRONG, liar.hears(GenesisChunkRequest.class)));
-    liar.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED))
+        .contains("chunk", "which the governors attest");
     peer("liar").isClosed(GoodbyeReason.MISBEHAVED);
     FakePeer honest = peer("honest");
     verifiesFrom(honest);

@@ -136,7 +136,7 @@ class GenesisStoreTest extends RestartedActorTest {
     assertThat(honest.hears(ParametersRequest.class).cid()).isEqualTo(CID);
     honest.says(new ParametersResponse(CID, Bytes.EMPTY));
     liar.says(new ParametersResponse(CID, Bytes.utf8("something else")));
-    liar.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("content id");
     assertThat(served(HELD)).isEmpty();
     assertThat(new ParameterStore(environment.disk(), environment.home()).list()).isEmpty();
     honest.says(new ParametersResponse(CID, FILE));
@@ -156,7 +156,7 @@ class GenesisStoreTest extends RestartedActorTest {
     liar.says(
         new GenesisMessage.Certificates(
             List.of(Records.with(unrelated, "source", HELD.alpha().header()))));
-    liar.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("certificate");
   }
 
   @Test
@@ -474,7 +474,7 @@ class GenesisStoreTest extends RestartedActorTest {
     hold(List.of());
     FakePeer forger = peer("forger");
     forger.says(attestations(Pairs.forged(HELD, 3)));
-    forger.isClosed(GoodbyeReason.MISBEHAVED);
+    assertThat(forger.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
     assertThat(served(HELD)).isEmpty();
   }
 

@@ -149,7 +149,7 @@ class JoiningAttacksTest {
             .decode(host.takeSent(StateMessage.SnapshotResponse.class).getFirst().content())
             .orThrow();
     assertThat(check(offered, (key, message, signature) -> true)).isEmpty();
-    assertThat(check(offered, TestChains.VERIFIER)).isPresent();
+    assertThat(check(offered, TestChains.VERIFIER).orElseThrow().sentence()).contains("signature");
   }
 
   @Test

@@ -1,0 +1,163 @@
+package org.alphadelta.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.Records;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.JoinerProcess;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.WireClient;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.ListenAddress;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A founder's key sends valid attestations of false things to real nodes. */
+@NotInMainnetBuild
+class FalseAttestationIT {
+  private static final Manifest FALSE = Manifest.of(Bytes.utf8("false"));
+
+  @TempDir private Path directory;
+
+  @Test
+  void falseChunkHashesOfOneGovernorDoNotStopAnUpgrade() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
+      // A certificate takes the lowest keys. The first member has to propose the upgrade.
+      LiveMember liar =
+          network.members().stream()
+              .skip(1)
+              .min(Comparator.comparing(LiveMember::key))
+              .orElseThrow();
+      List<LiveMember> honest =
+          network.members().stream().filter(one -> !one.equals(liar)).toList();
+      honest.forEach(
+          member -> network.start(member, Map.of("ADN_CONSENSUS_PROPOSE_TIMEOUT", "300ms")));
+      SignedAttestation lie = Pairs.withManifest(network.genesis(), liar.validatorKeys(), FALSE);
+      for (LiveMember member : honest) {
+        send(network, member, lie);
+      }
+
+      ProposedUpgrade upgrade =
+          ProposedUpgrade.submit(
+              network,
+              network.pair(),
+              ChainTiming.ON_DEMAND,
+              honest,
+              ChainTiming.running(100).options(NetworkId.DEVNET));
+      upgrade.approve(honest);
+      assertThat(honest).allMatch(member -> attested(member) == 3);
+      upgrade.activate();
+      ProposedUpgrade.await("the upgrade", () -> honest.stream().allMatch(LiveMember::hasUpgraded));
+
+      // The lie did arrive: together with the truth, it is evidence.
+      send(network, honest.getFirst(), Pairs.attestation(network.genesis(), liar.validatorKeys()));
+      awaitEvidence(honest.getFirst(), lie);
+    }
+  }
+
+  @Test
+  void theOldKeyOfASoleFounderLocksOutNeitherAJoinerNorAWallet() throws Exception {
+    try (LiveNetwork network = LiveNetwork.found(directory, 1, 100)) {
+      LiveMember founder = network.members().getFirst();
+      KeyPair old = founder.validatorKeys();
+      network.start(founder);
+      ProposedUpgrade.await("blocks", () -> founder.height(ChainKind.DELTA) > 0);
+      ProposedUpgrade.adn("validator", "rotate-key", "--home", founder.home(), "--yes");
+      ProposedUpgrade.await("the rotation", () -> founder.has("validators", "delta-followed"));
+      GenesisPairId other = Records.with(network.pair(), "alpha", FALSE.chunks().getFirst());
+      Attestation second = new Attestation(other, FALSE, FALSE, old.publicKey());
+      SignedAttestation lie = new SignedAttestation(second, old.sign(second.signingBytes()));
+      send(network, founder, lie);
+      awaitEvidence(founder, lie);
+
+      String node = "http://127.0.0.1:" + founder.restPort();
+      Path recent = directory.resolve("recent.json");
+      ProposedUpgrade.adn(
+          "genesis",
+          "pin",
+          recent,
+          "--node",
+          node,
+          "--pins",
+          directory.resolve("genesis/pins.json"));
+      ProposedUpgrade.adn("account", "show", founder.address(), "--node", node, "--pins", recent);
+      joinsOnlyWithTheGenesisHashes(network, recent, lie);
+    }
+  }
+
+  private void joinsOnlyWithTheGenesisHashes(
+      LiveNetwork network, Path recent, SignedAttestation lie) throws IOException {
+    ListenAddress peer = new ListenAddress("127.0.0.1", network.members().getFirst().p2pPort());
+    try (JoinerProcess joiner =
+        new JoinerProcess(directory, Pairs.pins(network.genesis()), List.of(peer))) {
+      joiner.start();
+      ProposedUpgrade.await(
+          "a condition that names the second genesis",
+          () ->
+              joiner
+                  .ask("/v1/node/status")
+                  .map(status -> status.path("conditions").toString())
+                  .filter(
+                      all ->
+                          all.contains(lie.attestation().pair().alpha().brief())
+                              && all.contains("pin file"))
+                  .isPresent());
+      joiner.kill();
+      Files.write(new HomeLayout(joiner.home()).pins(), Files.readAllBytes(recent));
+      joiner.start();
+      ProposedUpgrade.await(
+          "blocks at the joiner", () -> joiner.ask("/network/delta/block/1").isPresent());
+    }
+  }
+
+  private static long attested(LiveMember member) {
+    return member.ask("/network/governors").map(all -> all.path("attested").asLong()).orElse(0L);
+  }
+
+  private static void awaitEvidence(LiveMember witness, SignedAttestation lie) {
+    ProposedUpgrade.await(
+        "evidence",
+        () ->
+            witness
+                .ask("/v1/evidence")
+                .filter(all -> all.toString().contains(lie.canonical().hex()))
+                .isPresent());
+  }
+
+  /** Returns when the node has answered a later request, and so has read the attestation. */
+  private static void send(LiveNetwork network, LiveMember to, SignedAttestation attestation)
+      throws IOException {
+    ProposedUpgrade.await("the genesis", () -> attested(to) > 0);
+    GenesisPairId pair = network.pair();
+    try (WireClient line =
+        WireClient.dial(
+            to.p2pPort(), pair, KeyPair.generate(new SecureRandom()), Optional.empty())) {
+      line.send(new GenesisMessage.Attestations(List.of(attestation)));
+      line.send(new GenesisMessage.GenesisChunkRequest(pair, ChainKind.ALPHA, 0));
+      while (!(line.next() instanceof GenesisMessage.GenesisChunk)) {
+        // Skips the node's own requests.
+      }
+    }
+  }
+}
