@@ -17,6 +17,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.Manifest;
@@ -55,6 +56,7 @@ class FalseAttestationIT {
           member -> network.start(member, Map.of("ADN_CONSENSUS_PROPOSE_TIMEOUT", "300ms")));
       SignedAttestation lie = Pairs.withManifest(network.genesis(), liar.validatorKeys(), FALSE);
       for (LiveMember member : honest) {
+        ProposedUpgrade.await("the true attestations", () -> attested(member) == 3);
         send(network, member, lie);
       }
 
@@ -106,6 +108,35 @@ class FalseAttestationIT {
     }
   }
 
+  @Test
+  void aWithheldAttestationIsNamedBeforeTheVoteAndAfterTheApproval() throws Exception {
+    Path withholding =
+        PatchedBuild.compile(
+            directory, "actor/genesis/AttestationPool.java", "!held.governs(governor)", "true");
+    try (LiveNetwork network =
+        LiveNetwork.found(directory.resolve("homes"), 1, ChainTiming.ON_DEMAND)) {
+      LiveMember founder = network.members().getFirst();
+      network.start(founder, withholding);
+      ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
+      awaitNamed(founder, ConditionCode.PREFLIGHT_FAILED);
+      upgrade.approve(network.members());
+      upgrade.activate();
+      awaitNamed(founder, ConditionCode.UPGRADE_STALLED);
+    }
+  }
+
+  private static void awaitNamed(LiveMember founder, ConditionCode code) {
+    ProposedUpgrade.await(
+        code.label(),
+        () ->
+            founder.status().stream()
+                .flatMap(status -> status.conditions().stream())
+                .anyMatch(
+                    one ->
+                        one.code().equals(code.label())
+                            && one.toString().contains("founders " + founder.address())));
+  }
+
   private void joinsOnlyWithTheGenesisHashes(
       LiveNetwork network, Path recent, SignedAttestation lie) throws IOException {
     ListenAddress peer = new ListenAddress("127.0.0.1", network.members().getFirst().p2pPort());
@@ -148,7 +179,7 @@ class FalseAttestationIT {
   /** Returns when the node has answered a later request, and so has read the attestation. */
   private static void send(LiveNetwork network, LiveMember to, SignedAttestation attestation)
       throws IOException {
-    ProposedUpgrade.await("the genesis", () -> attested(to) > 0);
+
     GenesisPairId pair = network.pair();
     try (WireClient line =
         WireClient.dial(

@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.Records;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.ActorSystemTest;
 import org.alphadelta.actor.FakePeer;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.peer.Peer;
 import org.alphadelta.actor.peer.PeerConnection;
+import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -193,8 +195,10 @@ class BlockFetcherTest extends ActorSystemTest {
     malformed.isClosed(GoodbyeReason.MALFORMED);
     liar.hears(BlocksRequest.class);
     FakePeer honest = peer("honest", 4);
-    liar.says(answer(new CertifiedBlock(block(1).block(), block(2).certificate()), block(2)));
-    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("?");
+    CommitCertificate forged =
+        Records.with(block(1).certificate(), "signatures", block(2).certificate().signatures());
+    liar.says(answer(new CertifiedBlock(block(1).block(), forged), block(2)));
+    assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
     life.time.timePasses(Duration.ofSeconds(1));
     honest.hears(BlocksRequest.class);
     honest.says(answer(block(1), block(2), block(3), block(4)));
