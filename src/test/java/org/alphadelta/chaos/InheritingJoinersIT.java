@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * All four validators vote for chains that inherit their accounts, so nobody stays. Four nodes that
+ * All four validators vote for chains that inherit their accounts, so nobody stays. Five nodes that
  * were not there at the activation height must then arrive at the same balances.
  *
  * <p>The new committee has two punctual validators, a late one and a new member, and needs three of
@@ -106,6 +106,7 @@ class InheritingJoinersIT {
       assertSameAccounts(network, late, first);
       long height = first.newestHeight();
       await("blocks that need the late voter", () -> isAt(first, height + 3));
+      aPinnedJoinerArrives(network, first);
     }
   }
 
@@ -182,6 +183,24 @@ class InheritingJoinersIT {
       assertThat(proof(skipping, target, kind)).isEmpty();
     }
     List.of(replaying, skipping).forEach(network::kill);
+  }
+
+  /** This joiner needs headers from the pinned blocks, for block 1 and for every later block. */
+  private void aPinnedJoinerArrives(LiveNetwork network, LiveMember witness) throws IOException {
+    LiveMember joiner = network.newcomer("pinned", List.of("--observer"));
+    Path pins = new HomeLayout(joiner.home()).pins();
+    Files.delete(pins);
+    ProposedUpgrade.adn(
+        "genesis",
+        "pin",
+        pins,
+        "--node",
+        "http://127.0.0.1:" + witness.restPort(),
+        "--pins",
+        directory.resolve("successor").resolve("pins.json"));
+    network.start(joiner, KEEPS_BLOCKS);
+    await("the pinned blocks", () -> isAt(joiner, KEPT + 10) && hasAccounts(joiner));
+    assertSameAccounts(network, joiner, witness);
   }
 
   private void pinTarget(LiveMember node) throws IOException {
