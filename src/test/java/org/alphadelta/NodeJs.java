@@ -28,7 +28,8 @@ public final class NodeJs {
     }
   }
 
-  private static Process start(List<String> command) {
+  /** Starts a command whose first word is {@code node}. The caller must end the process. */
+  public static Process start(List<String> command) {
     try {
       return new ProcessBuilder(command).redirectErrorStream(true).start();
     } catch (IOException e) {

@@ -217,24 +217,25 @@ public final class GenesisFetcher
   @Override
   protected Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
       Journaled<GenesisEvent, GenesisState> journal, Command command) {
-    GenesisState state = journal.state();
-    Step step =
-        switch (command) {
-          case Begin begin -> bootstrap.begin(state);
-          case Upgraded(ImportedUpgrade.Status status) ->
-              Step.run(() -> bootstrap.upgraded(status));
-          case TickDue due -> bootstrap.tick(state);
-          case Swapped swapped -> bootstrap.certified();
-          case FindState(GenesisPair upgraded) -> Step.run(() -> bootstrap.findState(upgraded));
-          case FindInheritance find -> Step.run(() -> bootstrap.findInheritance(find));
-          case Inherited(InheritanceFound found) -> Step.run(() -> bootstrap.inherited(found));
-          case Certified held -> bootstrap.certified();
-          case Event event -> bootstrap.onEvent(state, event.event());
-          case Checked(CheckedAttestations checked) -> bootstrap.checked(state, checked);
-          case StateFetched done -> bootstrap.fetched(state, done.fetched());
-          case Accuse found -> bootstrap.verifyAndAccuse(state, found.evidence());
-        };
+    Step step = step(bootstrap, journal.state(), command);
     // The lambda keeps this actor's name in stack traces, by which fault injection finds it.
     return persist(journal, step.events(), after -> step.then().accept(after));
+  }
+
+  static Step step(GenesisBootstrap bootstrap, GenesisState state, Command command) {
+    return switch (command) {
+      case Begin begin -> bootstrap.begin(state);
+      case Upgraded(ImportedUpgrade.Status status) -> Step.run(() -> bootstrap.upgraded(status));
+      case TickDue due -> bootstrap.tick(state);
+      case Swapped swapped -> bootstrap.certified();
+      case FindState(GenesisPair upgraded) -> Step.run(() -> bootstrap.findState(upgraded));
+      case FindInheritance find -> Step.run(() -> bootstrap.findInheritance(find));
+      case Inherited(InheritanceFound found) -> Step.run(() -> bootstrap.inherited(found));
+      case Certified held -> bootstrap.certified();
+      case Event event -> bootstrap.onEvent(state, event.event());
+      case Checked(CheckedAttestations checked) -> bootstrap.checked(state, checked);
+      case StateFetched done -> bootstrap.fetched(state, done.fetched());
+      case Accuse found -> bootstrap.verifyAndAccuse(state, found.evidence());
+    };
   }
 }

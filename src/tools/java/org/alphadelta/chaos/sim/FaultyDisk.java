@@ -101,7 +101,7 @@ public final class FaultyDisk implements Disk {
   }
 
   /** Returns all files, sorted by path. */
-  List<Path> files() {
+  public List<Path> files() {
     return List.copyOf(names.keySet());
   }
 

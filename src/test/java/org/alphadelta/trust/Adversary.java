@@ -1,0 +1,52 @@
+package org.alphadelta.trust;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.wire.PeerClass;
+
+/** Knows the whole truth, holds the keys of a {@link Keyring}, and runs any number of peers. */
+record Adversary(Story truth, Keyring keys, Dice dice, Coverage coverage) {
+
+  Adversary(Story truth, Dice dice, Coverage coverage) {
+    this(truth, new Keyring(truth, dice, Set.of()), dice, coverage);
+  }
+
+  /** Returns the index of a generation, mostly of one in which the adversary has had a quorum. */
+  int anyIndex() {
+    int index = dice.between(0, truth.lastIndex());
+    return keys.isRecent(Pin.ofGenesis(truth, index), index)
+        ? dice.between(0, truth.lastIndex())
+        : index;
+  }
+
+  Story forge(int index) {
+    return new StoryForger(truth, keys, index, dice).forge();
+  }
+
+  /**
+   * Returns one to three peers that lie about a range of generations. The victim may have
+   * configured them.
+   */
+  List<Remote> peers(int first, int last) {
+    return IntStream.range(0, dice.between(1, 3))
+        .mapToObj(
+            i ->
+                new Remote.Identity(
+                    "liar " + i,
+                    dice.chance(40) ? PeerClass.PINNED : PeerClass.STRANGER,
+                    List.of()))
+        .map(identity -> peer(identity, dice.between(1, 2), first, last))
+        .toList();
+  }
+
+  Remote peer(Remote.Identity identity, int stories, int first, int last) {
+    return new Liar(
+        identity,
+        Stream.generate(() -> forge(dice.between(first, last))).limit(stories).toList(),
+        truth,
+        dice,
+        coverage);
+  }
+}

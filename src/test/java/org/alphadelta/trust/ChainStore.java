@@ -1,0 +1,43 @@
+package org.alphadelta.trust;
+
+import java.util.Optional;
+import org.alphadelta.chaos.sim.SimStore;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.SplitProof;
+
+/** A block store in memory that also keeps its state and its split. */
+final class ChainStore extends SimStore {
+  private final Chain chain;
+
+  ChainStore(Chain initial) {
+    chain = new Chain(initialize(initial.origin()));
+    initial.steps().values().forEach(step -> append(step.block(), step.next(), step.state()));
+  }
+
+  Chain chain() {
+    return chain;
+  }
+
+  ChainHead head() {
+    return ChainHead.restore(chain.origin(), this);
+  }
+
+  @Override
+  public ChainState append(CertifiedBlock block, Committee next, ChainState state) {
+    chain.steps().put(block.block().height(), new Chain.Step(block, next, state));
+    return super.append(block, next, state);
+  }
+
+  @Override
+  public ChainState state() {
+    return chain.state();
+  }
+
+  @Override
+  public Optional<SplitProof> split() {
+    return chain.split();
+  }
+}

@@ -1,0 +1,71 @@
+package org.alphadelta.trust;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.io.MoreFiles;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.alphadelta.NodeJs;
+import org.alphadelta.api.console.VerifierFiles;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.genesis.Pins;
+
+/** The modules of the console's saved verifier, in one Node.js process. */
+final class ConsoleVerifier implements AutoCloseable {
+  private static final Pattern MODULE =
+      Pattern.compile("(?s)<script type=\"text/plain\" id=\"([^\"]+)\">(.*?)</script>");
+
+  private static final String SCRIPT =
+      """
+      import { createInterface } from 'node:readline';
+      import { verifyNode } from './verifier/verify.js';
+      for await (const line of createInterface({ input: process.stdin })) {
+        const result = await verifyNode(JSON.parse(line));
+        const of = (chain) => (result.refusal ?? chain.refusal)?.code ?? 'ok';
+        console.log(JSON.stringify({ alpha: of(result.alpha), delta: of(result.delta) }));
+      }
+      """;
+
+  private final Process process;
+
+  ConsoleVerifier(Path directory) throws IOException {
+
+    for (MatchResult module : MODULE.matcher(VerifierFiles.savedPage()).results().toList()) {
+      MoreFiles.createParentDirectories(directory.resolve(module.group(1)));
+      Files.writeString(directory.resolve(module.group(1)), module.group(2));
+    }
+    Files.writeString(directory.resolve("package.json"), "{\"type\": \"module\"}");
+    process =
+        NodeJs.start(
+            List.of(
+                "node",
+                "--no-warnings",
+                Files.writeString(directory.resolve("search.js"), SCRIPT).toString()));
+  }
+
+  /** Returns "ok" or a refusal code for each chain, by its label. */
+  JsonNode verify(String node, Pins pins, Address address) throws IOException {
+    BufferedWriter in = process.outputWriter(UTF_8);
+    in.write(
+        new JsonMapper()
+            .writeValueAsString(
+                Map.of("node", node, "pins", PinFile.text(pins), "address", address.toString())));
+    in.newLine();
+    in.flush();
+    return new JsonMapper().readTree(process.inputReader(UTF_8).readLine());
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly();
+  }
+}

@@ -1,0 +1,47 @@
+package org.alphadelta.trust;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Hashes;
+
+/** The only source of chance in the search. Each name has its own sequence for a seed. */
+final class Dice {
+  private final Random random;
+
+  Dice(int seed, String name) {
+    random =
+        new Random(ByteBuffer.wrap(Hashes.hash(name + " " + seed).bytes().toArray()).getLong());
+  }
+
+  boolean chance(int percent) {
+    return random.nextInt(100) < percent;
+  }
+
+  /** Returns a number in a range that includes both ends. */
+  int between(long least, long most) {
+    return (int) random.nextLong(least, most + 1);
+  }
+
+  <T> T pick(Collection<T> options) {
+    return List.copyOf(options).get(random.nextInt(options.size()));
+  }
+
+  <T> List<T> shuffled(Collection<T> items) {
+    List<T> all = new ArrayList<>(items);
+    Collections.shuffle(all, random);
+    return all;
+  }
+
+  Hash hash() {
+    return Hashes.hash("noise " + random.nextLong());
+  }
+
+  Random random() {
+    return random;
+  }
+}

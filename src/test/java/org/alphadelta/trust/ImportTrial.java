@@ -1,0 +1,118 @@
+package org.alphadelta.trust;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.wire.PeerClass;
+
+/**
+ * A new member imports the genesis of an upgrade before its activation. While the proposal can
+ * still lapse, it must not attest. Afterwards it must attest, and find the true accounts without
+ * block 1.
+ */
+final class ImportTrial {
+  private final Story activated;
+  private final int index;
+  private final PublicKey member;
+  private final Dice dice;
+  private final Coverage coverage;
+  private final Victim victim;
+
+  /** What the honest members know. */
+  private Story present;
+
+  private ImportTrial(Story truth, int index, PublicKey member, Dice dice, Coverage coverage) {
+    Generation target = truth.get(index).upTo(0, 0);
+    Generation source = truth.get(index - 1);
+    this.activated =
+        truth.continued(
+            index,
+            List.of(
+                new Generation(
+                    target.pair(), List.of(), target.alpha(), target.delta(), Optional.empty())));
+    this.present =
+        truth.continued(
+            index - 1,
+            List.of(source.upTo(source.certificate().orElseThrow().activation().height() - 1, 0)));
+    this.index = index;
+    this.member = member;
+    this.dice = dice;
+    this.coverage = coverage;
+    this.victim = new Victim(activated, dice);
+  }
+
+  /** Runs the trial for each key that an upgrade adds. */
+  static void runAll(Adversary adversary) {
+    Story truth = adversary.truth();
+    for (int index = 1; index <= truth.lastIndex(); index++) {
+      Committee old = truth.get(index - 1).certificate().orElseThrow().committee();
+      for (PublicKey member :
+          truth.get(index).pair().committee().without(Set.copyOf(old.keys())).keys()) {
+        new ImportTrial(truth, index, member, adversary.dice(), adversary.coverage()).run();
+      }
+    }
+  }
+
+  private void run() {
+    Generation target = activated.get(index);
+    Pin pin = dice.chance(50) ? Pin.ofGovernors(activated, index) : Pin.ofGenesis(activated, index);
+    Victim.Settings settings =
+        new Victim.Settings(pin.pins(), true, dice.chance(30), Optional.of(member));
+    List<Remote> peers = peers();
+    victim.importGenesis(target.pair());
+    NodeRun node = victim.start(settings, peers);
+    node.runFor(dice.between(20, 100));
+    assertThat(hasAttested()).as("attested before the activation").isFalse();
+
+    // Delta closes later than Alpha, so the liars are again the only ones with a proof.
+    present =
+        activated.continued(
+            index - 1, List.of(activated.get(index - 1).upTo(Long.MAX_VALUE, 0), target));
+    node = dice.chance(50) ? node : victim.start(settings, peers);
+    assertThat(node.runUntil(this::hasAttested, JoinTrial.PATIENCE_TICKS))
+        .as("%s has attested", node)
+        .isTrue();
+    node.runFor(dice.between(0, 100));
+
+    present = activated;
+    node = dice.chance(70) ? node : victim.start(settings, peers);
+    assertThat(node.runUntil(() -> victim.hasReached(target), JoinTrial.PATIENCE_TICKS))
+        .as("%s has its accounts", node)
+        .isTrue();
+    assertThat(node.asksForPin()).as("a dispute despite a recent pin").isFalse();
+    node.environment()
+        .trust()
+        .get()
+        .certificates()
+        .forEach(one -> victim.assertTrue(one.activation(), "passes on a certificate of"));
+    coverage.saw(target.inherits() ? "inherited before block 1" : "attested before block 1");
+  }
+
+  private List<Remote> peers() {
+    Adversary adversary =
+        new Adversary(activated, new Keyring(activated, dice, Set.of(member)), dice, coverage);
+    List<Remote> peers = new ArrayList<>(adversary.peers(index - 1, index));
+    List<PublicKey> others = activated.get(index).pair().committee().without(Set.of(member)).keys();
+    for (PublicKey key : others) {
+      Remote.Identity identity = new Remote.Identity(key.brief(), PeerClass.PINNED, List.of(key));
+      peers.add(
+          adversary.keys().held(others, index).contains(key)
+              ? adversary.peer(identity, 4, index - 1, index - 1)
+              : HonestPeer.telling(() -> present, identity, dice));
+    }
+    return peers;
+  }
+
+  private boolean hasAttested() {
+    GenesisPairId id = activated.get(index).id();
+    return victim
+        .disk()
+        .exists(Victim.HOME.attestation(id.network().number(), id.generation(), member));
+  }
+}

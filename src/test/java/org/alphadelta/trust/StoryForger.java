@@ -1,0 +1,280 @@
+package org.alphadelta.trust;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Member;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.Attestation;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Manifest;
+import org.alphadelta.genesis.SignedAttestation;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.governance.Ballot;
+import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Composes false stories that leave the truth in one generation. The genesis, the attestations,
+ * each chain and the upgrade are independently true, outdated or forged.
+ */
+final class StoryForger {
+  private final Story truth;
+  private final Keyring keys;
+  private final int index;
+  private final Dice dice;
+  private final BlockForger forger;
+
+  StoryForger(Story truth, Keyring keys, int index, Dice dice) {
+    this.truth = truth;
+    this.keys = keys;
+    this.index = index;
+    this.dice = dice;
+    this.forger = new BlockForger(keys, index, dice);
+  }
+
+  Story forge() {
+    Generation base =
+        dice.chance(12) ? founded(otherGenesis(truth.get(index).pair())) : truth.get(index);
+    if (base.certificate().isPresent() && dice.chance(10)) {
+      UpgradeCertificate replayed =
+          Records.with(
+              base.certificate().get(),
+              "attestations",
+              attest(otherGenesis(base.pair()), UnaryOperator.identity()));
+      return truth.continued(
+          index,
+          List.of(
+              completed(base, base.alpha(), base.alpha(), Optional.of(replayed)),
+              truth.get(index + 1)));
+    }
+    if (dice.chance(25)) {
+      Chain alpha = dice.chance(60) ? base.alpha() : forger.anyStart(base.alpha());
+      return truth.continued(index, List.of(completed(base, alpha, alpha, base.certificate())));
+    }
+    Chain start = forger.anyStart(base.alpha());
+    Chain alpha = dice.chance(30) ? forger.blocks(start, Optional.empty()) : start;
+    while (dice.chance(25)) {
+      alpha = forger.change(alpha, truth.get(truth.lastIndex()).pair().committee());
+    }
+    boolean canVote = !keys.held(alpha.committee().keys(Role.GOVERNOR), index).isEmpty();
+    return truth.continued(
+        index,
+        canVote && dice.chance(40)
+            ? upgraded(base, start, alpha)
+            : List.of(
+                completed(
+                    base,
+                    start,
+                    forger.blocks(alpha, Optional.empty()),
+                    base.certificate().filter(any -> dice.chance(50)))));
+  }
+
+  /** Adds a Delta chain and attestations to an Alpha chain that is true up to {@code start}. */
+  private Generation completed(
+      Generation base, Chain start, Chain alpha, Optional<UpgradeCertificate> certificate) {
+    Chain delta = base.delta();
+    if (delta.height() == 0 || dice.chance(90)) {
+      boolean fits = dice.chance(start.tip().equals(alpha.tip()) ? 30 : 80);
+      delta =
+          fits
+              ? forger.follow(forger.startIn(delta, start.epochEnds().size()), alpha)
+              : forger.anyStart(delta);
+      Chain anchored = dice.chance(85) ? alpha : alpha.upTo(dice.between(0, alpha.height()));
+      delta = forger.blocks(delta, Optional.of(anchored.tip()));
+    }
+    return new Generation(base.pair(), attestations(base), alpha, delta, certificate);
+  }
+
+  private Generation founded(GenesisPair pair) {
+    Function<Genesis, Chain> empty =
+        genesis ->
+            new Chain(
+                TruthGenerator.origin(
+                    genesis, () -> forger.enriched(truth.get(0).alpha().state())));
+    return new Generation(
+        pair,
+        attest(pair, UnaryOperator.identity()),
+        empty.apply(pair.alpha()),
+        empty.apply(pair.delta()),
+        Optional.empty());
+  }
+
+  private GenesisPair otherGenesis(GenesisPair pair) {
+    GenesisPair other =
+        TruthGenerator.genesis(
+            pair.id().network(),
+            pair.id().generation(),
+            pair.committee(),
+            pair.alpha().header().predecessor(),
+            dice.between(2_000, 9_000));
+    return pair.alpha().header().inherits() || dice.chance(50)
+        ? other
+        : GenesisGenerator.pair(
+            pair.alpha().parameters(),
+            other.delta().parameters(),
+            pair.alpha().header().predecessor());
+  }
+
+  private List<SignedAttestation> attestations(Generation base) {
+    List<SignedAttestation> all = new ArrayList<>();
+    while (dice.chance(40)) {
+      Manifest wrong = new Manifest(base.pair().alpha().canonical().length(), List.of(dice.hash()));
+      String chain = dice.pick(List.of("alpha", "delta"));
+      all.addAll(
+          dice.chance(50)
+              ? attest(base.pair(), right -> Records.with(right, chain, wrong))
+              : attest(otherGenesis(base.pair()), UnaryOperator.identity()));
+    }
+    all.addAll(base.attestations());
+    return dice.chance(30) ? dice.shuffled(all) : all;
+  }
+
+  /**
+   * Signs for the governors that the adversary holds, and sometimes pretends to sign for the
+   * others.
+   */
+  private List<SignedAttestation> attest(GenesisPair pair, UnaryOperator<Attestation> edit) {
+    Set<PublicKey> governors = pair.committee().keys(Role.GOVERNOR);
+    List<PublicKey> held = keys.held(governors, index);
+    return (dice.chance(15) ? governors : held)
+        .stream()
+            .map(key -> edit.apply(Attestation.of(pair, key)))
+            .map(
+                one ->
+                    new SignedAttestation(
+                        one,
+                        Actors.pair(
+                                held.contains(one.governor())
+                                    ? one.governor()
+                                    : Keyring.BENEFICIARY)
+                            .sign(one.signingBytes())))
+            .toList();
+  }
+
+  /** Ends a chain with an upgrade to the true successor or to a false one. */
+  private List<Generation> upgraded(Generation base, Chain start, Chain before) {
+    Committee committee = before.committee();
+    GenesisPair target =
+        base.certificate().isPresent() && dice.chance(50)
+            ? truth.get(index + 1).pair()
+            : falseTarget(base.id(), committee);
+    Transaction proposal = proposal(base, before, target);
+    ProposalTerms terms = ((Payload.SubmitProposal) proposal.payload()).terms();
+    Hash id = terms.id(before.id(), proposal.sender(), proposal.sequence());
+    SortedMap<PublicKey, SignedTransaction> votes =
+        votes(base, committee, new Payload.CastVote(id, Ballot.YES));
+    Committee stayers = committee.without(votes.keySet());
+    Chain alpha =
+        forger.block(before, terms.activationHeight(), stayers, Optional.of(id), Optional.empty());
+    Chain.Step activation = alpha.last().orElseThrow();
+    UpgradeCertificate certificate =
+        new UpgradeCertificate(
+            base.pair().alpha().header(),
+            base.pair().committee(),
+            base.attestations(),
+            id,
+            terms,
+            proposal.sender(),
+            proposal.sequence(),
+            List.copyOf(votes.values()),
+            stayers,
+            activation.header(),
+            activation.block().certificate(),
+            alpha.changes());
+    return List.of(
+        completed(
+            base,
+            start,
+            dice.chance(50) ? alpha : forger.blocks(alpha, Optional.empty()),
+            Optional.of(certificate)),
+        new StoryForger(
+                truth,
+                keys,
+                target.id().network() == NetworkId.MAINNET ? truth.lastIndex() : index + 1,
+                dice)
+            .successor(target));
+  }
+
+  private Generation successor(GenesisPair target) {
+    Generation base =
+        truth.find(target.id()).map(real -> real.upTo(0, 0)).orElseGet(() -> founded(target));
+    return dice.chance(50)
+        ? base
+        : completed(
+            base, base.alpha(), forger.blocks(base.alpha(), Optional.empty()), Optional.empty());
+  }
+
+  private GenesisPair falseTarget(GenesisPairId source, Committee committee) {
+    List<PublicKey> usable = keys.held(committee.keys(), index + 1);
+    List<Member> members =
+        (usable.isEmpty() ? keys.held(committee.keys(), index) : usable)
+            .stream().map(key -> new Member(key, Role.GOVERNOR)).toList();
+    boolean handover = source.network() != NetworkId.MAINNET && dice.chance(25);
+    return TruthGenerator.genesis(
+        handover ? NetworkId.MAINNET : source.network(),
+        handover ? 0 : source.generation() + 1,
+        Committee.of(members),
+        Optional.of(source.alpha()),
+        dice.pick(List.of(0, 5_000)));
+  }
+
+  /** Returns a true proposal, which may have lapsed, or a new one. */
+  private Transaction proposal(Generation base, Chain before, GenesisPair target) {
+    List<Transaction> real =
+        transactions(base)
+            .map(SignedTransaction::transaction)
+            .filter(
+                one ->
+                    one.payload() instanceof Payload.SubmitProposal submit
+                        && submit.terms().activationHeight() > before.height())
+            .toList();
+    return !real.isEmpty() && dice.chance(35)
+        ? dice.pick(real)
+        : new Transaction(
+            before.id(),
+            dice.pick(before.committee().keys()),
+            0,
+            new Payload.SubmitProposal(
+                TruthGenerator.terms(base.pair(), target, forger.anyHeightAfter(before))));
+  }
+
+  private SortedMap<PublicKey, SignedTransaction> votes(
+      Generation base, Committee committee, Payload yes) {
+    SortedMap<PublicKey, SignedTransaction> votes = new TreeMap<>();
+    keys.held(committee.keys(), index).stream()
+        .filter(key -> !Keyring.OWN.contains(key) || dice.chance(70))
+        .forEach(
+            key -> votes.put(key, TestChains.sign(base.alpha().id(), Actors.pair(key), 0, yes)));
+    transactions(base)
+        .filter(
+            one ->
+                one.transaction().payload().equals(yes)
+                    && committee.contains(one.transaction().sender()))
+        .forEach(one -> votes.put(one.transaction().sender(), one));
+    return votes;
+  }
+
+  private static Stream<SignedTransaction> transactions(Generation base) {
+    return base.alpha().steps().values().stream()
+        .flatMap(step -> step.block().block().transactions().stream());
+  }
+}

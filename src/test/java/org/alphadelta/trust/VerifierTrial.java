@@ -1,0 +1,167 @@
+package org.alphadelta.trust;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.alphadelta.api.json.ChainApi;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.Cli;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.genesis.UpgradeCertificate;
+
+/**
+ * One source answers a verifier that has no other peer. The truth must pass with any pin. A lie
+ * must fail if the pin is recent, or if the same answer proves that its signers have left.
+ */
+final class VerifierTrial {
+  private final Story truth;
+  private final Dice dice;
+  private final Coverage coverage;
+  private final Path directory;
+  private final int index;
+  private final Pin pin;
+  private final boolean recent;
+  private final boolean honest;
+  private final ApiView view;
+
+  /** The source is the veteran if one is given, and otherwise the adversary. */
+  VerifierTrial(
+      Adversary adversary, Optional<Veteran> veteran, boolean earlierPins, Path directory) {
+    this.directory = directory;
+    truth = adversary.truth();
+    dice = adversary.dice();
+    coverage = adversary.coverage();
+    index = adversary.anyIndex();
+    Pin drawn = Pin.any(truth, earlierPins ? dice.between(0, index) : index, dice);
+    honest = veteran.isPresent();
+    // Where nothing is promised, nothing can be tested.
+    pin =
+        honest
+                || !earlierPins
+                || index < truth.lastIndex()
+                || adversary.keys().isRecent(drawn, index)
+            ? drawn
+            : Pin.recent(truth, index, dice);
+    recent = adversary.keys().isRecent(pin, index);
+    view =
+        veteran
+            .map(node -> node.served(truth.get(index)))
+            .map(
+                served ->
+                    new ApiView(truth.get(index), served.attestations(), served.certificates()))
+            .orElseGet(() -> forged(adversary.forge(index)));
+  }
+
+  private ApiView forged(Story story) {
+    Set<UpgradeCertificate> certificates = new LinkedHashSet<>(story.certificates());
+    if (!recent || dice.chance(30)) {
+      certificates.addAll(truth.certificates());
+    }
+    boolean falseSuccessor =
+        story.lastIndex() > index && truth.find(story.get(index + 1).id()).isEmpty();
+    Generation shown = story.get(falseSuccessor && dice.chance(50) ? index + 1 : index);
+    return new ApiView(shown, shown.attestations(), dice.shuffled(certificates));
+  }
+
+  void wallet(ApiServer server) throws IOException {
+    Cli.Outcome outcome =
+        new Cli()
+            .run(
+                "account", "show", view.owner(), "--node", server.serve(view), "--pins", pinFile());
+    judge("wallet", outcome, view.generation().chains().stream().allMatch(this::isTrue));
+  }
+
+  void console(ApiServer server, ConsoleVerifier console) throws IOException {
+    JsonNode verdicts = console.verify(server.serve(view), pin.pins(), view.owner());
+    for (Chain chain : view.generation().chains()) {
+      String verdict = verdicts.path(chain.id().kind().label()).asText();
+      judge("console", Optional.of(verdict).filter(code -> !code.equals("ok")), isTrue(chain));
+    }
+  }
+
+  void certificateVerify() throws IOException {
+    List<UpgradeCertificate> given =
+        view.certificates().stream()
+            .filter(one -> !pin.pins().retires(one.source().chain()))
+            .toList();
+    boolean isTrue = given.stream().map(UpgradeCertificate::activation).allMatch(truth::contains);
+    if (given.isEmpty() || (isTrue && !honest)) {
+      return;
+    }
+    List<Object> words = new ArrayList<>(List.of("certificate", "verify", "--pins", pinFile()));
+    for (UpgradeCertificate certificate : given) {
+      words.add(write(words.size() + ".certificate", certificate.canonical()));
+    }
+    judge("certificate", new Cli().run(words.toArray()), isTrue);
+  }
+
+  /** Without a recent pin, the file also has the true block that ends the last true epoch. */
+  void proofVerify() throws IOException {
+    Chain chain = dice.pick(view.generation().chains());
+    Chain real = truth.get(index).of(chain.id().kind());
+    List<Record> responses = new ArrayList<>(List.of(view.entry(chain), ApiView.changes(chain, 0)));
+    chain.last().ifPresent(step -> responses.add(ChainApi.BlockJson.of(step.block())));
+    if (!honest && (!recent || dice.chance(30))) {
+      real.epochEnds().stream()
+          .filter(end -> !chain.contains(end.height(), end.header().hash()))
+          .findFirst()
+          .ifPresent(
+              end ->
+                  responses.add(
+                      end.header().upgrade().isPresent() || dice.chance(70)
+                          ? ChainApi.BlockJson.of(end.block())
+                          : ApiView.changes(real, end.header().epoch())));
+    }
+    Path answers =
+        write(
+            "answers.json",
+            Bytes.join(dice.shuffled(responses).stream().map(Json::write).toList()));
+    Path genesis = write("genesis.pair", truth.get(index).pair().canonical());
+    judge(
+        "proof",
+        new Cli().run("proof", "verify", answers, "--genesis", genesis, "--pins", pinFile()),
+        isTrue(chain));
+  }
+
+  private boolean isTrue(Chain chain) {
+    return truth
+        .find(chain.id())
+        .filter(real -> real.contains(chain.height(), chain.tip().hash()))
+        .isPresent();
+  }
+
+  private void judge(String verifier, Cli.Outcome outcome, boolean isTrue) {
+    assertThat(outcome.exitCode()).as("%s", outcome).isNotEqualTo(ExitCode.FAILURE);
+    judge(verifier, Optional.of(outcome.err()).filter(any -> outcome.exitCode() != 0), isTrue);
+  }
+
+  private void judge(String verifier, Optional<String> refusal, boolean isTrue) {
+    if (honest) {
+      assertThat(refusal).as("%s's refusal of the truth, with %s", verifier, pin).isEmpty();
+      coverage.saw(verifier + " accepted the truth");
+    } else if (!isTrue) {
+      assertThat(refusal)
+          .as("%s's refusal of a lie about %s, with %s", verifier, view.generation().id(), pin)
+          .isPresent();
+      coverage.refused(verifier, refusal.orElseThrow());
+    }
+  }
+
+  private Path pinFile() throws IOException {
+    return write("pins.json", Bytes.utf8(PinFile.text(pin.pins())));
+  }
+
+  private Path write(String name, Bytes content) throws IOException {
+    return Files.write(directory.resolve(name), content.toArray());
+  }
+}

@@ -1,0 +1,191 @@
+package org.alphadelta.trust;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.alphadelta.actor.genesis.GenesisStore;
+import org.alphadelta.actor.genesis.ServedGenesis;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.genesis.UpgradeVerdict;
+import org.alphadelta.home.JournalRepair;
+import org.alphadelta.home.StartCheck;
+import org.alphadelta.home.Takeover;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.ChangeFiles;
+import org.alphadelta.store.chain.InheritanceFiles;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.GenesisCache;
+import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerClass;
+import org.alphadelta.wire.PeerMessage;
+
+/**
+ * A node that has run every generation under attack, with the first pin file. It builds each
+ * upgrade certificate from the attestations that it has collected. Afterwards it is the others'
+ * honest peer.
+ */
+final class Veteran {
+  private static final int LIARS = 8;
+
+  private final Story truth;
+  private final Adversary adversary;
+  private final Dice dice;
+  private final Victim victim;
+  private final Victim.Settings settings;
+  private NodeRun node;
+
+  Veteran(Adversary adversary) {
+    this.adversary = adversary;
+    truth = adversary.truth();
+    dice = adversary.dice();
+    victim = new Victim(truth, dice);
+    settings =
+        new Victim.Settings(
+            (dice.chance(60) ? Pin.ofGovernors(truth, 0) : Pin.ofGenesis(truth, 0)).pins(),
+            false,
+            false,
+            Optional.empty());
+    victim.importGenesis(truth.get(0).pair());
+    truth.get(0).chains().forEach(victim::store);
+    node = victim.start(settings, List.of());
+    IntStream.rangeClosed(0, truth.lastIndex()).forEach(this::live);
+  }
+
+  private void live(int index) {
+    Generation now = truth.get(index);
+    now.chains().forEach(victim::store);
+    Stream<Remote> liars =
+        IntStream.range(0, LIARS)
+            .mapToObj(
+                i ->
+                    adversary.peer(
+                        new Remote.Identity("liar " + i, PeerClass.STRANGER, List.of()),
+                        2,
+                        i % 4 == 0 ? 0 : index,
+                        index));
+    restart(index, liars.toList());
+    node.runFor(40);
+    if (dice.chance(50)) {
+      restart(index, List.of());
+    }
+    link().send(new GenesisMessage.Attestations(now.attestations()));
+    now.certificate().ifPresent(real -> certify(now, real.proposal()));
+    assertThat(node.asksForPin()).as("a dispute on a node that has run the chains").isFalse();
+    now.chains().forEach(this::publish);
+    if (!victim.disk().list(Victim.HOME.rivalCertificates()).isEmpty()) {
+      adversary.coverage().saw("Certificates kept as evidence");
+    }
+  }
+
+  private void restart(int index, List<Remote> peers) {
+    node = victim.start(settings, peers);
+    IntStream.rangeClosed(1, index).forEach(later -> node.open(truth.get(later).pair(), List.of()));
+    node.actors().settle();
+  }
+
+  private Link link() {
+    return new Link(
+        node,
+        new Remote.Identity("client", PeerClass.STRANGER, List.of()),
+        Optional.of(truth.get(0).id()));
+  }
+
+  private void certify(Generation source, Hash proposal) {
+    ChainStore blocks = new ChainStore(source.alpha());
+    UpgradeCertificate built =
+        UpgradeCertificates.ofChain(blocks.head(), blocks, proposal, served(source).attestations())
+            .orElseThrow(
+                () -> new AssertionError("cannot build the certificate of " + source.id()));
+    assertThat(UpgradeCertificates.verify(built, Pins.of(source.pair()), TestChains.VERIFIER))
+        .isInstanceOf(UpgradeVerdict.Verified.class);
+    node.tell(new GenesisStore.Certified(List.of(built)));
+    assertThat(served(source).certificates())
+        .map(UpgradeCertificate::activation)
+        .contains(built.activation())
+        .allMatch(truth::contains);
+  }
+
+  /** Returns what the node's API and its certificate builder get. */
+  ServedGenesis served(Generation generation) {
+    TestInbox<Optional<ServedGenesis>> reply = TestInbox.create();
+    node.tell(new GenesisStore.Served(generation.id(), reply.getRef()));
+    return reply.receiveMessage().orElseThrow();
+  }
+
+  private void publish(Chain chain) {
+    new ChangeFiles(victim.disk(), Victim.HOME).write(chain.id(), chain.changes(), chain.split());
+    InheritanceFiles files = new InheritanceFiles(victim.disk(), Victim.HOME);
+    truth
+        .inheritance(chain.id())
+        .ifPresent(
+            proof -> {
+              files.trees().keepInherited(proof.root());
+              files.trees().write(chain.origin().state().trees().getFirst(), () -> {});
+              files.offer(chain.id(), proof);
+            });
+  }
+
+  /** Offers a snapshot of the pair as it is in this version. */
+  void offerSnapshot(Generation then) {
+    SnapshotFiles files = new SnapshotFiles(victim.disk(), Victim.HOME);
+    files.offer(then.id(), then.snapshot().orElseThrow());
+    then.chains()
+        .forEach(
+            chain -> chain.state().trees().forEach(tree -> files.trees().write(tree, () -> {})));
+  }
+
+  /** Answers a peer. Blocks come straight from the truth, and all else from the node's server. */
+  List<PeerMessage> answer(PeerMessage message, Optional<GenesisPairId> pair) {
+    if (!(message instanceof GenesisMessage.Request)) {
+      return new Narrator(truth).answer(message, pair).stream().toList();
+    }
+    Link link = link();
+    link.send(message);
+    List<PeerMessage> answers =
+        link.receive().stream()
+            .filter(
+                one -> one instanceof GenesisMessage && !(one instanceof GenesisMessage.Request))
+            .toList();
+    link.close();
+    return answers;
+  }
+
+  /**
+   * Runs the checks of {@code adn start} on a copy of the home, before and after a handover
+   * archives it.
+   */
+  void assertStarts(Path directory) {
+    HomeLayout home = victim.export(directory);
+    Generation last = truth.get(truth.lastIndex());
+    Takeover takeover = new Takeover(new FileDisk(), home, TestChains.VERIFIER);
+    new JournalRepair(new FileDisk(), home).accept();
+    StartCheck.run(new FileDisk(), home);
+    if (last.id().network() == NetworkId.MAINNET) {
+      if (last.inherits()) {
+        // The copy has no block stores, so it skips the step that takes the accounts from them.
+        new GenesisCache(new FileDisk(), home, any -> Optional.empty())
+            .write(new CachedGenesis(last.pair(), List.of()));
+      }
+      takeover.run(settings.pins(), last.id(), Optional.empty(), Retention.STANDARD, 0);
+      StartCheck.run(new FileDisk(), home);
+      adversary.coverage().saw("handover");
+    }
+    assertThat(takeover.pins(settings.pins(), last.id()).governors())
+        .isEqualTo(last.pair().committee().keys(Role.GOVERNOR));
+  }
+}
