@@ -56,12 +56,30 @@ final class AwaitedState {
     return missing;
   }
 
+  /**
+   * The committee may have left while this node was stopped, and could then sign its next blocks. A
+   * validator does not wait, because its chains may need its vote.
+   */
+  private List<StateFetcher.Command> pollAfterAbsence(GenesisPair pair, GenesisSource source) {
+    boolean validates = environment.keys().isPresent() || joiner.rule().validator().isPresent();
+    if (validates
+        || source == GenesisSource.PEERS
+        || joiner.configured() == 0
+        || searched.equals(Optional.of(pair.id()))) {
+      return List.of();
+    }
+    searched = Optional.of(pair.id());
+    return List.of(
+        new StateFetcher.Search(
+            new HistorySearch.Poll(pair, joiner.configured(), false), false, replyTo));
+  }
+
   private List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
     boolean begun =
         new FileTree(environment.disk(), environment.home().blocks(pair.id(), ChainKind.ALPHA))
             .isUsed();
     if (begun) {
-      return List.of();
+      return pollAfterAbsence(pair, source);
     }
     // A genesis from peers has had its poll, and founders do not wait for each other.
     boolean polls =

@@ -408,7 +408,7 @@ final class GenesisBootstrap {
     if (missing.isEmpty()) {
       announce(genesis);
     } else if (!waiting) {
-      fetch("the initial state is missing");
+      fetch("the initial state or the newest validator changes are missing");
     }
     missing.forEach(this::fetchState);
   }
