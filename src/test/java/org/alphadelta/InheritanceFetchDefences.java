@@ -64,7 +64,7 @@ final class InheritanceFetchDefences {
           row(
               "IMPORT_NEEDS_MEMBERS",
               IMPORTING + "aCertificateOfOtherKeysNeedsTheOffersOfAThirdOfTheNewCommittee",
-              edit(IMPORT, "!offered && !isSignedByMembers(certificate)", "false")),
+              edit(IMPORT, "!members.vouchFor(history)", "false")),
           row(
               "IMPORT_NEEDS_ITS_CERTIFICATE",
               IMPORTING + "theCertificateOfAnotherProposalProvesNothing",

@@ -9,9 +9,7 @@ import java.util.function.Consumer;
 import org.alphadelta.actor.LocalMessage;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
-import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -29,9 +27,9 @@ import org.alphadelta.wire.GoodbyeReason;
  *
  * <p>The pin file names only the new committee. A valid certificate is therefore not enough: a
  * former committee of the source chains can build one around true Yes votes. The upgrade is proven
- * if more than a third of the new committee has signed the activation block, or offers the
- * certificate. Only the offers also vouch for its validator changes, so only they let this node
- * keep it.
+ * if more than a third of the new committee offers the certificate. Their signatures in it are not
+ * enough either: once their keys have moved in a later upgrade, they may sign anything on the
+ * source chains.
  */
 final class ImportedUpgrade {
   /** The rejection code for a certificate that too few of the new validators support. */
@@ -123,28 +121,17 @@ final class ImportedUpgrade {
   private Optional<Rejection> take(PeerConnection from, UpgradeCertificate certificate) {
     Hash history = Sha256.plain(certificate.history().canonical());
     members.add(from, history);
-    boolean offered = members.vouchFor(history);
-    if (!offered && !isSignedByMembers(certificate)) {
+    if (!members.vouchFor(history)) {
       return Optional.of(
-          Rejection.of(
-              UNSUPPORTED, "At most a third of the new validators have signed or offered it."));
+          Rejection.of(UNSUPPORTED, "At most a third of the new validators have offered it."));
     }
     if (verify(certificate) instanceof UpgradeVerdict.Refused(Rejection why)) {
       from.close(GoodbyeReason.MISBEHAVED, why.sentence());
       return Optional.of(why);
     }
-    vouched = Optional.of(certificate).filter(one -> offered);
+    vouched = Optional.of(certificate);
     proven();
     return Optional.empty();
-  }
-
-  private boolean isSignedByMembers(UpgradeCertificate certificate) {
-    long signers =
-        certificate.commit().signatures().stream()
-            .map(VoteSignature::validator)
-            .filter(pair.committee()::contains)
-            .count();
-    return Quorum.oneHonest(signers, pair.committee().size());
   }
 
   /** The imported genesis fixes the source's genesis, and so its founders. */

@@ -86,9 +86,9 @@ class ImportedUpgradeTest {
   }
 
   @Test
-  void signaturesOfTheNewCommitteeProveTheUpgradeButNotItsHistory() {
-    assertThat(offer(9, signedBy(4, 12))).isEmpty();
-    assertThat(isProven()).isTrue();
+  void signaturesOfTheNewCommitteeProveNothing() {
+    assertThat(offer(9, signedBy(1, 12))).hasValue(ImportedUpgrade.UNSUPPORTED);
+    assertThat(isProven()).isFalse();
     assertThat(search.vouched()).isEmpty();
   }
 
@@ -98,6 +98,7 @@ class ImportedUpgradeTest {
     var verdict =
         (UpgradeVerdict.Refused)
             UpgradeCertificates.verify(few, Pairs.pins(SOURCE), TestChains.VERIFIER);
+    offer(2, few);
     assertThat(offer(1, few)).hasValue(verdict.rejection().code());
     assertThat(isProven()).isFalse();
   }
