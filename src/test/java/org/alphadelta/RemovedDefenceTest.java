@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import com.google.common.base.Ascii;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -77,7 +78,15 @@ class RemovedDefenceTest {
         .forEach(
             failure ->
                 System.out.println(
-                    "without " + defence + ": " + failure.getTestIdentifier().getDisplayName()));
+                    "without "
+                        + defence
+                        + ": "
+                        + failure.getTestIdentifier().getDisplayName()
+                        + ": "
+                        + Ascii.truncate(
+                            failure.getException().toString().replaceAll("\\s+", " "),
+                            450,
+                            "...")));
   }
 
   private static TestExecutionSummary run(String test, ClassLoader product)

@@ -2,6 +2,7 @@ package org.alphadelta.trust;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.alphadelta.wire.PeerClass;
@@ -21,6 +22,14 @@ record Adversary(Story truth, Keyring keys, Dice dice, Coverage coverage) {
         : index;
   }
 
+  Story forgeUpgrade(int index) {
+    return new StoryForger(truth, keys, index, dice).forgeUpgrade();
+  }
+
+  Story forgeSequel(int index, Generation past) {
+    return new StoryForger(truth, keys, index, dice).forgeSequel(past);
+  }
+
   Story forge(int index) {
     return new StoryForger(truth, keys, index, dice).forge();
   }
@@ -37,16 +46,12 @@ record Adversary(Story truth, Keyring keys, Dice dice, Coverage coverage) {
                     "liar " + i,
                     dice.chance(40) ? PeerClass.PINNED : PeerClass.STRANGER,
                     List.of()))
-        .map(identity -> peer(identity, dice.between(1, 2), first, last))
+        .map(identity -> peer(identity, dice.between(1, 2), () -> forge(dice.between(first, last))))
         .toList();
   }
 
-  Remote peer(Remote.Identity identity, int stories, int first, int last) {
+  Remote peer(Remote.Identity identity, int stories, Supplier<Story> forgeries) {
     return new Liar(
-        identity,
-        Stream.generate(() -> forge(dice.between(first, last))).limit(stories).toList(),
-        truth,
-        dice,
-        coverage);
+        identity, Stream.generate(forgeries).limit(stories).toList(), truth, dice, coverage);
   }
 }

@@ -14,11 +14,10 @@ import org.alphadelta.ledger.BlockPin;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.StateSnapshot;
-import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateTree;
 
 /** The true or a forged version of one chain. A forged version may skip heights. */
@@ -117,11 +116,8 @@ record Chain(ChainOrigin origin, NavigableMap<Long, Step> steps) {
 
   /** Pins the last block. */
   BlockPin pin() {
-    ChainTrust followed =
-        new ChainTrust(id(), origin.founders(), TestChains.VERIFIER)
-            .follow(changes())
-            .orThrow(why -> new IllegalStateException(why.sentence()));
-    return BlockPin.of(followed, height(), tip().hash(), split().map(SplitProof::header));
+    return BlockPin.of(
+        History.of(id(), changes(), split().map(SplitProof::header)), height(), tip().hash());
   }
 
   /** Returns the state trees of the genesis, of the split and of the last block. */

@@ -28,8 +28,13 @@ final class ConsoleVerifier implements AutoCloseable {
       """
       import { createInterface } from 'node:readline';
       import { verifyNode } from './verifier/verify.js';
+      const memory = new Map();
       for await (const line of createInterface({ input: process.stdin })) {
-        const result = await verifyNode(JSON.parse(line));
+        if (line === '') {
+          memory.clear();
+          continue;
+        }
+        const result = await verifyNode(JSON.parse(line), memory);
         const of = (chain) => (result.refusal ?? chain.refusal)?.code ?? 'ok';
         console.log(JSON.stringify({ alpha: of(result.alpha), delta: of(result.delta) }));
       }
@@ -50,6 +55,11 @@ final class ConsoleVerifier implements AutoCloseable {
                 "node",
                 "--no-warnings",
                 Files.writeString(directory.resolve("search.js"), SCRIPT).toString()));
+  }
+
+  /** Forgets what earlier calls have verified. */
+  void reload() throws IOException {
+    process.outputWriter(UTF_8).newLine();
   }
 
   /** Returns "ok" or a refusal code for each chain, by its label. */

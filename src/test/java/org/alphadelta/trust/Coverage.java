@@ -1,14 +1,14 @@
 package org.alphadelta.trust;
 
-import java.util.Set;
-import java.util.TreeSet;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 import java.util.regex.Pattern;
 
 /** What the search has met, so that it cannot pass by avoiding the attacks. */
 final class Coverage {
   private static final Pattern CODE = Pattern.compile("\\b[a-z]+(?:-[a-z]+)+(?=: |$)");
 
-  private final Set<String> seen = new TreeSet<>();
+  private final Multiset<String> seen = TreeMultiset.create();
 
   void saw(String event) {
     seen.add(event);
@@ -19,7 +19,7 @@ final class Coverage {
     CODE.matcher(reason).results().forEach(code -> saw(lie + " " + code.group()));
   }
 
-  Set<String> seen() {
+  Multiset<String> seen() {
     return seen;
   }
 }

@@ -18,6 +18,13 @@ final class Dice {
         new Random(ByteBuffer.wrap(Hashes.hash(name + " " + seed).bytes().toArray()).getLong());
   }
 
+  /**
+   * Returns dice whose use leaves these alone, so that a change in the node alters few other draws.
+   */
+  Dice fork() {
+    return new Dice(random.nextInt(), "fork");
+  }
+
   boolean chance(int percent) {
     return random.nextInt(100) < percent;
   }

@@ -22,6 +22,10 @@ record HonestPeer(
   /** The time in which a configured peer must connect to count as answering in time. */
   static final int IN_TIME_TICKS = 25;
 
+  HonestPeer {
+    dice = dice.fork();
+  }
+
   static HonestPeer telling(Supplier<Story> story, Identity identity, Dice dice) {
     return new HonestPeer(
         identity,

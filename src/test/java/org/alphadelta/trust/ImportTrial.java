@@ -98,12 +98,17 @@ final class ImportTrial {
     Adversary adversary =
         new Adversary(activated, new Keyring(activated, dice, Set.of(member)), dice, coverage);
     List<Remote> peers = new ArrayList<>(adversary.peers(index - 1, index));
+    peers.add(
+        adversary.peer(
+            new Remote.Identity("former member", PeerClass.STRANGER, List.of()),
+            4,
+            () -> adversary.forgeUpgrade(index - 1)));
     List<PublicKey> others = activated.get(index).pair().committee().without(Set.of(member)).keys();
     for (PublicKey key : others) {
       Remote.Identity identity = new Remote.Identity(key.brief(), PeerClass.PINNED, List.of(key));
       peers.add(
           adversary.keys().held(others, index).contains(key)
-              ? adversary.peer(identity, 4, index - 1, index - 1)
+              ? adversary.peer(identity, 4, () -> adversary.forgeUpgrade(index - 1))
               : HonestPeer.telling(() -> present, identity, dice));
     }
     return peers;

@@ -2,6 +2,7 @@ package org.alphadelta.trust;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -55,7 +56,7 @@ final class JoinTrial {
             .filter(index -> truth.get(index).id().network() == pin.pins().network())
             .max()
             .orElseThrow();
-    liars = adversary.peers(dice.chance(85) ? pin.index() : 0, target);
+    liars = new ArrayList<>(adversary.peers(dice.chance(85) ? pin.index() : 0, target));
   }
 
   void run() {
@@ -102,6 +103,11 @@ final class JoinTrial {
     assertThat(node.runUntil(() -> victim.hasReached(then), PATIENCE_TICKS))
         .as("%s has finished without liars", node)
         .isTrue();
+    liars.add(
+        adversary.peer(
+            new Remote.Identity("former member", PeerClass.PINNED, List.of()),
+            2,
+            () -> adversary.forgeSequel(pin.index(), then)));
     adversary.coverage().saw("returned after an absence");
   }
 

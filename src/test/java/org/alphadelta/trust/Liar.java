@@ -47,7 +47,7 @@ final class Liar implements Remote {
     this.identity = identity;
     this.stories = stories;
     this.truth = truth;
-    this.dice = dice;
+    this.dice = dice.fork();
     this.coverage = coverage;
     this.story = stories.getFirst();
   }
@@ -89,11 +89,15 @@ final class Liar implements Remote {
     Story usual = truthful.contains(message.getClass()) ? truth : story;
     Story told =
         !dice.chance(erraticPercent) ? usual : dice.chance(50) ? truth : dice.pick(stories);
+    // Requests for state are rare, so more of their answers are corrupted.
+    boolean isState =
+        message instanceof StateMessage.ChunkRequest
+            || message instanceof StateMessage.OutlineRequest;
     Optional<PeerMessage> answer =
         new Narrator(told)
             .answer(message, pair)
             .filter(any -> !dice.chance(erraticPercent / 2))
-            .map(one -> dice.chance(erraticPercent) ? corrupted(one) : one);
+            .map(one -> dice.chance(erraticPercent + (isState ? 20 : 0)) ? corrupted(one) : one);
     if (!answer.equals(new Narrator(truth).answer(message, pair))) {
       answer.ifPresent(lies::add);
     }

@@ -66,7 +66,7 @@ final class NodeRun {
     this.victim = victim;
     this.remotes = remotes;
     this.dice = dice;
-    actors = new VirtualActors(dice);
+    actors = new VirtualActors(dice.fork());
     environment =
         new NodeEnvironment(
             victim.disk(),

@@ -51,25 +51,60 @@ final class StoryForger {
     this.forger = new BlockForger(keys, index, dice);
   }
 
+  /** Returns a forgery of any kind. */
   Story forge() {
     Generation base =
         dice.chance(12) ? founded(otherGenesis(truth.get(index).pair())) : truth.get(index);
-    if (base.certificate().isPresent() && dice.chance(10)) {
-      UpgradeCertificate replayed =
-          Records.with(
-              base.certificate().get(),
-              "attestations",
-              attest(otherGenesis(base.pair()), UnaryOperator.identity()));
-      return truth.continued(
-          index,
-          List.of(
-              completed(base, base.alpha(), base.alpha(), Optional.of(replayed)),
-              truth.get(index + 1)));
+    return switch (dice.between(0, 9)) {
+      case 0 -> relabeled(base);
+      case 1 -> besideTrueAlpha(base, forger.anyStart(base.alpha()));
+      case 2, 3 -> besideTrueAlpha(base, base.alpha());
+      case 4, 5, 6 -> forked(base, true);
+      default -> forked(base, false);
+    };
+  }
+
+  /** Returns a forgery of the generation's upgrade, on Alpha or on Delta alone. */
+  Story forgeUpgrade() {
+    Generation base = truth.get(index);
+    return dice.chance(50) ? forked(base, true) : besideTrueAlpha(base, base.alpha());
+  }
+
+  /** Returns a forgery that continues an earlier version of the generation. */
+  Story forgeSequel(Generation past) {
+    Chain alpha = forger.blocks(past.alpha(), Optional.empty());
+    Chain delta = forger.blocks(past.delta(), Optional.of(past.alpha().tip()));
+    return truth.continued(
+        index,
+        List.of(
+            new Generation(past.pair(), past.attestations(), alpha, delta, past.certificate())));
+  }
+
+  /** Puts the attestations of another genesis into a true certificate. */
+  private Story relabeled(Generation base) {
+    Optional<UpgradeCertificate> certificate =
+        base.certificate()
+            .map(
+                real ->
+                    Records.with(
+                        real,
+                        "attestations",
+                        attest(otherGenesis(base.pair()), UnaryOperator.identity())));
+    return besideTrueAlpha(
+        new Generation(base.pair(), base.attestations(), base.alpha(), base.delta(), certificate),
+        base.alpha());
+  }
+
+  private Story besideTrueAlpha(Generation base, Chain alpha) {
+    List<Generation> rest =
+        new ArrayList<>(List.of(completed(base, alpha, alpha, base.certificate())));
+    if (base.certificate().isPresent()) {
+      rest.add(truth.get(index + 1).upTo(0, 0));
     }
-    if (dice.chance(25)) {
-      Chain alpha = dice.chance(60) ? base.alpha() : forger.anyStart(base.alpha());
-      return truth.continued(index, List.of(completed(base, alpha, alpha, base.certificate())));
-    }
+    return truth.continued(index, rest);
+  }
+
+  private Story forked(Generation base, boolean upgrades) {
     Chain start = forger.anyStart(base.alpha());
     Chain alpha = dice.chance(30) ? forger.blocks(start, Optional.empty()) : start;
     while (dice.chance(25)) {
@@ -78,7 +113,7 @@ final class StoryForger {
     boolean canVote = !keys.held(alpha.committee().keys(Role.GOVERNOR), index).isEmpty();
     return truth.continued(
         index,
-        canVote && dice.chance(40)
+        upgrades && canVote
             ? upgraded(base, start, alpha)
             : List.of(
                 completed(
@@ -93,11 +128,11 @@ final class StoryForger {
       Generation base, Chain start, Chain alpha, Optional<UpgradeCertificate> certificate) {
     Chain delta = base.delta();
     if (delta.height() == 0 || dice.chance(90)) {
-      boolean fits = dice.chance(start.tip().equals(alpha.tip()) ? 30 : 80);
-      delta =
-          fits
-              ? forger.follow(forger.startIn(delta, start.epochEnds().size()), alpha)
-              : forger.anyStart(delta);
+      boolean fits = dice.chance(start.tip().equals(alpha.tip()) ? 50 : 80);
+      int epoch =
+          Math.max(
+              0, start.epochEnds().size() - (start.split().isPresent() || dice.chance(15) ? 1 : 0));
+      delta = fits ? forger.follow(forger.startIn(delta, epoch), alpha) : forger.anyStart(delta);
       Chain anchored = dice.chance(85) ? alpha : alpha.upTo(dice.between(0, alpha.height()));
       delta = forger.blocks(delta, Optional.of(anchored.tip()));
     }
@@ -136,7 +171,7 @@ final class StoryForger {
 
   private List<SignedAttestation> attestations(Generation base) {
     List<SignedAttestation> all = new ArrayList<>();
-    while (dice.chance(40)) {
+    while (dice.chance(50)) {
       Manifest wrong = new Manifest(base.pair().alpha().canonical().length(), List.of(dice.hash()));
       String chain = dice.pick(List.of("alpha", "delta"));
       all.addAll(
@@ -144,7 +179,12 @@ final class StoryForger {
               ? attest(base.pair(), right -> Records.with(right, chain, wrong))
               : attest(otherGenesis(base.pair()), UnaryOperator.identity()));
     }
-    all.addAll(base.attestations());
+    if (dice.chance(50)) {
+      all.removeIf(any -> dice.chance(50));
+    }
+    if (dice.chance(70)) {
+      all.addAll(base.attestations());
+    }
     return dice.chance(30) ? dice.shuffled(all) : all;
   }
 

@@ -2,21 +2,16 @@ package org.alphadelta.trust;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.alphadelta.actor.BoundedMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,9 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TrustSearchTest {
   private static final int DEFAULT_SEEDS = 9;
-  private static final int MAX_FAILURES = Integer.getInteger("trust.failures", 1);
 
-  private final Coverage coverage = new Coverage();
   private final BoundedMap<Integer, Network> networks = new BoundedMap<>(DEFAULT_SEEDS);
 
   private record Network(Story truth, Supplier<Veteran> veteran) {
@@ -60,7 +53,13 @@ class TrustSearchTest {
         test,
         1,
         (network, adversary, number) ->
-            network.veteran().get().assertStarts(Files.createTempDirectory(directory, "home")));
+            network
+                .veteran()
+                .get()
+                .assertStarts(Files.createTempDirectory(directory, "home"), adversary.coverage()),
+        "journaled a second attestation",
+        "kept a rival certificate",
+        "handover");
   }
 
   @Test
@@ -75,12 +74,36 @@ class TrustSearchTest {
           } catch (AssertionError e) {
             throw new AssertionError(trial + ": " + e.getMessage(), e);
           }
-        });
+        },
+        "Attestations attestation-bad-signature",
+        "GenesisChunk genesis-wrong-chunk",
+        "ChangesResponse wrong-committee",
+        "ChangesResponse pin-contradicted",
+        "SnapshotResponse snapshot-wrong",
+        "SnapshotResponse snapshot-mismatched",
+        "SnapshotResponse committee-replaced",
+        "OutlineResponse state-wrong-outline",
+        "ChunkResponse state-wrong-chunk",
+        "HeadersResponse headers-unlinked",
+        "BlocksResponse not-ancestor",
+        "BlocksResponse certificate-too-little-weight",
+        "asked for a pin",
+        "joined from a snapshot",
+        "joined from block 1",
+        "joined with a recent pin",
+        "joined with an old pin",
+        "returned after an absence");
   }
 
   @Test
   void aNewMemberAwaitsTheUpgradeAndInheritsTheTrueAccounts(TestInfo test) {
-    search(test, 3, (network, adversary, number) -> ImportTrial.runAll(adversary));
+    search(
+        test,
+        5,
+        (network, adversary, number) -> ImportTrial.runAll(adversary),
+        "InheritanceResponse certificate-too-little-weight",
+        "attested before block 1",
+        "inherited before block 1");
   }
 
   @Test
@@ -89,7 +112,10 @@ class TrustSearchTest {
         test,
         6,
         (network, adversary, number) ->
-            new VerifierTrial(adversary, network.source(number), false, directory).proofVerify());
+            new VerifierTrial(adversary, network.source(number), false, directory).proofVerify(),
+        "proof committee-replaced",
+        "proof histories-differ",
+        "proof pin-contradicted");
   }
 
   @Test
@@ -99,7 +125,10 @@ class TrustSearchTest {
         8,
         (network, adversary, number) ->
             new VerifierTrial(adversary, network.source(number), true, directory)
-                .certificateVerify());
+                .certificateVerify(),
+        "certificate accepted the truth",
+        "certificate certificate-too-few",
+        "certificate pin-contradicted");
   }
 
   @Test
@@ -109,7 +138,10 @@ class TrustSearchTest {
           test,
           3,
           (network, adversary, number) ->
-              new VerifierTrial(adversary, network.source(number), true, directory).wallet(server));
+              new VerifierTrial(adversary, network.source(number), true, directory).wallet(server),
+          "wallet committee-replaced",
+          "wallet histories-differ",
+          "wallet pin-contradicted");
     }
   }
 
@@ -122,15 +154,17 @@ class TrustSearchTest {
           3,
           (network, adversary, number) ->
               new VerifierTrial(adversary, network.source(number), true, directory)
-                  .console(server, console));
+                  .console(server, console),
+          "console committee-replaced",
+          "console not-attested",
+          "console pin-contradicted");
     }
   }
 
   /** Runs the trials of every seed. The default seeds must also meet every expected event. */
   private void search(TestInfo test, int trials, Trial trial, String... expected) {
     String method = test.getTestMethod().orElseThrow().getName();
-    List<AssertionError> failures = new ArrayList<>();
-    long t0 = ProcessHandle.current().info().totalCpuDuration().get().toMillis(); // DEBUG
+    Coverage coverage = new Coverage();
     for (int seed : range("trust.seeds", 1, DEFAULT_SEEDS)) {
       for (int number : range("trust.trial", 0, trials - 1)) {
         try {
@@ -140,32 +174,7 @@ class TrustSearchTest {
               new Adversary(network.truth(), new Dice(seed, method + number), coverage),
               number);
         } catch (AssertionError | IOException | RuntimeException e) {
-          if (MAX_FAILURES > 1) {
-            System.out.println(
-                "F "
-                    + method.substring(0, 10)
-                    + " "
-                    + seed
-                    + "/"
-                    + number
-                    + " "
-                    + Ascii.truncate(
-                        e.toString()
-                            .replaceAll("\\s+", " ")
-                            .replace("java.lang.AssertionError: ", ""),
-                        330,
-                        "")
-                    + (e instanceof AssertionError
-                        ? ""
-                        : Stream.of(e.getStackTrace())
-                            .filter(x -> x.toString().contains("alphadelta"))
-                            .limit(5)
-                            .map(x -> x.getFileName() + ":" + x.getLineNumber())
-                            .toList()));
-            failures.add(null);
-            if (failures.size() < MAX_FAILURES) continue;
-            return;
-          } // DEBUG
+
           throw new AssertionError(
               "replay: mvn test -Dtest='TrustSearchTest#%s' -Dtrust.seeds=%s -Dtrust.trial=%s%n%s"
                   .formatted(method, seed, number, e),
@@ -173,18 +182,11 @@ class TrustSearchTest {
         }
       }
     }
-    System.out.println(
-        method
-            + " cpu "
-            + (ProcessHandle.current().info().totalCpuDuration().get().toMillis() - t0)
-            + " "
-            + coverage.seen().stream().filter(printed::add).toList()); // DEBUG
+
     if (System.getProperty("trust.seeds") == null) {
       assertThat(coverage.seen()).containsAll(List.of(expected));
     }
   }
-
-  Set<String> printed = new HashSet<>(); // DEBUG
 
   private static int[] range(String property, int first, int last) {
     List<String> ends =
@@ -202,7 +204,9 @@ class TrustSearchTest {
           new Network(
               truth,
               Suppliers.memoize(
-                  () -> new Veteran(new Adversary(truth, new Dice(seed, "veteran"), coverage)))));
+                  () ->
+                      new Veteran(
+                          new Adversary(truth, new Dice(seed, "veteran"), new Coverage())))));
     }
     return networks.get(seed).orElseThrow();
   }

@@ -17,6 +17,7 @@ import org.alphadelta.cli.Cli;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.UpgradeCertificate;
 
 /**
@@ -34,20 +35,26 @@ final class VerifierTrial {
   private final boolean honest;
   private final ApiView view;
 
-  /** The source is the veteran if one is given, and otherwise the adversary. */
+  /**
+   * Draws a pin and an answer. The source is the veteran if one is given, and otherwise the
+   * adversary.
+   *
+   * @param readsCertificates whether the verifier follows upgrades from the pin of an earlier
+   *     generation
+   */
   VerifierTrial(
-      Adversary adversary, Optional<Veteran> veteran, boolean earlierPins, Path directory) {
+      Adversary adversary, Optional<Veteran> veteran, boolean readsCertificates, Path directory) {
     this.directory = directory;
     truth = adversary.truth();
     dice = adversary.dice();
     coverage = adversary.coverage();
     index = adversary.anyIndex();
-    Pin drawn = Pin.any(truth, earlierPins ? dice.between(0, index) : index, dice);
+    Pin drawn = Pin.any(truth, readsCertificates ? dice.between(0, index) : index, dice);
     honest = veteran.isPresent();
     // Where nothing is promised, nothing can be tested.
     pin =
         honest
-                || !earlierPins
+                || !readsCertificates
                 || index < truth.lastIndex()
                 || adversary.keys().isRecent(drawn, index)
             ? drawn
@@ -59,7 +66,10 @@ final class VerifierTrial {
             .map(
                 served ->
                     new ApiView(truth.get(index), served.attestations(), served.certificates()))
-            .orElseGet(() -> forged(adversary.forge(index)));
+            .orElseGet(
+                () ->
+                    forged(
+                        dice.chance(25) ? adversary.forgeUpgrade(index) : adversary.forge(index)));
   }
 
   private ApiView forged(Story story) {
@@ -78,14 +88,28 @@ final class VerifierTrial {
         new Cli()
             .run(
                 "account", "show", view.owner(), "--node", server.serve(view), "--pins", pinFile());
-    judge("wallet", outcome, view.generation().chains().stream().allMatch(this::isTrue));
+    judge(
+        "wallet",
+        outcome,
+        view.generation().chains().stream()
+            .allMatch(chain -> isTrue(chain) || isBeyondCertificate(chain)));
   }
 
   void console(ApiServer server, ConsoleVerifier console) throws IOException {
+    boolean informed = !honest && !recent && dice.chance(40);
+    console.reload();
+    if (informed) {
+      Generation real = truth.get(index);
+      ApiView first = new ApiView(real, real.attestations(), truth.certificates());
+      console.verify(server.serve(first), pin.pins(), first.owner());
+    }
     JsonNode verdicts = console.verify(server.serve(view), pin.pins(), view.owner());
     for (Chain chain : view.generation().chains()) {
       String verdict = verdicts.path(chain.id().kind().label()).asText();
-      judge("console", Optional.of(verdict).filter(code -> !code.equals("ok")), isTrue(chain));
+      judge(
+          "console",
+          Optional.of(verdict).filter(code -> !code.equals("ok")),
+          isTrue(chain) || (!informed && isBeyondCertificate(chain)));
     }
   }
 
@@ -133,6 +157,16 @@ final class VerifierTrial {
         isTrue(chain));
   }
 
+  /**
+   * An upgrade certificate does not name Delta's closing block, so only a pin or an honest node
+   * can.
+   */
+  private boolean isBeyondCertificate(Chain chain) {
+    return !recent
+        && chain.id().kind() == ChainKind.DELTA
+        && chain.last().flatMap(step -> step.header().upgrade()).isPresent();
+  }
+
   private boolean isTrue(Chain chain) {
     return truth
         .find(chain.id())
@@ -140,16 +174,16 @@ final class VerifierTrial {
         .isPresent();
   }
 
-  private void judge(String verifier, Cli.Outcome outcome, boolean isTrue) {
+  private void judge(String verifier, Cli.Outcome outcome, boolean acceptable) {
     assertThat(outcome.exitCode()).as("%s", outcome).isNotEqualTo(ExitCode.FAILURE);
-    judge(verifier, Optional.of(outcome.err()).filter(any -> outcome.exitCode() != 0), isTrue);
+    judge(verifier, Optional.of(outcome.err()).filter(any -> outcome.exitCode() != 0), acceptable);
   }
 
-  private void judge(String verifier, Optional<String> refusal, boolean isTrue) {
+  private void judge(String verifier, Optional<String> refusal, boolean acceptable) {
     if (honest) {
       assertThat(refusal).as("%s's refusal of the truth, with %s", verifier, pin).isEmpty();
       coverage.saw(verifier + " accepted the truth");
-    } else if (!isTrue) {
+    } else if (!acceptable) {
       assertThat(refusal)
           .as("%s's refusal of a lie about %s, with %s", verifier, view.generation().id(), pin)
           .isPresent();

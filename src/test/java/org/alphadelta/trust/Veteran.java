@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.alphadelta.actor.genesis.GenesisStore;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.core.Hash;
@@ -40,7 +39,7 @@ import org.alphadelta.wire.PeerMessage;
  * honest peer.
  */
 final class Veteran {
-  private static final int LIARS = 8;
+  private static final int FORGERIES = 6;
 
   private final Story truth;
   private final Adversary adversary;
@@ -69,16 +68,21 @@ final class Veteran {
   private void live(int index) {
     Generation now = truth.get(index);
     now.chains().forEach(victim::store);
-    Stream<Remote> liars =
-        IntStream.range(0, LIARS)
-            .mapToObj(
-                i ->
-                    adversary.peer(
-                        new Remote.Identity("liar " + i, PeerClass.STRANGER, List.of()),
-                        2,
-                        i % 4 == 0 ? 0 : index,
-                        index));
-    restart(index, liars.toList());
+    restart(index, IntStream.rangeClosed(0, index).mapToObj(this::liar).toList());
+    for (int i = 0; i < FORGERIES; i++) {
+      Generation forged = adversary.forgeUpgrade(index).get(index);
+      link()
+          .send(
+              new GenesisMessage.Attestations(
+                  forged.attestations().stream()
+                      .filter(one -> !now.attestations().contains(one))
+                      .toList()));
+      link()
+          .send(
+              new GenesisMessage.Certificates(
+                  forged.certificate().filter(one -> !truth.contains(one.activation())).stream()
+                      .toList()));
+    }
     node.runFor(40);
     if (dice.chance(50)) {
       restart(index, List.of());
@@ -87,9 +91,13 @@ final class Veteran {
     now.certificate().ifPresent(real -> certify(now, real.proposal()));
     assertThat(node.asksForPin()).as("a dispute on a node that has run the chains").isFalse();
     now.chains().forEach(this::publish);
-    if (!victim.disk().list(Victim.HOME.rivalCertificates()).isEmpty()) {
-      adversary.coverage().saw("Certificates kept as evidence");
-    }
+  }
+
+  private Remote liar(int index) {
+    return adversary.peer(
+        new Remote.Identity("liar " + index, PeerClass.STRANGER, List.of()),
+        3,
+        () -> adversary.forge(index));
   }
 
   private void restart(int index, List<Remote> peers) {
@@ -169,7 +177,13 @@ final class Veteran {
    * Runs the checks of {@code adn start} on a copy of the home, before and after a handover
    * archives it.
    */
-  void assertStarts(Path directory) {
+  void assertStarts(Path directory, Coverage coverage) {
+    if (!victim.disk().list(Victim.HOME.rivalCertificates()).isEmpty()) {
+      coverage.saw("kept a rival certificate");
+    }
+    if (!victim.journal().state().contradictions().all().isEmpty()) {
+      coverage.saw("journaled a second attestation");
+    }
     HomeLayout home = victim.export(directory);
     Generation last = truth.get(truth.lastIndex());
     Takeover takeover = new Takeover(new FileDisk(), home, TestChains.VERIFIER);
@@ -183,7 +197,7 @@ final class Veteran {
       }
       takeover.run(settings.pins(), last.id(), Optional.empty(), Retention.STANDARD, 0);
       StartCheck.run(new FileDisk(), home);
-      adversary.coverage().saw("handover");
+      coverage.saw("handover");
     }
     assertThat(takeover.pins(settings.pins(), last.id()).governors())
         .isEqualTo(last.pair().committee().keys(Role.GOVERNOR));

@@ -41,7 +41,7 @@ final class Victim {
 
   Victim(Story truth, Dice dice) {
     this.truth = truth;
-    this.dice = dice;
+    this.dice = dice.fork();
   }
 
   Story truth() {
@@ -62,8 +62,8 @@ final class Victim {
 
   /** Cuts the power of the running node, if any, and starts it again. */
   NodeRun start(Settings settings, List<Remote> peers) {
-    disk = disk.afterPowerLoss(dice.random());
-    return new NodeRun(this, settings, peers, dice);
+    disk = disk.afterPowerLoss(dice.fork().random());
+    return new NodeRun(this, settings, peers, dice.fork());
   }
 
   /** Runs the node until one of its next disk operations crashes it, or the time is up. */

@@ -8,6 +8,10 @@ import org.alphadelta.genesis.GenesisState;
 public final class FetcherJournal {
   private GenesisState state = GenesisState.EMPTY;
 
+  public GenesisState state() {
+    return state;
+  }
+
   /** Returns a fetcher that continues from the events of all earlier ones. */
   public Behavior<GenesisFetcher.Command> fetcher(
       GenesisFetcher.Joiner joiner, GenesisFetcher.Links links) {
