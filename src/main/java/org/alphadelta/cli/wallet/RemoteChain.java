@@ -126,7 +126,9 @@ record RemoteChain(NodeHttpClient node, ChainId id, ChainParameters prices, Hash
           id
               + " has ended in an upgrade. Sign the transfer for the new chain, once a node runs it.");
     }
-    if (!next.hash().equals(founders)) {
+    // A validator change also replaces the founders, so only the split shows an upgrade.
+    Address anybody = address(PublicKey.of(new byte[PublicKey.LENGTH]));
+    if (!next.hash().equals(founders) && Balance.believed(node, id.kind(), anybody).isUpgraded()) {
       shell.say(
           "warning: "
               + id

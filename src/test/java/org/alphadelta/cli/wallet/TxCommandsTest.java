@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.actor.Pairs;
+import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.GenesisApi.GenesisJson;
@@ -20,6 +21,7 @@ import org.alphadelta.api.json.StateApi.AccountJson;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.FakeNode;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.client.ProofCase;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -34,6 +36,7 @@ import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.SignedHistory;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TestChains;
@@ -124,6 +127,21 @@ class TxCommandsTest {
         .isRefused(exitCode, says);
 
     assertThat(broadcasts()).isZero();
+  }
+
+  @Test
+  void aValidatorChangeIsNotTakenForAnUpgrade() {
+    SignedHistory changed = ProofCase.real(ProofCase.ALPHA);
+    Address anybody = new Address(NetworkId.TESTNET, PublicKey.of(new byte[PublicKey.LENGTH]));
+    node.on(
+            "GET /testnet/alpha/committee/latest?generation=0",
+            new Next(changed.committee().hash(), 3))
+        .on(
+            "GET /network" + Balance.path(ChainKind.ALPHA, anybody) + "?proof=true",
+            new ProofCase.Head(changed, 25).entry())
+        .on("GET /network/alpha/block/25", ChainApi.BlockJson.of(changed.block(25)));
+
+    assertThat(transfer("--to " + TO + " --amount 1").exitsWith(0).err()).doesNotContain("warning");
   }
 
   @Test
