@@ -161,10 +161,7 @@ final class ProofDefences {
           row(
               "CERTIFICATE_LEADS_TO_FETCHED_GENESIS",
               "cli.proposal.ProposalVerifyTest#oldPinsReachOnlyTheGenesisThatTheCertificatesName",
-              edit(
-                  "cli.client.RemoteGenesis",
-                  "line.newest().stream().allMatch(pair::equals)",
-                  "true")),
+              edit("genesis.Pins", "Optional.of(pair)", "Optional.empty()")),
           row(
               "CERTIFICATE_SOURCE",
               "genesis.UpgradeCertificatesTest#anAlteredPartIsRefused",

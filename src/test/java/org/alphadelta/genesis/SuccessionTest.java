@@ -33,7 +33,7 @@ class SuccessionTest {
   void aListLeadsFromOldPinsToTheNewestGovernors() {
     Succession.Line line = line(FIRST, SECOND, THIRD);
     assertThat(line.newest()).contains(THIRD.target().id());
-    assertThat(line.pins()).isEqualTo(Pairs.pins(THIRD.target()));
+    assertThat(line.pins()).isEqualTo(Pins.of(THIRD.target()));
   }
 
   @Test

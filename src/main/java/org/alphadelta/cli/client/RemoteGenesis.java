@@ -128,12 +128,14 @@ public final class RemoteGenesis {
         .toList();
   }
 
-  /** Follows the node's upgrade certificates from the pinned governors to those of {@code pair}. */
+  /**
+   * Follows the node's upgrade certificates to the pins, with genesis hashes, of a pair's
+   * generation.
+   */
   private static Pins governors(NodeHttpClient node, GenesisPairId pair, Trust trust) {
     return trust
         .line()
         .until(pair)
-        .filter(line -> line.newest().stream().allMatch(pair::equals))
         .map(Succession.Line::pins)
         .orElseThrow(
             () ->
