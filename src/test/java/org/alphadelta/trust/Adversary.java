@@ -22,16 +22,8 @@ record Adversary(Story truth, Keyring keys, Dice dice, Coverage coverage) {
         : index;
   }
 
-  Story forgeUpgrade(int index) {
-    return new StoryForger(truth, keys, index, dice).forgeUpgrade();
-  }
-
-  Story forgeSequel(int index, Generation past) {
-    return new StoryForger(truth, keys, index, dice).forgeSequel(past);
-  }
-
-  Story forge(int index) {
-    return new StoryForger(truth, keys, index, dice).forge();
+  StoryForger forger(int index) {
+    return new StoryForger(truth, keys, index, dice);
   }
 
   /**
@@ -46,7 +38,9 @@ record Adversary(Story truth, Keyring keys, Dice dice, Coverage coverage) {
                     "liar " + i,
                     dice.chance(40) ? PeerClass.PINNED : PeerClass.STRANGER,
                     List.of()))
-        .map(identity -> peer(identity, dice.between(1, 2), () -> forge(dice.between(first, last))))
+        .map(
+            identity ->
+                peer(identity, dice.between(1, 2), () -> forger(dice.between(first, last)).forge()))
         .toList();
   }
 

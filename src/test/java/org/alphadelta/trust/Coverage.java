@@ -1,14 +1,14 @@
 package org.alphadelta.trust;
 
-import com.google.common.collect.Multiset;
-import com.google.common.collect.TreeMultiset;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** What the search has met, so that it cannot pass by avoiding the attacks. */
 final class Coverage {
   private static final Pattern CODE = Pattern.compile("\\b[a-z]+(?:-[a-z]+)+(?=: |$)");
 
-  private final Multiset<String> seen = TreeMultiset.create();
+  private final Set<String> seen = new TreeSet<>();
 
   void saw(String event) {
     seen.add(event);
@@ -19,7 +19,7 @@ final class Coverage {
     CODE.matcher(reason).results().forEach(code -> saw(lie + " " + code.group()));
   }
 
-  Multiset<String> seen() {
+  Set<String> seen() {
     return seen;
   }
 }

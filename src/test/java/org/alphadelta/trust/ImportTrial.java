@@ -102,13 +102,13 @@ final class ImportTrial {
         adversary.peer(
             new Remote.Identity("former member", PeerClass.STRANGER, List.of()),
             4,
-            () -> adversary.forgeUpgrade(index - 1)));
+            () -> adversary.forger(index - 1).forgeUpgrade()));
     List<PublicKey> others = activated.get(index).pair().committee().without(Set.of(member)).keys();
     for (PublicKey key : others) {
       Remote.Identity identity = new Remote.Identity(key.brief(), PeerClass.PINNED, List.of(key));
       peers.add(
           adversary.keys().held(others, index).contains(key)
-              ? adversary.peer(identity, 4, () -> adversary.forgeUpgrade(index - 1))
+              ? adversary.peer(identity, 4, () -> adversary.forger(index - 1).forgeUpgrade())
               : HonestPeer.telling(() -> present, identity, dice));
     }
     return peers;

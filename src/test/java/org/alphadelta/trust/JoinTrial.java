@@ -63,6 +63,13 @@ final class JoinTrial {
     truth
         .generations()
         .forEach(one -> veteran.offerSnapshot(one.atDelta(dice.between(1, one.delta().height()))));
+    if (snapshots && dice.chance(70)) {
+      liars.add(
+          adversary.peer(
+              new Remote.Identity("snapshot forger", PeerClass.STRANGER, List.of()),
+              2,
+              adversary.forger(target)::forgeSnapshot));
+    }
     if (!prunes && dice.chance(30)) {
       runEarlier();
     }
@@ -107,7 +114,7 @@ final class JoinTrial {
         adversary.peer(
             new Remote.Identity("former member", PeerClass.PINNED, List.of()),
             2,
-            () -> adversary.forgeSequel(pin.index(), then)));
+            () -> adversary.forger(pin.index()).forgeSequel(then)));
     adversary.coverage().saw("returned after an absence");
   }
 

@@ -97,7 +97,13 @@ final class Liar implements Remote {
         new Narrator(told)
             .answer(message, pair)
             .filter(any -> !dice.chance(erraticPercent / 2))
-            .map(one -> dice.chance(erraticPercent + (isState ? 20 : 0)) ? corrupted(one) : one);
+            .map(
+                one ->
+                    dice.chance(
+                            erraticPercent
+                                + (isState && slowestTicks + erraticPercent > 0 ? 30 : 0))
+                        ? corrupted(one)
+                        : one);
     if (!answer.equals(new Narrator(truth).answer(message, pair))) {
       answer.ifPresent(lies::add);
     }

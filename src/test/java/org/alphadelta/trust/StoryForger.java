@@ -80,6 +80,31 @@ final class StoryForger {
             new Generation(past.pair(), past.attestations(), alpha, delta, past.certificate())));
   }
 
+  /** Returns a forgery whose snapshot beats every true one, and needs no forged change. */
+  Story forgeSnapshot() {
+    Generation base = truth.get(index);
+    Chain start =
+        dice.chance(50)
+            ? forger.startIn(base.alpha(), base.alpha().changes().size())
+            : forger.anyStart(base.alpha());
+    Chain alpha =
+        dice.chance(40)
+            ? base.alpha()
+            : forger.block(
+                start,
+                base.alpha().height() + dice.between(1, 5_000),
+                start.committee(),
+                Optional.empty(),
+                Optional.empty());
+    Chain delta =
+        forger.blocks(
+            forger.startIn(base.delta(), start.epochEnds().size()), Optional.of(alpha.tip()));
+    return truth.continued(
+        index,
+        List.of(
+            new Generation(base.pair(), base.attestations(), alpha, delta, base.certificate())));
+  }
+
   /** Puts the attestations of another genesis into a true certificate. */
   private Story relabeled(Generation base) {
     Optional<UpgradeCertificate> certificate =

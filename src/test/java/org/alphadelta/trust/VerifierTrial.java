@@ -69,7 +69,9 @@ final class VerifierTrial {
             .orElseGet(
                 () ->
                     forged(
-                        dice.chance(25) ? adversary.forgeUpgrade(index) : adversary.forge(index)));
+                        dice.chance(25)
+                            ? adversary.forger(index).forgeUpgrade()
+                            : adversary.forger(index).forge()));
   }
 
   private ApiView forged(Story story) {

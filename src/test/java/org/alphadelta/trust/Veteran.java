@@ -70,7 +70,7 @@ final class Veteran {
     now.chains().forEach(victim::store);
     restart(index, IntStream.rangeClosed(0, index).mapToObj(this::liar).toList());
     for (int i = 0; i < FORGERIES; i++) {
-      Generation forged = adversary.forgeUpgrade(index).get(index);
+      Generation forged = adversary.forger(index).forgeUpgrade().get(index);
       link()
           .send(
               new GenesisMessage.Attestations(
@@ -97,7 +97,7 @@ final class Veteran {
     return adversary.peer(
         new Remote.Identity("liar " + index, PeerClass.STRANGER, List.of()),
         3,
-        () -> adversary.forge(index));
+        () -> adversary.forger(index).forge());
   }
 
   private void restart(int index, List<Remote> peers) {
