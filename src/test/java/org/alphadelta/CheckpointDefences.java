@@ -13,6 +13,10 @@ final class CheckpointDefences {
   static final List<RemovedDefence> ROWS =
       List.of(
           row(
+              "DISPUTED_ANCHOR_BLAMES_NOBODY",
+              "genesis.DisputedAnchorTest",
+              edit("genesis.Trust", "dispute(alpha.chain())", "Optional.<Dispute>empty()")),
+          row(
               "TRAIL_LINKS",
               "ledger.sync.HeaderTrailTest#refusesAShortOrUnlinkedPage",
               edit("ledger.sync.HeaderRange", "!header.hash().equals(expected)", "false")),

@@ -451,6 +451,7 @@ public final class Trust {
                     .map(block -> GenesisRejections.notCheckpoint(header, block)));
   }
 
+  /** A disputed Alpha history proves nothing against a Delta block, or against its sender. */
   private Optional<Rejection> checkAnchor(Header delta, Anchor anchor) {
     ChainId chain = delta.chain();
     return known.of(chain.network(), chain.generation(), ChainKind.ALPHA).stream()
@@ -462,6 +463,10 @@ public final class Trust {
                         .anyMatch(
                             block -> block.height() == anchor.height() && !block.equals(anchor)))
         .findFirst()
-        .map(alpha -> GenesisRejections.chainsDiffer(delta, anchor));
+        .map(
+            alpha ->
+                dispute(alpha.chain())
+                    .map(Rejection.class::cast)
+                    .orElseGet(() -> GenesisRejections.chainsDiffer(delta, anchor)));
   }
 }

@@ -1,0 +1,32 @@
+package org.alphadelta.genesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.core.Hashes;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.History;
+import org.junit.jupiter.api.Test;
+
+class DisputedAnchorTest {
+  /** Any other refusal would make a joiner drop the honest peer that sent the block. */
+  @Test
+  void aRivalAlphaHistoryDoesNotRefuteATrueDeltaBlock() {
+    History real = ChangedUpgrade.CERTIFICATE.history();
+    History forged =
+        new History(
+            real.chain(),
+            List.of(new Anchor(1, Hashes.hash("one")), new Anchor(2, Hashes.hash("two"))),
+            Optional.empty());
+    Header delta = ChangedUpgrade.CHAINS.deltaBlocks.getFirst().block().header();
+    Trust trust = Trust.of(Pins.of(ChangedUpgrade.SOURCE)).shown(real);
+
+    assertThat(trust.check(History.of(delta.chain()), delta)).isEmpty();
+    assertThat(trust.shown(forged).check(History.of(delta.chain()), delta))
+        .map(Rejection::code)
+        .hasValue(Dispute.CODE);
+  }
+}
