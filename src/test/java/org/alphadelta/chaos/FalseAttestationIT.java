@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
@@ -42,18 +41,17 @@ class FalseAttestationIT {
   @TempDir private Path directory;
 
   @Test
-  void falseChunkHashesOfOneGovernorDoNotStopAnUpgrade() throws IOException {
-    try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.ON_DEMAND)) {
-      // A certificate takes the lowest keys. The first member has to propose the upgrade.
+  void falseChunkHashesOfOneGovernorDoNotStopAnUpgrade() throws Exception {
+    try (LiveNetwork network =
+        LiveNetwork.found(directory.resolve("homes"), 4, ChainTiming.ON_DEMAND)) {
+      // A certificate takes the lowest keys.
       LiveMember liar =
-          network.members().stream()
-              .skip(1)
-              .min(Comparator.comparing(LiveMember::key))
-              .orElseThrow();
+          network.members().stream().min(Comparator.comparing(LiveMember::key)).orElseThrow();
+
       List<LiveMember> honest =
           network.members().stream().filter(one -> !one.equals(liar)).toList();
-      honest.forEach(
-          member -> network.start(member, Map.of("ADN_CONSENSUS_PROPOSE_TIMEOUT", "300ms")));
+      honest.forEach(network::start);
+      network.start(liar, withholding());
       SignedAttestation lie = Pairs.withManifest(network.genesis(), liar.validatorKeys(), FALSE);
       for (LiveMember member : honest) {
         ProposedUpgrade.await("the true attestations", () -> attested(member) == 3);
@@ -110,19 +108,23 @@ class FalseAttestationIT {
 
   @Test
   void aWithheldAttestationIsNamedBeforeTheVoteAndAfterTheApproval() throws Exception {
-    Path withholding =
-        PatchedBuild.compile(
-            directory, "actor/genesis/AttestationPool.java", "!held.governs(governor)", "true");
+
     try (LiveNetwork network =
         LiveNetwork.found(directory.resolve("homes"), 1, ChainTiming.ON_DEMAND)) {
       LiveMember founder = network.members().getFirst();
-      network.start(founder, withholding);
+      network.start(founder, withholding());
       ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
       awaitNamed(founder, ConditionCode.PREFLIGHT_FAILED);
       upgrade.approve(network.members());
       upgrade.activate();
       awaitNamed(founder, ConditionCode.UPGRADE_STALLED);
     }
+  }
+
+  /** Returns a build that neither stores nor sends any attestation. */
+  private Path withholding() throws Exception {
+    return PatchedBuild.compile(
+        directory, "actor/genesis/AttestationPool.java", "!held.governs(governor)", "true");
   }
 
   private static void awaitNamed(LiveMember founder, ConditionCode code) {
