@@ -25,6 +25,9 @@ tests:
       - {series: 'adn_condition{code="approval-needed", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="too-few-peers", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="no-committee-peers", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="join-incomplete", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="histories-differ", severity="critical"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="history-contested", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="genesis-missing", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="inheritance-awaited", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="node-behind", severity="warning"}', values: 0x11 1x5 0x5}
@@ -60,6 +63,9 @@ tests:
           - {labels: '{alertname="AdnApprovalNeeded", code="approval-needed"}', value: 1}
           - {labels: '{alertname="AdnTooFewPeers", code="too-few-peers"}', value: 1}
           - {labels: '{alertname="AdnNoCommitteePeers", code="no-committee-peers"}', value: 1}
+          - {labels: '{alertname="AdnJoinIncomplete", code="join-incomplete"}', value: 1}
+          - {labels: '{alertname="AdnHistoriesDiffer", code="histories-differ"}', value: 1}
+          - {labels: '{alertname="AdnHistoryContested", code="history-contested"}', value: 1}
           - {labels: '{alertname="AdnGenesisMissing", code="genesis-missing"}', value: 1}
           - {labels: '{alertname="AdnInheritanceAwaited", code="inheritance-awaited"}', value: 1}
           - {labels: '{alertname="AdnNodeBehind", code="node-behind"}', value: 1}

@@ -222,6 +222,30 @@ groups:
           next_step: "Check the generation in the pin file, and that the pinned governors have started their nodes."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/peers.md"
 
+      - alert: AdnJoinIncomplete
+        expr: adn_condition{code="join-incomplete"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} cannot finish joining."
+          next_step: "Wait if a large download is under way. Otherwise add a peer that has it, and check the pin file."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/joining.md"
+
+      - alert: AdnHistoriesDiffer
+        expr: adn_condition{code="histories-differ"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has been shown two validly signed histories."
+          next_step: "Run 'adn genesis pin' against a node that you trust, and restart with that pin file."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/joining.md"
+
+      - alert: AdnHistoryContested
+        expr: adn_condition{code="history-contested"} == 1
+        for: 15s
+        annotations:
+          summary: "{{ $labels.instance }} has been shown a rival of the upgrade that it followed."
+          next_step: "Run 'adn genesis pin' against another node that you trust, and restart with that pin file."
+          runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/joining.md"
+
       - alert: AdnInheritanceAwaited
         expr: adn_condition{code="inheritance-awaited"} == 1
         for: 15s

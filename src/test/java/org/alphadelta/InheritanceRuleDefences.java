@@ -47,7 +47,10 @@ final class InheritanceRuleDefences {
           row(
               "HEIR_ACTIVATION",
               TEST,
-              edit(PROOF, "alpha.checkSplit(activation)", "Optional.empty()")),
+              edit(
+                  PROOF,
+                  ".checkSplit(activation)",
+                  ".checkSplit(activation).filter(why -> false)")),
           row(
               "HEIR_ANCHOR",
               TEST,
@@ -56,13 +59,7 @@ final class InheritanceRuleDefences {
               "HEIR_STAYERS",
               TEST,
               edit(PROOF, "&& block.stayers().equals(activation.stayers())", "")),
-          row(
-              "HEIR_CLOSING",
-              TEST,
-              edit(
-                  PROOF,
-                  ".or(() -> new ChainTrust(delta, committee(), verifier).checkSplit(block))",
-                  "")),
+          row("HEIR_CLOSING", TEST, edit(PROOF, ".or(() -> alpha.checkClosing(delta, block))", "")),
           row(
               "HEIR_FIRST_BLOCK",
               TEST,

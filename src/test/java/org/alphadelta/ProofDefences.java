@@ -35,11 +35,11 @@ final class ProofDefences {
           row(
               "SNAPSHOT_OUTDATED",
               "actor.genesis.DishonestStatePeerTest#aLaterSnapshotOfTheFoundersGivesWayToThePeerThatShowsThatTheyLeft",
-              edit("actor.genesis.SnapshotSearch", "if (outdated)", "if (false)")),
+              edit("actor.genesis.OfferCheck", "if (doubt.isEmpty())", "if (true)")),
           row(
               "SNAPSHOT_TWO_HISTORIES",
               "actor.genesis.DishonestStatePeerTest#onlyAPinnedBlockDecidesBetweenTwoHistories",
-              edit("actor.genesis.ChangeSearch", "if (forked)", "if (false)")),
+              edit("genesis.KnownHistories", "one.contradicts(all.getFirst())", "false")),
           row(
               "TRUST_CHAIN",
               "ledger.ChainTrustTest",
@@ -201,20 +201,12 @@ final class ProofDefences {
                   "if (trust.contradiction().isPresent())",
                   "if (false)")),
           row(
-              "RETIRED_CERTIFICATE_IS_EVIDENCE",
-              "actor.genesis.HeldCertificatesTest",
-              edit("actor.genesis.HeldCertificates", "if (disputed.isEmpty())", "if (true)")),
-          row(
-              "RETIRED_CERTIFICATES_BOUNDED",
-              "actor.genesis.HeldCertificatesTest",
-              edit(
-                  "actor.genesis.HeldCertificates",
-                  "rivals.size() < MAX_PER_RETIRED_GENERATION &&",
-                  "")),
-          row(
               "RETIRED_CERTIFICATE_AND_JOURNAL",
               "inspect.verify.HomeComparisonTest#aRivalCertificateOfRetiredKeysDoesNotDiscreditTheJournal",
-              edit("inspect.verify.HomeComparison", "if (!isEvidence)", "if (true)")),
+              edit(
+                  "inspect.verify.HomeComparison",
+                  "known.rulesOut(certificate.history())",
+                  "Optional.empty()")),
           row(
               "RETIRED_CHAIN_CANNOT_STOP",
               "actor.node.StopTest#aFaultOfChainsBeforeThePinnedOnesDoesNotStopTheNode",

@@ -160,14 +160,15 @@ final class StateDefences {
           row(
               "SNAPSHOT_ANCHOR",
               "chaos.SnapshotJoinIT#signaturesTreesAndAnchorOfASnapshotEachHaveToHold",
-              edit("ledger.sync.PairSnapshot", "anchor >= alpha.header().height()", "true")),
+              edit(
+                  "ledger.sync.PairSnapshot", "anchor.height() > alpha.header().height()", "true")),
           row(
               "SNAPSHOT_ONE_OFFER_PER_REQUEST",
               "actor.genesis.DishonestStatePeerTest#onlyOneOfferIsReadPerRequest",
               edit(
                   "actor.genesis.SnapshotSearch",
-                  "if (!unanswered.remove(from))",
-                  "if (unanswered.remove(from) && false)")),
+                  "!unanswered.remove(from)",
+                  "(unanswered.remove(from) && false)")),
           row(
               "INHERITED_STATES_PINNED",
               "store.chain.InheritedStoresTest#pruningKeepsTheStateAfterTheSplit",

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,7 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.Records;
 import org.alphadelta.TestVolumes;
+import org.alphadelta.chaos.GenesisPeer;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
@@ -33,12 +36,16 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
@@ -50,6 +57,7 @@ import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.InheritedStores;
@@ -61,6 +69,8 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.wire.GenesisMessage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -186,6 +196,54 @@ class HandoverIT {
     try (Adn.RunningNode joiner = testnet(late, "late")) {
       SoleValidator.of(late)
           .until(joiner, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
+    }
+  }
+
+  @Test
+  void aRivalCertificateOfTestnetKeysNeverKeepsMainnetFromStarting() throws IOException {
+    HomeLayout home = new HomeLayout(copy("rival"));
+    CertificateStore inUse = new CertificateStore(new FileDisk(), home);
+    CertificateStore evidence = CertificateStore.ofEvidence(new FileDisk(), home);
+    UpgradeCertificate real = inUse.all().getFirst();
+    Header other = Records.with(real.activation(), "timeMillis", 1L);
+    UpgradeCertificate rival =
+        Records.with(
+            Records.with(real, "activation", other),
+            "commit",
+            TestChains.commit(other, validator.orElseThrow()));
+    SoleValidator asked = SoleValidator.of(home.home());
+
+    GenesisPeer.Conduct lying =
+        (message, node) -> {
+          if (message instanceof GenesisMessage.CertificatesRequest) {
+            node.send(new GenesisMessage.Certificates(List.of(rival)));
+          }
+        };
+
+    try (GenesisPeer liar =
+        new GenesisPeer(
+            InetAddress.getLoopbackAddress(), UpgradeCertificates.successor(real.terms()), lying)) {
+      Files.writeString(
+          home.config(),
+          "\nadn.p2p.peers = [\"" + liar.address() + "\"]\n",
+          StandardOpenOption.APPEND);
+      try (Adn.RunningNode node = run(mainnet, home.home(), "rival")) {
+        await()
+            .atMost(SoleValidator.PATIENCE)
+            .untilAsserted(() -> assertThat(node.log()).contains(Trust.OWN_CONTRADICTED));
+      }
+    }
+    assertThat(evidence.all()).containsExactly(rival);
+    assertThat(inUse.all()).containsExactly(real);
+
+    inUse.keep(rival); // as if it had arrived before the node reached the activation block
+    try (Adn.RunningNode again = asked.started(run(mainnet, home.home(), "rival-again"))) {
+      asked.awaitAlphaBlocks(2);
+      assertThat(asked.get(again, "/network/genesis/certificate").body().path("upgrades"))
+          .singleElement()
+          .satisfies(
+              served ->
+                  assertThat(served.path("canonical").asText()).isEqualTo(real.canonical().hex()));
     }
   }
 

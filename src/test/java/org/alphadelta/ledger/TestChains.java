@@ -26,6 +26,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyPair;
@@ -252,6 +253,18 @@ public final class TestChains {
   public static SignedTransaction sign(ChainHead head, KeyPair sender, Payload payload) {
     return sign(
         head.chain(), sender, head.state().account(sender.publicKey()).nextSequence(), payload);
+  }
+
+  /** Returns the commit certificate of a sole validator. */
+  public static CommitCertificate commit(Header header, KeyPair sole) {
+    Vote vote =
+        new Vote(
+            VoteType.PRECOMMIT, header.height(), 0, Optional.of(header.hash()), sole.publicKey());
+    return CommitCertificate.of(
+        header.height(),
+        0,
+        header.hash(),
+        List.of(new VoteSignature(sole.publicKey(), sole.sign(vote.signingBytes(header.chain())))));
   }
 
   public static SignedTransaction sign(

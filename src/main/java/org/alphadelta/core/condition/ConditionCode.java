@@ -41,6 +41,13 @@ public enum ConditionCode implements Labeled {
       "peers",
       "The node has no peer, and a configured peer says that it runs another network or genesis.",
       "Check that adn.p2p.peers, adn.network and the pin file belong to the same network."),
+  HISTORIES_DIFFER(
+      CRITICAL,
+      0,
+      0,
+      "joining",
+      "Keys that the pin file trusts have signed two histories, so the node follows neither.",
+      "Run 'adn genesis pin' against a node that you trust, and restart with that pin file."),
   OTHER_GOVERNORS(
       CRITICAL,
       3,
@@ -153,13 +160,6 @@ public enum ConditionCode implements Labeled {
       "joining",
       "The node lacks a genesis, a history or a state that its peers must supply.",
       "Wait if a large download is under way. Otherwise add a peer that has it, and check the pin file."),
-  HISTORIES_DIFFER(
-      CRITICAL,
-      0,
-      0,
-      "joining",
-      "Keys that the pin file trusts have signed two histories, so the node follows neither.",
-      "Run 'adn genesis pin' against a node that you trust, and restart with that pin file."),
   HISTORY_CONTESTED(
       WARNING,
       0,

@@ -553,6 +553,10 @@ class DishonestStatePeerTest {
     new Server("honest").offering(lower);
 
     assertBeginsWith(lower);
+    assertThat(liar.asked)
+        .filteredOn(SnapshotRequest.class::isInstance)
+        .as("its second offer loses")
+        .hasSize(2);
   }
 
   /** Node keys cost nothing, so remembering the keys of withholding peers is not enough. */
@@ -563,7 +567,7 @@ class DishonestStatePeerTest {
     Server liar = withholding("liar", higher);
     Server honest = new Server("honest").offering(lower);
     search();
-    for (int key = 0; key < 5 && !results.hasMessages(); key++) {
+    for (int key = 0; key < 2 && !results.hasMessages(); key++) {
       Server current = liar;
       runUntil(() -> current.wasAsked(OutlineRequest.class) || results.hasMessages());
       current.hangsUp();

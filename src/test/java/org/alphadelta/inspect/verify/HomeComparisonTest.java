@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent.GenesisAccepted;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.Ballot;
@@ -40,6 +41,7 @@ import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.store.signing.CertificateStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -202,7 +204,8 @@ class HomeComparisonTest {
     new CertificateStore(new FileDisk(), home).keep(real);
     new CertificateStore(new FileDisk(), home).keep(Generations.resigned(real, 1));
     assertThat(found(accepted(3), governor(), approved())).isNotEmpty();
-    pinned = TARGET;
+    new TrustStore(new FileDisk(), home, Pins.of(SOURCE), TestChains.VERIFIER)
+        .update(known -> known.executed(real.history()));
     assertThat(found(accepted(3), governor(), approved())).isEmpty();
   }
 

@@ -1,0 +1,203 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.actor.Pairs;
+import org.alphadelta.chaos.GenesisPeer;
+import org.alphadelta.cli.Typed;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Anchor;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.JoinerProcess;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.StateSnapshot;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.sync.PairSnapshot;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.wire.ListenAddress;
+import org.alphadelta.wire.StateMessage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A real joiner meets a real validator, and a peer that holds the key with which that validator
+ * founded the network.
+ */
+@NotInMainnetBuild
+class ForgedSnapshotsIT {
+  @TempDir private Path directory;
+
+  /** The honest snapshot is older than the rotation, so the joiner needs the headers too. */
+  @Test
+  void aRotatedKeyCannotPutItsOwnDeltaBesideATrueAlpha() throws IOException, ConfigException {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      HomeLayout home = new HomeLayout(sole.home());
+      KeyPair old = sole.key();
+      GenesisPair genesis = genesis(sole);
+      configure(sole.home(), "adn.state.snapshot-heights = 5");
+      sole.start();
+      PairSnapshot early = stopAtSnapshot(sole, genesis, 0);
+      Directories.copy(home.state(), directory.resolve("early"));
+      sole.start();
+      SoleValidator.command(
+          Typed.words("validator rotate-key --yes --wait --home %s", sole.home()));
+      StateSnapshot alpha = stopAtSnapshot(sole, genesis, 1).alpha();
+      new FileTree(new FileDisk(), home.state()).delete();
+      Directories.copy(directory.resolve("early"), home.state());
+      configure(sole.home(), "adn.state.snapshot-heights = 0");
+      sole.start();
+      Path recent = directory.resolve("recent.json");
+      SoleValidator.command(Typed.words("genesis pin %s --node %s", recent, sole.node().rest()));
+      var forged =
+          new PairSnapshot(
+              alpha, emptied(genesis.delta(), 1, Optional.of(Anchor.of(alpha.header())), old));
+
+      for (Pins pins : List.of(Pins.of(genesis), PinFile.read(recent))) {
+        Path joined = assertJoinsTheTruth(sole, pins, old, forged, "snapshot-mismatched");
+        assertThat(new SnapshotFiles(new FileDisk(), new HomeLayout(joined)).begin(genesis.id()))
+            .hasValue(early);
+      }
+    }
+  }
+
+  @Test
+  void aKeyThatLeftInAnUpgradeCannotContinueTheOldChains() throws IOException {
+    try (SoleValidator sole = SoleValidator.onDemand(directory)) {
+      KeyPair old = sole.key();
+      GenesisPair genesis = genesis(sole);
+      sole.start();
+      sole.runTo(sole.approve().path("activation_height").asLong());
+      sole.until("/v1/node/status", status -> status.body().path("generation").asInt() == 1);
+      StateSnapshot alpha = emptied(genesis.alpha(), 5_000, Optional.empty(), old);
+      var forged =
+          new PairSnapshot(
+              alpha, emptied(genesis.delta(), 5_000, Optional.of(Anchor.of(alpha.header())), old));
+
+      assertJoinsTheTruth(sole, Pins.of(genesis), old, forged, Trust.REPLACED);
+    }
+  }
+
+  /** Returns the joiner's home. */
+  private Path assertJoinsTheTruth(
+      SoleValidator sole, Pins pins, KeyPair old, PairSnapshot forged, String refusal)
+      throws IOException {
+    try (GenesisPeer liar = liar(genesis(sole), old, forged);
+        JoinerProcess joiner =
+            new JoinerProcess(
+                Files.createTempDirectory(directory, "joiner"),
+                pins,
+                List.of(liar.address(), new ListenAddress("127.0.0.1", sole.node().p2pPort())))) {
+      configure(joiner.home(), "adn.genesis.follow = chain\nadn.ledger.keep-blocks = 100000");
+      joiner.start();
+      String block =
+          "/devnet/delta/block/"
+              + sole.get("/devnet/delta/height/latest?generation=0").body().path("height").asLong();
+      JsonNode synced =
+          await()
+              .atMost(SoleValidator.PATIENCE)
+              .until(() -> joiner.ask(block), Optional::isPresent)
+              .orElseThrow();
+
+      assertThat(synced.required("header"))
+          .isEqualTo(sole.get(block + "?generation=0").body().required("header"));
+      assertThat(liar.heard(StateMessage.SnapshotRequest.class)).isNotEmpty();
+      assertThat(joiner.said()).contains(refusal);
+      return joiner.home();
+    }
+  }
+
+  private static GenesisPeer liar(GenesisPair genesis, KeyPair old, PairSnapshot forged)
+      throws IOException {
+    GenesisPeer.Conduct otherwise =
+        GenesisPeer.honest(genesis, List.of(Pairs.attestation(genesis, old)));
+    return new GenesisPeer(
+        InetAddress.getLoopbackAddress(),
+        genesis.id(),
+        (message, joiner) -> {
+          if (message instanceof StateMessage.SnapshotRequest) {
+            joiner.send(new StateMessage.SnapshotResponse(forged.canonical()));
+          } else {
+            otherwise.answer(message, joiner);
+          }
+        });
+  }
+
+  /** Returns a snapshot in which nobody owns anything, certified by the sole founder. */
+  private static StateSnapshot emptied(
+      Genesis genesis, long height, Optional<Anchor> anchor, KeyPair founder) {
+    GenesisHeader first = genesis.header();
+    ChainState state =
+        ChainState.of(
+            first.network(),
+            first.kind(),
+            Collections.nCopies(Mappings.of(first.kind()).size(), StateTree.EMPTY));
+    Header header =
+        new Header(
+            first.chain(),
+            height,
+            height,
+            first.hash(),
+            Block.transactionRoot(List.of()),
+            state.root(),
+            first.committee(),
+            first.committee(),
+            founder.publicKey(),
+            Optional.empty(),
+            anchor,
+            Optional.empty(),
+            0);
+    return StateSnapshot.of(
+        new CertifiedBlock(new Block(header, List.of()), TestChains.commit(header, founder)),
+        state,
+        Optional.empty());
+  }
+
+  private static PairSnapshot stopAtSnapshot(SoleValidator sole, GenesisPair genesis, int epoch) {
+    SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(sole.home()));
+    Supplier<Optional<PairSnapshot>> offered =
+        () -> files.offered(genesis.id()).map(bytes -> PairSnapshot.CODEC.decode(bytes).orThrow());
+    await()
+        .atMost(SoleValidator.PATIENCE)
+        .until(
+            () -> offered.get().filter(one -> one.alpha().header().epoch() == epoch).isPresent());
+    sole.stop();
+    return offered.get().orElseThrow();
+  }
+
+  private static GenesisPair genesis(SoleValidator sole) throws IOException {
+    return GenesisPair.CODEC.decode(Bytes.of(Files.readAllBytes(sole.pair()))).orThrow();
+  }
+
+  private static void configure(Path home, String lines) throws IOException {
+    Files.writeString(
+        new HomeLayout(home).config(), "\n" + lines + "\n", StandardOpenOption.APPEND);
+  }
+}
