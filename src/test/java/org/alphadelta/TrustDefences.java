@@ -64,9 +64,13 @@ final class TrustDefences {
               "actor.genesis.DishonestStatePeerTest#emptyOffersUnderEverNewKeysDoNotKeepANodeFromTheGenesis",
               edit("actor.genesis.SnapshotSearch", "begun && isHeard(peer)", "begun")),
           row(
+              "TRUST_POLL_BEFORE_SYNC",
+              "actor.chain.CheckpointSyncTest#asksForNoBlockUntilThePeersHaveShownTheirChanges",
+              edit("actor.chain.BlockFetcher", "trust.awaitsPoll(head.chain())", "false")),
+          row(
               "TRUST_POLL_BOUNDED",
               "actor.genesis.DishonestStatePeerTest#silentPeersThatKeepConnectingDoNotProlongThePoll",
-              edit("actor.genesis.HistorySearch", "&& ticks < CONNECT_TICKS", "")));
+              edit("actor.genesis.PollClock", "ticks < CONNECT_TICKS", "true")));
 
   private TrustDefences() {}
 }

@@ -146,15 +146,21 @@ public final class ChainTrust {
       if (wrong.isPresent()) {
         return new Followed.Refused(wrong.get());
       }
-      long height = change.header().height();
-      trust =
-          new ChainTrust(
-              chain,
-              trust.committees.after(height, change.next()),
-              verifier,
-              trust.changes.plus(height, change.header().hash()));
+      trust = trust.after(change);
     }
     return new Followed.Proven(trust);
+  }
+
+  /**
+   * Adds the next change without verifying it. Use this only for a change of the node's own chain.
+   */
+  public ChainTrust after(CommitteeChange change) {
+    long height = change.header().height();
+    return new ChainTrust(
+        chain,
+        committees.after(height, change.next()),
+        verifier,
+        changes.plus(height, change.header().hash()));
   }
 
   private Optional<Rejection> checkNext(CommitteeChange change) {

@@ -77,6 +77,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    */
   private static final long REPEAT_MILLIS = 1_000;
 
+  /**
+   * If the newest stored block is older, the first request waits for the peers' validator changes.
+   * A cluster's failover is quicker, and must not wait.
+   */
+  private static final long AWAY_MILLIS = 5_000;
+
   private final SignatureVerifier verifier;
   private final MonotonicClock clock;
   private final InstantSource wallClock;
@@ -299,6 +305,9 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void ask() {
+    if (wallClock.millis() - head.timeMillis() > AWAY_MILLIS && trust.awaitsPoll(head.chain())) {
+      return;
+    }
     sync.due(head, clock.millis())
         .ifPresent(
             ask ->

@@ -38,6 +38,16 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
   }
 
   /**
+   * Returns whether consensus may run at the next height. It may at a checkpoint's own height,
+   * because a Byzantine validator can show that header and withhold its block.
+   */
+  boolean mayVote(ChainHead head) {
+    Trust trust = node.trust().get();
+    return trust.dispute(head.chain()).isEmpty()
+        && trust.checkpoint(head.chain(), head.nextHeight() + 1).isEmpty();
+  }
+
+  /**
    * Returns whether a chain is disputed or below a checkpoint, so that its committee may have left.
    */
   boolean isUnproven(ChainHead head) {

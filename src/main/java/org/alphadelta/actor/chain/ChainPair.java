@@ -372,7 +372,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     now.membership(kind)
         .map(Consensus.Membership::new)
         .ifPresent(keys -> chain(kind).consensus().tell(keys));
-    if (views.get(kind).filter(view -> environment.isUnproven(view.head())).isPresent()) {
+    if (views.get(kind).filter(view -> !environment.mayVote(view.head())).isPresent()) {
       unproven.add(kind);
     } else {
       unproven.remove(kind);

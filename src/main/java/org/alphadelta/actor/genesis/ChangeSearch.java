@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.peer.PeerConnection;
 import org.alphadelta.core.Bytes;
@@ -18,9 +19,10 @@ import org.alphadelta.genesis.Trust;
 import org.alphadelta.ledger.ChainTrust;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.sync.ChangePage;
+import org.alphadelta.store.chain.ChangeFiles;
 import org.alphadelta.store.genesis.TrustStore;
-import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.StateMessage;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
@@ -42,7 +44,10 @@ final class ChangeSearch {
 
   private final TrustStore trust;
   private final ChainId chain;
-  private final Proofs none;
+
+  /** The changes that this node has executed. Peers are asked only for later ones. */
+  private final Proofs own;
+
   private final Map<PeerConnection, Proofs> readings = new HashMap<>();
   private final Set<PeerConnection> asked = new HashSet<>();
   private Proofs longest;
@@ -50,9 +55,16 @@ final class ChangeSearch {
   ChangeSearch(NodeEnvironment environment, ChainId chain, Committee founders) {
     this.trust = environment.trust();
     this.chain = chain;
-    this.none =
-        new Proofs(new ChainTrust(chain, founders, environment.verifier()), TreePVector.empty(), 0);
-    this.longest = none;
+    List<CommitteeChange> stored =
+        new ChangeFiles(environment.disk(), environment.home()).read(chain);
+    List<CommitteeChange> executed =
+        trust.get().isOwn(History.of(chain, stored, Optional.empty())) ? stored : List.of();
+    ChainTrust followed = new ChainTrust(chain, founders, environment.verifier());
+    for (CommitteeChange change : executed) {
+      followed = followed.after(change);
+    }
+    this.own = new Proofs(followed, TreePVector.from(executed), 0);
+    this.longest = own;
   }
 
   /** Returns the proofs of as much of the trusted history as any peer has shown. */
@@ -65,7 +77,7 @@ final class ChangeSearch {
     if (asked.add(peer)) {
       peer.send(
           new StateMessage.ChangesRequest(
-              chain, readings.getOrDefault(peer, none).changes().size() / ChangePage.SIZE));
+              chain, readings.getOrDefault(peer, own).changes().size() / ChangePage.SIZE));
     }
   }
 
@@ -86,7 +98,11 @@ final class ChangeSearch {
   }
 
   private Optional<Rejection> take(PeerConnection from, ChangePage page) {
-    Proofs before = readings.getOrDefault(from, none);
+    Proofs before = readings.getOrDefault(from, own);
+    if (isOtherPage(page, before)) {
+      asked.add(from);
+      return Optional.empty();
+    }
     List<CommitteeChange> added =
         page.changes().stream()
             .skip(before.changes().size() % ChangePage.SIZE)
@@ -113,6 +129,16 @@ final class ChangeSearch {
                                 from,
                                 new Proofs(longer, before.changes().plusAll(added), bytes),
                                 page)));
+  }
+
+  /** An honest peer may still be answering a request of an earlier search. */
+  private static boolean isOtherPage(ChangePage page, Proofs before) {
+    return Stream.concat(
+            page.changes().stream().map(CommitteeChange::header),
+            page.split().stream().map(SplitProof::header))
+        .limit(1)
+        .anyMatch(
+            first -> first.epoch() / ChangePage.SIZE != before.changes().size() / ChangePage.SIZE);
   }
 
   /** Lets all peers that show a change share one copy of it. */
@@ -144,7 +170,7 @@ final class ChangeSearch {
     return Optional.empty();
   }
 
-  /** Old keys can invent any number of changes below the pin. Untrusted peers give way first. */
+  /** Old keys can invent any number of changes below the pin. Configured peers give way last. */
   private void forgetLargest() {
     if (readings.values().stream().mapToLong(Proofs::bytes).sum() > MAX_BYTES) {
       readings.entrySet().stream()
@@ -152,7 +178,7 @@ final class ChangeSearch {
           .max(
               Comparator.comparing(
                       (Map.Entry<PeerConnection, Proofs> one) ->
-                          one.getKey().inbound() || one.getKey().peerClass() == PeerClass.STRANGER)
+                          !one.getKey().standing().isConfigured())
                   .thenComparingLong(one -> one.getValue().bytes()))
           .map(Map.Entry::getKey)
           .ifPresent(this::closed);

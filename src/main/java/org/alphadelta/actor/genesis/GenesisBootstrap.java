@@ -294,10 +294,7 @@ final class GenesisBootstrap {
           check(received, attestations.attestations());
           return Step.NONE;
         }
-        if (received.message() instanceof GenesisMessage.Certificates) {
-          links.genesisStore().tell(new GenesisStore.Offered(received));
-          return Step.NONE;
-        }
+
         received.done();
         if (!verified && received.message() instanceof GenesisMessage.GenesisChunk chunk) {
           return found(journal, search.take(received.connection(), chunk));

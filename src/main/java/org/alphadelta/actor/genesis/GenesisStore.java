@@ -66,8 +66,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    */
   public record Certified(List<UpgradeCertificate> certificates) implements Command {}
 
-  /** Certificates that reached the search for a genesis. The store acknowledges their message. */
-  record Offered(PeerConnection.Received message) implements Command {}
+  /**
+   * Asks peers for the changes that a pair's committee has made while this node was away. {@code
+   * configured} is the number of configured peers.
+   */
+  public record CatchUp(GenesisPair pair, int configured) implements Command {}
 
   /**
    * Asks peers for the certificate of the upgrade that replaced the chain pair {@code source}. The
@@ -294,7 +297,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
         updateFiles(() -> files.keep(hold.pair()));
       }
       case Certified certified -> certified(certified.certificates());
-      case Offered(PeerConnection.Received message) -> received(message);
+
+      case CatchUp(GenesisPair pair, int configured) ->
+          fetcher.tell(
+              new StateFetcher.CatchUp(new HistorySearch.Poll(pair, configured, configured > 0)));
       case FindSuccessor(GenesisPairId source) ->
           pool.ofAlpha(source.alpha()).ifPresent(gossip::findSuccessor);
       case CommitteeChanged changed -> gossip.changed(changed.pair(), changed.committee());

@@ -2,9 +2,10 @@ package org.alphadelta.actor.genesis;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,24 +22,13 @@ import org.alphadelta.wire.StateMessage;
 
 /**
  * Gives honest peers the chance to contradict what other peers have claimed. It runs a {@link
- * ChangeSearch} for both chains that this node is about to join, and for the source of every
- * upgrade that it knows only from a certificate.
+ * ChangeSearch} for both chains that this node is about to join or to catch up on, and for the
+ * source of every upgrade that it knows only from a certificate.
  *
- * <p>The constants define "answers in time" in docs/trust.md. Their unit is {@link
- * ChunkRequests#TICK_MILLIS}. Later answers are still read, but nothing waits for them.
+ * <p>{@link PollClock} says how long the node waits. Later answers are still read, but nothing
+ * waits for them.
  */
 final class HistorySearch {
-  /** The shortest poll. No peer can end it sooner. */
-  static final int MIN_TICKS = 10;
-
-  /** How long a poll waits for the configured peers to connect. */
-  static final int CONNECT_TICKS = 30;
-
-  /** How long a poll waits for a peer's next page. */
-  static final int PAGE_TICKS = 50;
-
-  /** How long a poll waits for peers whose pages add nothing to the trusted history. */
-  static final int REPEAT_TICKS = 600;
 
   /**
    * A poll for the history of a pair.
@@ -51,13 +41,13 @@ final class HistorySearch {
   private final NodeEnvironment environment;
   private final Map<ChainId, ChangeSearch> chains = new LinkedHashMap<>();
 
-  /** The peers that the poll waits for, with the tick of their last page. */
-  private final Map<PeerConnection, Long> awaited = new HashMap<>();
+  /** The polls that block sync waits for. */
+  private final List<PollClock> catchUps = new ArrayList<>();
 
-  private Optional<Poll> poll = Optional.empty();
-  private boolean everyoneHeard;
+  /** The poll of a joining node. */
+  private Optional<PollClock> poll = Optional.empty();
+
   private long ticks;
-  private long grownAt;
 
   HistorySearch(NodeEnvironment environment) {
     this.environment = environment;
@@ -66,19 +56,34 @@ final class HistorySearch {
   /** Begins a poll, unless the present one is for the same pair. */
   void begin(Poll next, Collection<PeerConnection> peers) {
     if (poll.filter(present -> present.pair().id().equals(next.pair().id())).isEmpty()) {
-      poll = Optional.of(next);
-      everyoneHeard = false;
-      ticks = 0;
-      grownAt = 0;
+      poll = Optional.of(new PollClock(next, PollClock.MIN_TICKS));
       update(peers);
       peers.forEach(this::opened);
     }
   }
 
+  /**
+   * Begins the poll for chains that this node has just opened. Their committee may have changed
+   * while it was away.
+   */
+  void catchUp(Poll next, Collection<PeerConnection> peers) {
+    catchUps.add(new PollClock(next, 0));
+    update(peers);
+    peers.forEach(this::opened);
+  }
+
+  boolean isCatchingUp() {
+    return !catchUps.isEmpty();
+  }
+
+  private Stream<PollClock> clocks() {
+    return Stream.concat(poll.stream(), catchUps.stream());
+  }
+
   /** Ends the poll and frees its proofs. */
   void end(Collection<PeerConnection> peers) {
     poll = Optional.empty();
-    awaited.clear();
+
     update(peers);
   }
 
@@ -91,7 +96,9 @@ final class HistorySearch {
         .unconfirmed()
         .forEach(upgrade -> wanted.put(upgrade.source().chain(), upgrade.founders()));
     for (ChainKind kind : ChainKind.values()) {
-      poll.map(Poll::pair).ifPresent(pair -> wanted.put(pair.id().chain(kind), pair.committee()));
+      clocks()
+          .map(PollClock::pair)
+          .forEach(pair -> wanted.put(pair.id().chain(kind), pair.committee()));
     }
     chains.keySet().retainAll(wanted.keySet());
     wanted.keySet().removeAll(chains.keySet());
@@ -105,8 +112,9 @@ final class HistorySearch {
 
   void opened(PeerConnection peer) {
     ask(peer);
-    if (poll.isPresent() && ticks < CONNECT_TICKS) {
-      awaited.put(peer, ticks);
+    poll.ifPresent(clock -> clock.asked(peer));
+    if (!peer.inbound() || peer.peerClass() != PeerClass.STRANGER) {
+      catchUps.forEach(clock -> clock.asked(peer));
     }
   }
 
@@ -127,8 +135,7 @@ final class HistorySearch {
     }
     int before = search.longest().changes().size();
     Optional<Rejection> wrong = search.take(from, page.content());
-    grownAt = search.longest().changes().size() > before ? ticks : grownAt;
-    awaited.replace(from, ticks);
+    clocks().forEach(clock -> clock.answered(from, search.longest().changes().size() > before));
     return wrong;
   }
 
@@ -142,30 +149,28 @@ final class HistorySearch {
    * pair.
    */
   boolean tick(Collection<PeerConnection> peers) {
-    if (poll.isEmpty() || (peers.isEmpty() && poll.get().needsPeer())) {
+    tickCatchUps(peers);
+    if (poll.filter(clock -> clock.tick(peers, this::awaits)).isEmpty()) {
       return false;
     }
-    ticks++;
-    awaited
-        .entrySet()
-        .removeIf(one -> !awaits(one.getKey()) || ticks - one.getValue() > PAGE_TICKS);
-    everyoneHeard |=
-        ticks >= (lacksConfigured(peers) ? CONNECT_TICKS : MIN_TICKS)
-            && (awaited.isEmpty() || ticks - grownAt > REPEAT_TICKS);
     boolean known = unknown().isEmpty();
-    if (!known && ticks % MIN_TICKS == 0 && environment.trust().get().dispute().isEmpty()) {
+    if (!known
+        && ++ticks % PollClock.MIN_TICKS == 0
+        && environment.trust().get().dispute().isEmpty()) {
       peers.forEach(this::ask);
     }
-    return everyoneHeard && known;
+    return poll.get().isOver() && known;
   }
 
-  private boolean lacksConfigured(Collection<PeerConnection> peers) {
-    return peers.stream()
-            .filter(peer -> !peer.inbound() && peer.peerClass() != PeerClass.STRANGER)
-            .map(PeerConnection::nodeKey)
-            .distinct()
-            .count()
-        < poll.orElseThrow().configured();
+  private void tickCatchUps(Collection<PeerConnection> peers) {
+    for (PollClock clock : List.copyOf(catchUps)) {
+      clock.tick(peers, this::awaits);
+      if (clock.isOver()) {
+        environment.trust().polled(clock.pair().id());
+        catchUps.remove(clock);
+        update(peers);
+      }
+    }
   }
 
   private Optional<ChainId> unknown() {
@@ -190,12 +195,12 @@ final class HistorySearch {
                                 pin.height(), chain)))
         .or(
             () ->
-                poll.filter(one -> !everyoneHeard)
+                poll.filter(one -> !one.isOver())
                     .map(one -> "its peers' validator changes of " + one.pair().id()));
   }
 
   void closed(PeerConnection peer) {
-    awaited.remove(peer);
+
     chains.values().forEach(search -> search.closed(peer));
   }
 }

@@ -157,6 +157,9 @@ final class InheritanceDownloads {
     Optional<Wanted> one = Optional.ofNullable(wanted.get(chain));
     one.flatMap(it -> it.search().chosen())
         .filter(proof -> proof.root().equals(storedRoot))
+        .filter(
+            proof ->
+                proof instanceof Inheritance.FromSource || !environment.trust().awaitsPoll(chain))
         .ifPresent(proof -> finish(chain, one.orElseThrow(), proof));
   }
 

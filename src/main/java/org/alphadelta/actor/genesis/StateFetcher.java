@@ -59,6 +59,9 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   record Search(HistorySearch.Poll poll, boolean snapshot, ActorRef<Fetched> replyTo)
       implements Command {}
 
+  /** Polls peers for the history of open chains, and then lets their block sync begin. */
+  record CatchUp(HistorySearch.Poll poll) implements Command {}
+
   /** No further {@link Search} follows, and a running one is no longer needed. */
   record EndSearch() implements Command {}
 
@@ -250,6 +253,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case Answered answered -> answered(answered.message(), answered.answer());
       case Verified verified -> verified(verified);
       case Search wanted -> search(wanted);
+      case CatchUp(HistorySearch.Poll poll) -> history.catchUp(poll, connections);
       case EndSearch end -> {
         joining = Optional.empty();
         snapshot = Optional.empty();
@@ -375,8 +379,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
 
   private void tick() {
     downloads.values().forEach(download -> download.tick(sources(download)));
-    if (joining.isPresent()
-        && history.tick(connections)
+    if (history.tick(connections)
+        && joining.isPresent()
         && snapshot.map(one -> one.tick(connections)).orElse(true)) {
       joining
           .get()
@@ -391,7 +395,11 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   private void updateTimer() {
-    if (downloads.isEmpty() && joining.isEmpty() && sweepDue.isEmpty() && inheritances.isIdle()) {
+    if (downloads.isEmpty()
+        && joining.isEmpty()
+        && !history.isCatchingUp()
+        && sweepDue.isEmpty()
+        && inheritances.isIdle()) {
       timers.cancel(new TickDue());
     } else if (!timers.isTimerActive(new TickDue())) {
       timers.startTimerWithFixedDelay(new TickDue(), TICK);

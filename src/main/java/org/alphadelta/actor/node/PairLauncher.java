@@ -161,6 +161,8 @@ final class PairLauncher {
     if (pairs.holds(id)) {
       return;
     }
+    environment.trust().awaitPoll(id);
+    children.genesisStore().tell(new GenesisStore.CatchUp(pair, setup.peers().peers().size()));
     ActorRef<ChainPair.Command> ref =
         node.spawn(
             ChainPair.create(

@@ -294,6 +294,7 @@ final class AddressBook {
     List<PublicKey> keys = served.ranked(proven);
     List<PublicKey> memberKeys = keys.stream().filter(served::isMember).toList();
     PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.STRANGER;
+    peer.standing().configured(other == PeerClass.PINNED);
     peer.standing()
         .become(
             new PeerClassification.Rank(

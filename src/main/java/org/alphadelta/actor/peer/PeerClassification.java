@@ -24,6 +24,7 @@ public final class PeerClassification {
   private final Optional<AddressRange> range;
   private final Silence silence = new Silence();
   private volatile Rank rank;
+  private volatile boolean configured;
   private volatile Optional<PeerMessage.Recognition.Verdict> recognition = Optional.empty();
   private volatile Optional<Long> activation = Optional.empty();
   private Departure departure = Departure.LOST;
@@ -35,6 +36,7 @@ public final class PeerClassification {
    */
   public PeerClassification(PeerClass first, List<PublicKey> keys, Optional<AddressRange> range) {
     this.range = range;
+    this.configured = first == PeerClass.PINNED;
     this.rank = new Rank(first, keys, first == PeerClass.MEMBER ? keys : List.of());
   }
 
@@ -48,6 +50,15 @@ public final class PeerClassification {
 
   Rank rank() {
     return rank;
+  }
+
+  /** Returns whether the operator has configured this peer, which may also be a member. */
+  public boolean isConfigured() {
+    return configured;
+  }
+
+  void configured(boolean now) {
+    configured = now;
   }
 
   void become(Rank next) {

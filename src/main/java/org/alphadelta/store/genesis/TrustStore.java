@@ -1,9 +1,15 @@
 package org.alphadelta.store.genesis;
 
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.KnownHistories;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Trust;
@@ -25,6 +31,7 @@ public final class TrustStore {
   private final SignatureVerifier verifier;
   private final CheckedFile file;
   private final CertificateStore certificates;
+  private final Set<ChainId> unpolled = ConcurrentHashMap.newKeySet();
   private volatile Optional<Trust> trust = Optional.empty();
   private KnownHistories written = KnownHistories.NONE;
 
@@ -75,6 +82,23 @@ public final class TrustStore {
     }
     trust = Optional.of(next);
     return next;
+  }
+
+  /**
+   * Notes that peers may know changes of these chains that this value lacks, until {@link #polled}
+   * is called.
+   */
+  public void awaitPoll(GenesisPairId pair) {
+    Stream.of(ChainKind.values()).map(pair::chain).forEach(unpolled::add);
+  }
+
+  public void polled(GenesisPairId pair) {
+    Stream.of(ChainKind.values()).map(pair::chain).forEach(unpolled::remove);
+  }
+
+  /** Returns whether it is too early to take a chain's blocks from peers. */
+  public boolean awaitsPoll(ChainId chain) {
+    return unpolled.contains(chain);
   }
 
   private void write(KnownHistories histories) {

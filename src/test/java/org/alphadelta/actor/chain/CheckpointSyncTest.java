@@ -157,6 +157,31 @@ class CheckpointSyncTest extends ActorSystemTest {
   }
 
   @Test
+  void asksForNoBlockUntilThePeersHaveShownTheirChanges() {
+    start(Pairs.pins(PAIR), REAL, SHARED);
+    node.trust().awaitPoll(PAIR.id());
+    FakePeer early =
+        new FakePeer(life, "early", event -> fetcher.tell(new BlockFetcher.Event(event)))
+            .connects();
+    early.hears(PeerMessage.ChainStatus.class);
+    var claim = new PeerMessage.ChainStatus(ChainKind.ALPHA, SPLIT, FORGED.alpha.hash(), 0);
+
+    early.says(claim).hearsNothing();
+
+    node.trust().polled(PAIR.id());
+    early.says(claim).hears(PeerMessage.BlocksRequest.class);
+  }
+
+  @Test
+  void aValidatorStillVotesOnACheckpointWhoseBlockIsWithheld() {
+    startKnowingTheSplit(REAL, SHARED);
+    var environment = new ChainEnvironment(node, Pairs.settings(Actors.v(9)));
+
+    assertThat(REAL.alphaHeads.stream().filter(environment::mayVote).map(ChainHead::nextHeight))
+        .containsExactly((long) SPLIT, SPLIT + 1L);
+  }
+
+  @Test
   void appliesNothingDuringADispute() {
     startKnowingTheSplit(REAL, SHARED);
     show(FORGED);

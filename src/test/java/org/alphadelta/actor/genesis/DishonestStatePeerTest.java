@@ -469,8 +469,7 @@ class DishonestStatePeerTest {
         });
 
     assertThat(ticks.get())
-        .isBetween(
-            HistorySearch.PAGE_TICKS, HistorySearch.CONNECT_TICKS + HistorySearch.PAGE_TICKS + 3);
+        .isBetween(PollClock.PAGE_TICKS, PollClock.CONNECT_TICKS + PollClock.PAGE_TICKS + 3);
   }
 
   /** That needs no key, so it must not look like a second history. */

@@ -34,7 +34,6 @@ import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Manifest;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.FileDisk;
@@ -46,11 +45,9 @@ import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
-import org.alphadelta.wire.GenesisMessage.Certificates;
 import org.alphadelta.wire.GenesisMessage.GenesisChunk;
 import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
 import org.alphadelta.wire.GoodbyeReason;
-import org.alphadelta.wire.Samples;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -241,17 +238,6 @@ class GenesisFetcherTest extends RestartedActorTest {
     store.expectMessage(new GenesisStore.Contradicted(DoubleAttestations.NONE));
     found.tell(new GenesisStore.ContradictionFound(twice(2)));
     store.expectMessage(new GenesisStore.Contradicted(new DoubleAttestations(List.of(twice(2)))));
-  }
-
-  @Test
-  void certificatesThatAwaitVerificationDoNotHoldUpTheDownload() {
-    needsPeers();
-    FakePeer peer = peer("honest");
-    peer.hears(AttestationsRequest.class);
-    peer("noisy").says(new Certificates(List.of(new Samples(1).of(UpgradeCertificate.class))));
-    ActorSystemRun.awaitMessage(store, GenesisStore.Offered.class::isInstance);
-    assertThat(says(peer, Pairs.attestations(RIGHT, 1, 5)).agreed()).isTrue();
-    verifiesFrom(peer);
   }
 
   @Test

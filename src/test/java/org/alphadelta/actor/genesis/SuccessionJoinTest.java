@@ -34,7 +34,6 @@ import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;
-import org.alphadelta.wire.GenesisMessage.Certificates;
 import org.alphadelta.wire.GenesisMessage.CertificatesRequest;
 import org.alphadelta.wire.GenesisMessage.GenesisChunk;
 import org.alphadelta.wire.GenesisMessage.GenesisChunkRequest;
@@ -89,7 +88,10 @@ class SuccessionJoinTest extends RestartedActorTest {
     while (peer.hears(CertificatesRequest.class).generation() != pair.id().generation()) {
       // the earlier certificates are already known
     }
-    peer.says(new Certificates(Arrays.asList(successors)));
+    TestProbe<Optional<ServedGenesis>> handled = life.probe();
+    store.tell(new GenesisStore.Certified(Arrays.asList(successors)));
+    store.tell(new GenesisStore.Served(pair.id(), handled.getRef()));
+    handled.receiveMessage();
     if (follows && successors.length > 0) {
       return;
     }

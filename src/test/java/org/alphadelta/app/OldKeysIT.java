@@ -48,11 +48,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real joiner meets a real validator, and a peer that holds the key with which that validator
+ * A real observer meets a real validator, and a peer that holds the key with which that validator
  * founded the network.
  */
 @NotInMainnetBuild
-class ForgedSnapshotsIT {
+class OldKeysIT {
   @TempDir private Path directory;
 
   /** The honest snapshot is older than the rotation, so the joiner needs the headers too. */
@@ -105,6 +105,57 @@ class ForgedSnapshotsIT {
     }
   }
 
+  /** The twin is a real node with a copy of the home, and never hears of the rotation. */
+  @Test
+  void anObserverThatWasAwayDoesNotFollowTheOldKey() throws IOException {
+    try (SoleValidator sole = SoleValidator.found(directory);
+        JoinerProcess observer =
+            new JoinerProcess(directory, Pins.of(genesis(sole)), List.of(address(sole.start())))) {
+      observer.start();
+      await()
+          .atMost(SoleValidator.PATIENCE)
+          .until(() -> observer.ask("/network/delta/block/1").isPresent());
+      observer.kill();
+      sole.stop();
+      Directories.copy(sole.home(), directory.resolve("twin"));
+      sole.start();
+      SoleValidator.command(
+          Typed.words("validator rotate-key --yes --wait --home %s", sole.home()));
+      try (SoleValidator twin = SoleValidator.of(directory.resolve("twin"))) {
+        twin.start();
+        String block =
+            "/network/alpha/block/"
+                + sole.get("/network/alpha/height/latest").body().path("height").asLong();
+        twin.until(block, answer -> answer.status() == 200);
+        configure(
+            observer.home(),
+            "adn.p2p.peers = [\"" + address(twin.node()) + "\", \"" + address(sole.node()) + "\"]");
+
+        observer.start();
+
+        JsonNode synced =
+            await()
+                .atMost(SoleValidator.PATIENCE)
+                .until(() -> observer.ask(block), Optional::isPresent)
+                .orElseThrow();
+        assertThat(synced.required("header")).isEqualTo(sole.get(block).body().required("header"));
+        sole.stop(); // now the twin gets ahead, and is certain to be asked
+        await()
+            .atMost(SoleValidator.PATIENCE)
+            .untilAsserted(
+                () ->
+                    assertThat(observer.said())
+                        .containsPattern(
+                            twin.node().p2pPort()
+                                + " .*sent invalid data: (not-ancestor|[a-z-]*(departed|signer))"));
+      }
+    }
+  }
+
+  private static ListenAddress address(Adn.RunningNode node) {
+    return new ListenAddress("127.0.0.1", node.p2pPort());
+  }
+
   /** Returns the joiner's home. */
   private Path assertJoinsTheTruth(
       SoleValidator sole, Pins pins, KeyPair old, PairSnapshot forged, String refusal)
@@ -114,7 +165,7 @@ class ForgedSnapshotsIT {
             new JoinerProcess(
                 Files.createTempDirectory(directory, "joiner"),
                 pins,
-                List.of(liar.address(), new ListenAddress("127.0.0.1", sole.node().p2pPort())))) {
+                List.of(liar.address(), address(sole.node())))) {
       configure(joiner.home(), "adn.genesis.follow = chain\nadn.ledger.keep-blocks = 100000");
       joiner.start();
       String block =
