@@ -3,6 +3,7 @@ package org.alphadelta.ledger;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.collect.Iterables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -116,13 +117,9 @@ public final class ChainTrust {
 
   /** Returns the history of the followed changes. The caller must have verified {@code split}. */
   public History history(Optional<SplitProof> split) {
-    History followed =
-        new History(
-            chain,
-            changes.entrySet().stream()
-                .map(one -> new Anchor(one.getKey(), one.getValue()))
-                .toList(),
-            Optional.empty());
+    List<Anchor> blocks = new ArrayList<>();
+    changes.forEach((height, hash) -> blocks.add(new Anchor(height, hash)));
+    History followed = new History(chain, blocks, Optional.empty());
     return split.map(SplitProof::header).map(followed::with).orElse(followed);
   }
 

@@ -47,6 +47,7 @@ final class NodeRun {
   private final Victim victim;
   private final List<Remote> remotes;
   private final Dice dice;
+  private final int configured;
   private final VirtualActors actors;
   private final NodeEnvironment environment;
   private final ActorRef<Object> root;
@@ -79,7 +80,7 @@ final class NodeRun {
     store = actors.spawn(GenesisStore.create(environment, root.narrow(), root.narrow()));
     FollowRule rule =
         new FollowRule(settings.follows(), settings.validator(), settings.pins().network()::equals);
-    int configured =
+    configured =
         (int)
             remotes.stream()
                 .filter(peer -> peer.identity().peerClass() != PeerClass.STRANGER)
@@ -190,6 +191,8 @@ final class NodeRun {
     new ChainDirectory(victim.disk(), Victim.HOME, pair.id()).ensure(pair);
     new ChainPointer(victim.disk(), Victim.HOME).pointAt(pair.id());
     store.tell(new GenesisStore.Hold(pair, attestations));
+    environment.trust().awaitPoll(pair.id());
+    store.tell(new GenesisStore.CatchUp(pair, configured));
     Optional<PairSnapshot> snapshot =
         new SnapshotFiles(victim.disk(), Victim.HOME).begin(pair.id());
     for (Chain chain : real.chains()) {

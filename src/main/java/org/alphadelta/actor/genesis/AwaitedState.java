@@ -51,45 +51,21 @@ final class AwaitedState {
    * can start. If there are any, remembers {@code accepted} so that {@link #genesis} returns it.
    */
   List<StateFetcher.Command> missing(GenesisFetcher.Verified accepted) {
-    List<StateFetcher.Command> missing = missing(accepted.pair(), accepted.source());
+    List<StateFetcher.Command> missing = missing(accepted.pair());
     genesis = missing.isEmpty() ? Optional.empty() : Optional.of(accepted);
     return missing;
   }
 
-  /**
-   * The committee may have left while this node was stopped, and could then sign its next blocks. A
-   * validator does not wait, because its chains may need its vote.
-   */
-  private List<StateFetcher.Command> pollAfterAbsence(GenesisPair pair, GenesisSource source) {
-    boolean validates = environment.keys().isPresent() || joiner.rule().validator().isPresent();
-    if (validates
-        || source == GenesisSource.PEERS
-        || joiner.configured() == 0
-        || searched.equals(Optional.of(pair.id()))) {
-      return List.of();
-    }
-    searched = Optional.of(pair.id());
-    return List.of(
-        new StateFetcher.Search(
-            new HistorySearch.Poll(pair, joiner.configured(), false), false, replyTo));
-  }
-
-  private List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
+  private List<StateFetcher.Command> missing(GenesisPair pair) {
     boolean begun =
         new FileTree(environment.disk(), environment.home().blocks(pair.id(), ChainKind.ALPHA))
             .isUsed();
     if (begun) {
-      return pollAfterAbsence(pair, source);
+      return List.of();
     }
-    // A genesis from peers has had its poll, and founders do not wait for each other.
-    boolean polls =
-        source != GenesisSource.PEERS
-            && joiner.configured() > 0
-            && environment.validatorIn(pair.committee()).isEmpty()
-            && joiner.rule().validator().filter(pair.committee()::contains).isEmpty();
-    if ((joiner.snapshots() || polls) && searched.filter(pair.id()::equals).isEmpty()) {
+    if (joiner.snapshots() && searched.filter(pair.id()::equals).isEmpty()) {
       searched = Optional.of(pair.id());
-      return List.of(new StateFetcher.Search(joiner.poll(pair), joiner.snapshots(), replyTo));
+      return List.of(new StateFetcher.Search(joiner.poll(pair), true, replyTo));
     }
     if (files.begin(pair.id()).isPresent()) {
       return List.of();

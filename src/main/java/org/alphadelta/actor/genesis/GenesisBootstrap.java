@@ -405,7 +405,7 @@ final class GenesisBootstrap {
     if (missing.isEmpty()) {
       announce(genesis);
     } else if (!waiting) {
-      fetch("the initial state or the newest validator changes are missing");
+      fetch("the initial state is missing");
     }
     missing.forEach(this::fetchState);
   }
