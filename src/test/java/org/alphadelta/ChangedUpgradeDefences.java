@@ -12,6 +12,7 @@ final class ChangedUpgradeDefences {
           row(
               "LATE_UPGRADE_CHANGES_PROVEN",
               "genesis.UpgradeAfterChangesTest#everyChangeMustBeProven",
+              edit("ledger.ChainTrust", "header.epoch() == epoch", "true"),
               edit(
                   "genesis.UpgradeCheck",
                   "certificate.founders(), verifier)",

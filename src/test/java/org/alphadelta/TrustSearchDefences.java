@@ -86,10 +86,7 @@ final class TrustSearchDefences {
           row(
               "SEARCH_NO_POLL_AFTER_ABSENCE",
               JOINER,
-              edit(
-                  "actor.genesis.AwaitedState",
-                  "return pollAfterAbsence(pair, source);",
-                  "return List.of();")));
+              edit("actor.chain.BlockFetcher", "trust.awaitsPoll(head.chain())", "false")));
 
   private TrustSearchDefences() {}
 }

@@ -23,8 +23,8 @@ import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisFiles;
-import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.SigningHold;
 
 /**

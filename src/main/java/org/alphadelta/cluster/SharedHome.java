@@ -31,10 +31,10 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisRebuild;
 import org.alphadelta.store.genesis.GenesisSummary;
-import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 

@@ -13,7 +13,7 @@ import org.alphadelta.core.SignatureVerifier;
  * @param line the certified upgrades that lead from the generation that the operator trusts to the
  *     stored genesis
  */
-public record CachedGenesisCheck(Succession.Line line, SignatureVerifier verifier) {
+public record CachedGenesisCheck(Succession line, SignatureVerifier verifier) {
   public Pins pins() {
     return line.pins();
   }

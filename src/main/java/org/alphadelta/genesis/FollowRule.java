@@ -32,8 +32,8 @@ public record FollowRule(
    * @param works tests whether this validator may already have signed on the chains with the given
    *     genesis
    */
-  public Succession.Line joined(
-      Succession.Line proven, Predicate<PublicKey> holds, Predicate<GenesisPairId> works) {
+  public Succession joined(
+      Succession proven, Predicate<PublicKey> holds, Predicate<GenesisPairId> works) {
     List<UpgradeCertificate> upgrades = proven.certificates();
     Predicate<Committee> isIn =
         committee ->

@@ -14,74 +14,67 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.governance.ProposalTerms;
 
 /**
- * The series of upgrades that upgrade certificates prove, starting from the generation whose
- * governors the operator trusts. If two valid certificates conflict, the result is a {@link
- * Contradiction}; the node never chooses between them.
+ * A verified sequence of consecutive network upgrades, with one certificate each. The first
+ * certificate is verified against the governors that the operator trusts ({@code pinned}). Each
+ * later certificate is verified against the new governors that the previous one names.
  */
-public sealed interface Succession {
+public record Succession(Pins pinned, List<UpgradeCertificate> certificates) {
   /**
    * The maximum number of consecutive upgrades that a node follows from the generation that its
    * operator trusts. Leaked keys of old governors could otherwise certify an endless series. To go
    * further, the operator must list the governors of a newer generation in the pin file.
    */
-  int MAX_UPGRADES = 64;
+  public static final int MAX_UPGRADES = 64;
+
+  public Succession {
+    certificates = List.copyOf(certificates);
+  }
 
   /**
-   * A verified sequence of consecutive network upgrades, with one certificate each. The first
-   * certificate is verified against the governors that the operator trusts ({@code pinned}). Each
-   * later certificate is verified against the new governors that the previous one names.
+   * Returns the id of the Alpha and Delta chains that the last upgrade in this series created, or
+   * empty if the series has no upgrades.
    */
-  record Line(Pins pinned, List<UpgradeCertificate> certificates) implements Succession {
-    public Line {
-      certificates = List.copyOf(certificates);
-    }
+  public Optional<GenesisPairId> newest() {
+    return last().map(certificate -> UpgradeCertificates.successor(certificate.terms()));
+  }
 
-    /**
-     * Returns the id of the Alpha and Delta chains that the last upgrade in this series created, or
-     * empty if the series has no upgrades.
-     */
-    public Optional<GenesisPairId> newest() {
-      return last().map(certificate -> UpgradeCertificates.successor(certificate.terms()));
-    }
+  /**
+   * Returns the governors of the chains that the last upgrade in this series created. If the series
+   * has no upgrades, returns the governors that the operator trusts.
+   */
+  public Pins pins() {
+    return last().map(certificate -> successors(certificate.terms())).orElse(pinned);
+  }
 
-    /**
-     * Returns the governors of the chains that the last upgrade in this series created. If the
-     * series has no upgrades, returns the governors that the operator trusts.
-     */
-    public Pins pins() {
-      return last().map(certificate -> successors(certificate.terms())).orElse(pinned);
-    }
+  Succession then(UpgradeCertificate next) {
+    return new Succession(pinned, Stream.concat(certificates.stream(), Stream.of(next)).toList());
+  }
 
-    Line then(UpgradeCertificate next) {
-      return new Line(pinned, Stream.concat(certificates.stream(), Stream.of(next)).toList());
-    }
+  /** Returns a series that holds only the first {@code upgrades} upgrades of this one. */
+  public Succession first(int upgrades) {
+    return new Succession(pinned, certificates.subList(0, upgrades));
+  }
 
-    /** Returns a series that holds only the first {@code upgrades} upgrades of this one. */
-    public Line first(int upgrades) {
-      return new Line(pinned, certificates.subList(0, upgrades));
-    }
+  /**
+   * Returns the upgrades of this series that lead up to the network and generation of {@code pair},
+   * or empty if the series never reaches them.
+   */
+  public Optional<Succession> until(GenesisPairId pair) {
+    return IntStream.rangeClosed(0, certificates.size())
+        .mapToObj(this::first)
+        .filter(line -> line.pins().areOf(pair))
+        .findFirst();
+  }
 
-    /**
-     * Returns the upgrades of this series that lead up to the network and generation of {@code
-     * pair}, or empty if the series never reaches them.
-     */
-    public Optional<Line> until(GenesisPairId pair) {
-      return IntStream.rangeClosed(0, certificates.size())
-          .mapToObj(this::first)
-          .filter(line -> line.pins().areOf(pair))
-          .findFirst();
-    }
-
-    private Optional<UpgradeCertificate> last() {
-      return certificates.isEmpty() ? Optional.empty() : Optional.of(certificates.getLast());
-    }
+  private Optional<UpgradeCertificate> last() {
+    return certificates.isEmpty() ? Optional.empty() : Optional.of(certificates.getLast());
   }
 
   /**
    * Two valid certificates prove different upgrades of the same network and generation. The node
    * must stop and keep both certificates as evidence.
    */
-  record Contradiction(UpgradeCertificate one, UpgradeCertificate other) implements Succession {
+  public record Contradiction(UpgradeCertificate one, UpgradeCertificate other) {
     /**
      * Describes the two conflicting upgrade certificates for the operator. The text names the
      * upgraded chains and the activation block that each certificate claims.
@@ -100,7 +93,7 @@ public sealed interface Succession {
    * peer's generation, because the peer may hold a conflicting one. The certificates of later
    * upgrades follow.
    */
-  static List<UpgradeCertificate> from(
+  public static List<UpgradeCertificate> from(
       GenesisPairId pair, Collection<UpgradeCertificate> certificates) {
     List<UpgradeCertificate> ordered =
         certificates.stream()
@@ -125,12 +118,12 @@ public sealed interface Succession {
    * Returns the governors of the chains that an upgrade creates, with their network and generation.
    * A node that trusts the upgrade trusts these governors from then on.
    */
-  static Pins successors(ProposalTerms terms) {
+  public static Pins successors(ProposalTerms terms) {
     return Pins.of(UpgradeCertificates.successor(terms), terms.successor());
   }
 
   /** Sorts certificates by the generation that they upgrade. They need not be valid. */
-  static List<UpgradeCertificate> oldestFirst(Collection<UpgradeCertificate> certificates) {
+  public static List<UpgradeCertificate> oldestFirst(Collection<UpgradeCertificate> certificates) {
     return certificates.stream()
         .sorted(
             Comparator.comparing(

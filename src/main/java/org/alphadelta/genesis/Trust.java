@@ -318,10 +318,10 @@ public final class Trust {
    * Returns the undisputed upgrades that lead on from the pinned generation. An own genesis counts
    * as pinned.
    */
-  public Succession.Line line() {
+  public Succession line() {
     Optional<GenesisPairId> first = pins.genesis().or(() -> known.ownGenesis(pins));
-    Succession.Line line =
-        new Succession.Line(
+    Succession line =
+        new Succession(
             new Pins(pins.network(), pins.generation(), pins.governors(), first, pins.blocks()),
             List.of());
     for (Upgrade upgrade : inUse().toList()) {

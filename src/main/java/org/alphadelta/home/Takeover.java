@@ -43,6 +43,7 @@ import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Volumes;
 import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisCache;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
@@ -50,7 +51,6 @@ import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.store.signing.AttestationSlot;
-import org.alphadelta.store.signing.CertificateStore;
 
 /**
  * Prepares a home for the mainnet build of adn, after another build has carried out an upgrade to
@@ -170,7 +170,7 @@ public record Takeover(Disk disk, HomeLayout home, SignatureVerifier verifier) {
         trust
             .line()
             .until(pair)
-            .map(Succession.Line::pins)
+            .map(Succession::pins)
             .filter(governors -> governors.admits(pair))
             .orElseThrow(
                 () -> unproven(trust.dispute().map(Dispute::message).orElse(noLine(pinned, pair))));

@@ -20,7 +20,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -27,8 +27,8 @@ import org.alphadelta.store.chain.InheritanceFiles;
 import org.alphadelta.store.chain.SnapshotFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.AttestationSlot;
-import org.alphadelta.store.signing.CertificateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -35,7 +35,7 @@ import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileConsensusLog;
 import org.alphadelta.store.signing.FileSignState;
 import org.alphadelta.wire.Samples;

@@ -24,8 +24,8 @@ class FollowRuleTest {
       TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, NEXT, List.of(1, 2, 3));
   private static final TestGenesis.Upgrade SECOND =
       TestGenesis.upgrade(FIRST.target(), NetworkId.MAINNET, 0, NEXT, List.of(1, 2, 3, 5));
-  private static final Succession.Line LINE =
-      new Succession.Line(Pairs.pins(SOURCE), List.of(FIRST.certificate(), SECOND.certificate()));
+  private static final Succession LINE =
+      new Succession(Pairs.pins(SOURCE), List.of(FIRST.certificate(), SECOND.certificate()));
 
   /**
    * Validator 0 means a node without a validator key. {@code signedIn} is the testnet generation in
@@ -65,8 +65,8 @@ class FollowRuleTest {
         TestGenesis.upgrade(SOURCE, NetworkId.TESTNET, 1, NEXT, List.of(1, 2, 3, 4));
     TestGenesis.Upgrade later =
         TestGenesis.upgrade(out.target(), NetworkId.TESTNET, 2, NEXT, List.of(1, 2, 3, 5));
-    Succession.Line line =
-        new Succession.Line(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
+    Succession line =
+        new Succession(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
     FollowRule rule = new FollowRule(true, Optional.of(Actors.pair(4).publicKey()), any -> true);
 
     assertThat(rule.joined(line, held -> false, pair -> pair.generation() == 0))

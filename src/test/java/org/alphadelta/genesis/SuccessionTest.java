@@ -31,7 +31,7 @@ class SuccessionTest {
 
   @Test
   void aListLeadsFromOldPinsToTheNewestGovernors() {
-    Succession.Line line = line(FIRST, SECOND, THIRD);
+    Succession line = line(FIRST, SECOND, THIRD);
     assertThat(line.newest()).contains(THIRD.target().id());
     assertThat(line.pins()).isEqualTo(Pins.of(THIRD.target()));
   }
@@ -53,11 +53,11 @@ class SuccessionTest {
     assertThat(line(FIRST, wrong).certificates()).isEqualTo(certificates(FIRST));
   }
 
-  private static Succession.Line line(TestGenesis.Upgrade... upgrades) {
+  private static Succession line(TestGenesis.Upgrade... upgrades) {
     return line(G0, certificates(upgrades));
   }
 
-  private static Succession.Line line(GenesisPair pinned, List<UpgradeCertificate> certificates) {
+  private static Succession line(GenesisPair pinned, List<UpgradeCertificate> certificates) {
     return Trust.of(Pairs.pins(pinned)).withCertificates(certificates, VERIFIER).line();
   }
 
@@ -75,7 +75,7 @@ class SuccessionTest {
         TestGenesis.upgrade(devnet, NetworkId.TESTNET, 0, C, List.of(1, 2, 3, 4));
     TestGenesis.Upgrade mainnet =
         TestGenesis.upgrade(testnet.target(), NetworkId.MAINNET, 0, C, List.of(1, 2, 3, 4));
-    Succession.Line line = line(devnet, certificates(mainnet, testnet));
+    Succession line = line(devnet, certificates(mainnet, testnet));
     assertThat(line.newest()).contains(mainnet.target().id());
     assertThat(line.until(testnet.target().id())).contains(line.first(1));
   }
@@ -101,7 +101,7 @@ class SuccessionTest {
 
   @Test
   void withoutACertificateThePinsStay() {
-    Succession.Line line = line(SECOND);
+    Succession line = line(SECOND);
     assertThat(line.certificates()).isEmpty();
     assertThat(line.newest()).isEmpty();
     assertThat(line.pins()).isEqualTo(PINS);

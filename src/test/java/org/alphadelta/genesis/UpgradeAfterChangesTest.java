@@ -173,7 +173,7 @@ class UpgradeAfterChangesTest {
 
   @Test
   void aVoterThatHasRotatedCarriesOutTheUpgradeItself() {
-    Succession.Line line = new Succession.Line(Pairs.pins(SOURCE), List.of(CERTIFICATE));
+    Succession line = new Succession(Pairs.pins(SOURCE), List.of(CERTIFICATE));
     FollowRule rotated = new FollowRule(true, Optional.of(v(2)), any -> true);
     FollowRule founder = new FollowRule(true, Optional.of(v(1)), any -> true);
 

@@ -30,7 +30,7 @@ import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Volumes;
-import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.genesis.CertificateStore;
 
 /**
  * The file operations of an upgrade. Each can be repeated after a crash at any point, and none

@@ -305,7 +305,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void ask() {
-    if (wallClock.millis() - head.timeMillis() > AWAY_MILLIS && trust.awaitsPoll(head.chain())) {
+    if (Math.abs(wallClock.millis() - head.timeMillis()) > AWAY_MILLIS
+        && trust.awaitsPoll(head.chain())) {
       return;
     }
     sync.due(head, clock.millis())

@@ -12,7 +12,7 @@ import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.store.genesis.CachedGenesis;
-import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
 
 /**
@@ -23,13 +23,13 @@ import org.alphadelta.store.signing.FileSignState;
 final class FollowedSuccession {
   private final NodeEnvironment environment;
   private final FollowRule rule;
-  private Succession.Line proven;
-  private Succession.Line joined;
+  private Succession proven;
+  private Succession joined;
 
   FollowedSuccession(NodeEnvironment environment, FollowRule rule) {
     this.environment = environment;
     this.rule = rule;
-    this.proven = new Succession.Line(environment.pins(), List.of());
+    this.proven = new Succession(environment.pins(), List.of());
     this.joined = proven;
   }
 
@@ -40,7 +40,7 @@ final class FollowedSuccession {
   boolean follow() {
     proven = durable(environment.trust().get().line());
     Optional<GenesisPairId> before = joined.newest();
-    Succession.Line next = rule.joined(proven, this::holds, this::works);
+    Succession next = rule.joined(proven, this::holds, this::works);
     if (next.certificates().size() >= joined.certificates().size()
         || !proven.certificates().containsAll(joined.certificates())) {
       joined = next;
@@ -49,7 +49,7 @@ final class FollowedSuccession {
   }
 
   /** After a restart, only the certificates on disk can justify the cached genesis. */
-  private Succession.Line durable(Succession.Line line) {
+  private Succession durable(Succession line) {
     CertificateStore files = new CertificateStore(environment.disk(), environment.home());
     return line.first(
         (int)
@@ -85,7 +85,7 @@ final class FollowedSuccession {
    * Returns the certificates of the successive upgrades that lead from the genesis that the
    * operator trusts to the genesis that this node joins.
    */
-  Succession.Line joined() {
+  Succession joined() {
     return joined;
   }
 
@@ -100,7 +100,7 @@ final class FollowedSuccession {
    */
   Optional<Rejection> check(CachedGenesis cached) {
     GenesisPair pair = cached.pair();
-    Succession.Line line = proven.until(pair.id()).orElse(proven.first(0));
+    Succession line = proven.until(pair.id()).orElse(proven.first(0));
     return new CachedGenesisCheck(line, environment.verifier()).check(pair, cached.attestations());
   }
 

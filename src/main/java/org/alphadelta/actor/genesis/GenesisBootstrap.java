@@ -205,7 +205,7 @@ final class GenesisBootstrap {
   }
 
   private void retarget() {
-    Succession.Line line = succession.joined();
+    Succession line = succession.joined();
     search.begin(line);
     forUpgraded = false;
     polled = Optional.empty();

@@ -87,7 +87,7 @@ final class GenesisSearch {
    * The certificates of the successive upgrades that lead from the genesis that the operator trusts
    * to the genesis that is being searched for.
    */
-  private Succession.Line line;
+  private Succession line;
 
   /** The attestations of the pinned generation. */
   private OfferedAttestations pinned;
@@ -100,7 +100,7 @@ final class GenesisSearch {
 
   /** Creates a search. {@code heapBytes} is the maximum heap size of this process. */
   GenesisSearch(Pins pins, ChunkFiles files, long heapBytes) {
-    this.line = new Succession.Line(pins, List.of());
+    this.line = new Succession(pins, List.of());
     this.files = files;
     this.heapBytes = heapBytes;
     this.pinned = new OfferedAttestations(pins);
@@ -114,7 +114,7 @@ final class GenesisSearch {
    * @param to the certificates of successive upgrades; the search is for the genesis that the last
    *     upgrade created, or for the one that the operator trusts if there are no upgrades
    */
-  void begin(Succession.Line to) {
+  void begin(Succession to) {
     line = to;
     if (!line.pinned().equals(pinned.pins())) {
       pinned = new OfferedAttestations(line.pinned());

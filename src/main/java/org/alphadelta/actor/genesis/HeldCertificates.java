@@ -15,8 +15,8 @@ import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.TrustStore;
-import org.alphadelta.store.signing.CertificateStore;
 
 /**
  * Puts upgrade certificates to the node's {@link Trust}, and stores them according to its verdict.

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.health.Facts;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.governance.Progression;
 
 /** Finds out what an upgrade of the current chains lacks, for the node's conditions. */
 final class UpgradeFacts {
@@ -41,7 +41,7 @@ final class UpgradeFacts {
   /** Returns what an upgrade waits for that this validator is carrying out. */
   static Optional<Facts.Pending> begun(NodeStatus.UpgradeProgress upgrade) {
     boolean handover =
-        upgrade.target().filter(pair -> pair.network() == NetworkId.MAINNET).isPresent();
+        upgrade.target().filter(pair -> Progression.isFinal(pair.network())).isPresent();
     return switch (upgrade.step()) {
       case ANNOUNCED, PREFLIGHTED, COMPLETED, HANDED_OVER -> Optional.empty();
       case ACTIVATED -> Optional.of(Facts.Pending.GENESIS);

@@ -136,7 +136,7 @@ public final class RemoteGenesis {
     return trust
         .line()
         .until(pair)
-        .map(Succession.Line::pins)
+        .map(Succession::pins)
         .orElseThrow(
             () ->
                 OperatorError.no(

@@ -33,7 +33,7 @@ import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
-import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.genesis.CertificateStore;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -176,7 +176,7 @@ public final class CertificateCommand extends CommandGroup {
     }
 
     private int follow(List<UpgradeCertificate> all, Trust trust) {
-      Succession.Line line = trust.line();
+      Succession line = trust.line();
       for (int i = 0; i < all.size(); i++) {
         if (!line.certificates().contains(all.get(i))) {
           throw OperatorError.no(
@@ -229,7 +229,7 @@ public final class CertificateCommand extends CommandGroup {
 
     /** Judges a certificate by the governors of its own generation, if the line reaches it. */
     private String why(UpgradeCertificate certificate, Trust trust) {
-      Succession.Line line = trust.line();
+      Succession line = trust.line();
       if (line.pinned().retires(certificate.source().chain())) {
         return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
       }
@@ -241,7 +241,7 @@ public final class CertificateCommand extends CommandGroup {
           return wrong.get() + " After several upgrades, give the certificates of all of them.";
         }
       }
-      Succession.Line before =
+      Succession before =
           Optional.of(certificate)
               .filter(one -> !one.attestations().isEmpty())
               .flatMap(one -> line.until(UpgradeCertificates.source(one)))

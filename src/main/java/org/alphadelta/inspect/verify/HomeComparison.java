@@ -47,10 +47,10 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.genesis.TrustStore;
-import org.alphadelta.store.signing.CertificateStore;
 import org.alphadelta.store.signing.SigningFolder;
 
 /**

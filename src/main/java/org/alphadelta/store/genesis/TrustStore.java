@@ -18,7 +18,6 @@ import org.alphadelta.store.disk.CheckedFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.CertificateStore;
 
 /**
  * The {@link Trust} of a home, which all actors of its node share. Any thread may use it.

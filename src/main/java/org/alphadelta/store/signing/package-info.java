@@ -1,7 +1,7 @@
 /**
  * The files that prevent a validator from signing twice: signing states, consensus write-ahead logs
- * and attestations. Upgrade certificates and the journal anchor (a copy of the journal's newest
- * record hashes) are stored with them.
+ * and attestations. The journal anchor (a copy of the journal's newest record hashes) is stored
+ * with them.
  *
  * <p>Read first: {@link org.alphadelta.store.signing.FileSignState}.
  */

@@ -33,8 +33,8 @@ import org.alphadelta.ledger.History;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.TrustStore;
-import org.alphadelta.store.signing.CertificateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

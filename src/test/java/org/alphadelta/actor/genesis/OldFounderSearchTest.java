@@ -196,7 +196,7 @@ class OldFounderSearchTest {
     new Server("liar", GARBAGE).offers(Pairs.attestation(OTHER, 1));
     UpgradeCertificate forged =
         Pairs.certificate(OTHER, Pairs.successor(OTHER, 1, 1), 40, List.of(1));
-    search.begin(new Succession.Line(Pairs.pins(TRUE), List.of(forged)));
+    search.begin(new Succession(Pairs.pins(TRUE), List.of(forged)));
     honest().offers(TRUTH);
     assertThat(search.attested()).containsExactly(OTHER.id(), TRUE.id());
   }

@@ -30,7 +30,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.CertificateStore;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GenesisMessage.Attestations;
 import org.alphadelta.wire.GenesisMessage.AttestationsRequest;

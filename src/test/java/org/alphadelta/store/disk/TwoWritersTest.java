@@ -19,8 +19,8 @@ import org.alphadelta.ledger.tree.StateOutline;
 import org.alphadelta.ledger.tree.StatePartitioner;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.ParameterStore;
-import org.alphadelta.store.signing.CertificateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

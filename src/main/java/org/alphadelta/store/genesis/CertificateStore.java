@@ -1,4 +1,4 @@
-package org.alphadelta.store.signing;
+package org.alphadelta.store.genesis;
 
 import java.nio.file.Path;
 import java.util.List;
