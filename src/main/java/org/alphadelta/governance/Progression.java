@@ -21,7 +21,7 @@ public final class Progression {
   }
 
   /** Returns whether no upgrade leads away from this network. */
-  static boolean isFinal(NetworkId network) {
+  public static boolean isFinal(NetworkId network) {
     return network == NetworkId.MAINNET;
   }
 

@@ -6,17 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 
 /** The headers of {@code count} consecutive blocks, of which {@code top} is the newest. */
-public record HeaderRange(ChainId chain, Anchor top, int count) {
+public record HeaderRange(ChainId chain, Anchor top, int count) implements Canonical {
   /** The most headers in one range. They take about 180 KB. */
   public static final int MAX_COUNT = 512;
 
@@ -78,5 +80,10 @@ public record HeaderRange(ChainId chain, Anchor top, int count) {
       expected = header.previous();
     }
     return Optional.empty();
+  }
+
+  @Override
+  public Bytes canonical() {
+    return CODEC.encode(this);
   }
 }
