@@ -23,6 +23,7 @@ import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.genesis.TrustStore;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
 import org.alphadelta.swap.ChainSwapEvent.AlphaGenesisVerified;
 import org.alphadelta.swap.ChainSwapEvent.AlphaStable;
@@ -263,7 +264,12 @@ class ChainSwapStateTest {
   void retiredKeysCannotDisputeAnUpgradeThatHasBeenActivated(@TempDir Path home) {
     UpgradeCertificate rival = new SwapWorld(NetworkId.TESTNET, List.of(1, 2, 3, 5, 4)).certificate;
     NodeEnvironment old = WORLD.machine(new FileDisk(), home, 1);
-    NodeEnvironment pinned = Records.with(old, "pins", Succession.successors(rival.terms()));
+    NodeEnvironment pinned =
+        Records.with(
+            old,
+            "trust",
+            new TrustStore(
+                old.disk(), old.home(), Succession.successors(rival.terms()), old.verifier()));
     ChainSwapState state = at(WORLD, "alpha-started");
     var command = new UpgradeProtocol.Activate(WORLD.sourceId(), rival);
 
