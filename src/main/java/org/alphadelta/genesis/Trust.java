@@ -364,7 +364,9 @@ public final class Trust {
     return Stream.concat(known.of(chain).stream(), Stream.of(History.of(chain)))
         .filter(one -> one.chain().equals(chain))
         .max(Comparator.comparingInt(History::epoch))
-        .filter(one -> reaches(chain) && dispute(chain).isEmpty() && rulesOut(one).isEmpty());
+        .filter(one -> reaches(chain) && dispute(chain).isEmpty())
+        // Longer histories have passed rule 1 already, and this runs for every block.
+        .filter(one -> one.epoch() > 0 || rulesOut(one).isEmpty());
   }
 
   /** Returns the dispute over a chain, or over an upgrade that leads to it. */

@@ -2,7 +2,6 @@ package org.alphadelta.ledger;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +127,7 @@ public final class ChainTrust {
     if (count >= changes.size()) {
       return this;
     }
-    long end = Iterables.get(changes.keySet(), count);
+    long end = List.copyOf(changes.keySet()).get(count);
     return new ChainTrust(chain, committees.before(end), verifier, changes.headMap(end));
   }
 
