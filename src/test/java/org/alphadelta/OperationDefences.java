@@ -17,6 +17,18 @@ final class OperationDefences {
               "crypto.ValidatorKeyFilesTest#aRotatedKeyNeverBecomesAFirstKey",
               edit("crypto.ValidatorKeyFiles", "listed().indexOf(key.publicKey()) > 0", "false")),
           row(
+              "OLD_KEY_KEPT_FOR_DELTA",
+              "api.routes.KeyNeedsTest#keepsTheKeyUntilDeltaHasMadeTheChange",
+              edit("api.routes.KeyNeeds", "!hasLeftDelta(key)", "false")),
+          row(
+              "OLD_KEY_KEPT_FOR_PROPOSAL",
+              "api.routes.KeyNeedsTest#keepsAKeyThatAnOpenProposalNames",
+              edit("api.routes.KeyNeeds", "one.terms().successor().contains(key)", "false")),
+          row(
+              "OLD_KEY_KEPT_FOR_ATTESTATION",
+              "api.routes.KeyNeedsTest#keepsTheKeyUnlessItsOwnAttestationIsStored",
+              edit("api.routes.KeyNeeds", "!hasAttested(key)", "false")),
+          row(
               "JOURNAL_SEARCH_IS_BOUNDED",
               "api.journal.BrowsingRoutesTest#aSearchReadsABoundedAmountAndTheNextOneSkipsWhatCannotMatch",
               edit("api.journal.Search", "read < MAX_READ && ", "")),
