@@ -103,6 +103,7 @@ class InheritedTreesTest {
     for (InheritedTrees.Tree tree : found) {
       assertThat(tree.heir()).isEqualTo(TARGET.id().chain(tree.proof().kind()));
       assertThat(tree.accounts().root().hash()).isEqualTo(tree.proof().root());
+      assertThat(tree.proof().check(TARGET, TestChains.VERIFIER)).isEmpty();
       assertThat(tree.delay()).isEqualTo(delay);
     }
   }

@@ -102,7 +102,8 @@ class DishonestStatePeerTest {
     List<CommitteeChange> changes = List.of();
     List<CommitteeChange> deltaChanges = List.of();
     UnaryOperator<StateMessage> lie = UnaryOperator.identity();
-    boolean dropped;
+
+    /** The text of the goodbye, or empty while the node has not dropped this peer. */
     String reason = "";
 
     Server(String name) {
@@ -136,6 +137,11 @@ class DishonestStatePeerTest {
       tell(new StateFetcher.Answered(new PeerConnection.Received(connection, answer, 0), answer));
     }
 
+    void assertDroppedFor(String code) {
+      serve();
+      assertThat(reason).startsWith(code);
+    }
+
     void hangsUp() {
       servers.remove(this);
       tell(new StateFetcher.Closed(connection));
@@ -144,7 +150,6 @@ class DishonestStatePeerTest {
     void serve() {
       for (Peer.Command command : inbox.getAllReceived()) {
         if (command instanceof Peer.Close close) {
-          dropped = true;
           reason = close.text();
         }
         if (command instanceof Peer.Send send
@@ -322,7 +327,8 @@ class DishonestStatePeerTest {
     new Server("honest").offering(right);
 
     assertBeginsWith(right);
-    assertThat(liar.dropped).isTrue();
+    liar.assertDroppedFor("snapshot-wrong");
+    assertThat(liar.reason).contains("other-state");
   }
 
   private static SignedHistory founded(PairSnapshot model) {
@@ -400,7 +406,7 @@ class DishonestStatePeerTest {
 
     assertBeginsWith(signed(model, real, 500));
     assertThat(files().changes().read(chains.alpha.chain())).isEqualTo(real.changes());
-    assertThat(liar.reason).startsWith(Trust.REPLACED);
+    liar.assertDroppedFor(Trust.REPLACED);
   }
 
   @Test
@@ -414,7 +420,7 @@ class DishonestStatePeerTest {
     search();
 
     assertBeginsWith(early);
-    assertThat(liar.reason).startsWith("snapshot-unlinked");
+    liar.assertDroppedFor("snapshot-unlinked");
     assertThat(files().changes().read(chains.alpha.chain())).isEmpty();
   }
 
@@ -432,7 +438,7 @@ class DishonestStatePeerTest {
     search();
 
     assertBeginsWith(early);
-    assertThat(liar.reason).startsWith("snapshot-mismatched");
+    liar.assertDroppedFor("snapshot-mismatched");
   }
 
   @Test
@@ -483,7 +489,7 @@ class DishonestStatePeerTest {
     new Server("honest").showing(real, snapshot);
     search();
     assertBeginsWith(snapshot);
-    assertThat(liar.reason).startsWith("wrong-epoch");
+    liar.assertDroppedFor("wrong-epoch");
     assertThat(files().changes().read(chains.alpha.chain())).isEqualTo(real.changes());
   }
 
@@ -503,14 +509,18 @@ class DishonestStatePeerTest {
 
     restartWith(
         real.pin(400), onDelta(real, signed(model, real, 500).delta().block().block()).pin(400));
-    new Server("liar").showing(forged, signed(model, forged, 900));
-    new Server("founders").offering(signed(model, founded(model), 900));
+    Server liar = new Server("liar").showing(forged, signed(model, forged, 900));
+    Server founders = new Server("founders").offering(signed(model, founded(model), 900));
     search();
     assertKeepsSearching();
     assertThat(awaited.orElseThrow()).contains("pinned block 400");
     new Server("honest").showing(real, signed(model, real, 500));
 
     assertBeginsWith(signed(model, real, 500));
+    for (Server refuted : List.of(liar, founders)) {
+      refuted.assertDroppedFor("snapshot-wrong");
+      assertThat(refuted.reason).contains("committee");
+    }
   }
 
   private void restartWith(BlockPin alpha, BlockPin delta) {
@@ -556,6 +566,7 @@ class DishonestStatePeerTest {
         .filteredOn(SnapshotRequest.class::isInstance)
         .as("its second offer loses")
         .hasSize(2);
+    assertThat(liar.reason).as("an empty answer proves no lie").isEmpty();
   }
 
   /** Node keys cost nothing, so remembering the keys of withholding peers is not enough. */
@@ -612,15 +623,15 @@ class DishonestStatePeerTest {
     Server liar =
         new Server("liar").lying(withChunk(chunkOf(accounts(7).parts().getFirst()).canonical()));
     fetch(right, 8);
-    runUntil(() -> liar.dropped);
-    assertThat(liar.wasAsked(ChunkRequest.class)).isTrue();
+    runUntil(() -> !liar.reason.isEmpty());
+    liar.assertDroppedFor("state-wrong-chunk");
     liar.hangsUp();
     Server back = new Server("liar");
     Server honest = new Server("honest");
 
     assertFetched(right);
     assertThat(back.asked).isEmpty();
-    assertThat(honest.dropped).isFalse();
+    assertThat(honest.reason).isEmpty();
   }
 
   @Test
@@ -636,6 +647,7 @@ class DishonestStatePeerTest {
     cores = Runnable::run;
     verifying.forEach(Runnable::run);
     tell(tick.orElseThrow());
+    liar.assertDroppedFor("state-wrong-chunk");
     Server back = new Server("liar");
     new Server("honest");
 
@@ -664,7 +676,7 @@ class DishonestStatePeerTest {
     new Server("honest");
 
     assertFetched(right);
-    assertThat(liar.dropped).isTrue();
+    liar.assertDroppedFor("state-wrong-outline");
   }
 
   @Test
@@ -690,6 +702,7 @@ class DishonestStatePeerTest {
     new Server("honest");
 
     assertFetched(right);
+    assertThat(liar.reason).as("an empty answer proves no lie").isEmpty();
   }
 
   /**
@@ -703,7 +716,7 @@ class DishonestStatePeerTest {
 
     assertThat(result()).hasValue("state-wrong-chunk");
     honest.serve();
-    assertThat(honest.dropped).isFalse();
+    assertThat(honest.reason).isEmpty();
   }
 
   private StateOutline swappedHalves() {
@@ -749,6 +762,7 @@ class DishonestStatePeerTest {
     new Server("honest").offering(lower);
 
     assertBeginsWith(lower);
+    assertThat(liar.reason).as("the signers have lied, not the peer").isEmpty();
   }
 
   @Test
