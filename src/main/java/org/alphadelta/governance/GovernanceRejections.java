@@ -2,10 +2,13 @@ package org.alphadelta.governance;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.base.Joiner;
+import java.util.List;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 
@@ -29,6 +32,7 @@ public final class GovernanceRejections {
   public static final String ALREADY_ATTESTED = "already-attested";
   public static final String PARAMETERS_NOT_PINNED = "parameters-not-pinned";
   public static final String ACCOUNTS_MISSING = "accounts-missing";
+  public static final String ATTESTATIONS_MISSING = "attestations-missing";
   public static final String OVER_BUDGET = "proposal-over-budget";
   public static final String UNUSABLE = "proposal-unusable";
   public static final String GENESIS_NOT_REBUILT = "genesis-not-rebuilt";
@@ -244,6 +248,19 @@ public final class GovernanceRejections {
             "This node has the parameter files, but not yet the %s that they name. It requests"
                 + " the accounts from its peers; vote again once they have arrived.",
             accounts));
+  }
+
+  /**
+   * Returns the refusal of a Yes while {@code needed} of these founders' attestations are missing.
+   */
+  public static Rejection attestationsMissing(long needed, List<Address> founders) {
+    return Rejection.of(
+        ATTESTATIONS_MISSING,
+        lenientFormat(
+            "This node lacks the genesis attestations of %s more of the founders %s, so an approved"
+                + " upgrade would get no certificate and halt the network. Have these founders start"
+                + " their nodes, or connect to a node that has the attestations; then vote again.",
+            needed, Joiner.on(", ").join(founders)));
   }
 
   /** Returns the refusal of a Yes on a proposal whose files can never yield a genesis. */

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
 
@@ -24,6 +25,8 @@ public sealed interface GovernorCommand {
    * @param rebuilt the hashes of the proposed genesis blocks, which only a Yes vote needs. The
    *     caller must compute them from the local parameter files for each vote, to prove that the
    *     node still has those files.
+   * @param uncertifiable why this node could not build the upgrade's certificate, which forbids a
+   *     Yes
    */
   record CastVote(
       GovernanceContext context,
@@ -31,7 +34,8 @@ public sealed interface GovernorCommand {
       PublicKey self,
       Hash proposal,
       Ballot ballot,
-      Optional<GenesisPairId> rebuilt)
+      Optional<GenesisPairId> rebuilt,
+      Optional<Rejection> uncertifiable)
       implements GovernorCommand {}
 
   /**

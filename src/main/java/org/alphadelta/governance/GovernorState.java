@@ -216,7 +216,8 @@ public final class GovernorState {
     List<GovernorEvent> events = new ArrayList<>();
     if (c.ballot() == Ballot.YES) {
       Optional<Rejection> unprepared =
-          checkPrepared(c.state().proposal(c.proposal()).orElseThrow(), c.rebuilt());
+          checkPrepared(c.state().proposal(c.proposal()).orElseThrow(), c.rebuilt())
+              .or(c::uncertifiable);
       if (unprepared.isPresent()) {
         return new Refused(unprepared.get());
       }

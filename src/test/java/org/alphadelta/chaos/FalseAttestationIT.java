@@ -1,6 +1,7 @@
 package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,15 +108,25 @@ class FalseAttestationIT {
   }
 
   @Test
-  void aWithheldAttestationIsNamedBeforeTheVoteAndAfterTheApproval() throws Exception {
+  void aMissingAttestationForbidsAYesAndIsNamedIfItIsLostAfterTheVote() throws Exception {
 
     try (LiveNetwork network =
         LiveNetwork.found(directory.resolve("homes"), 1, ChainTiming.ON_DEMAND)) {
       LiveMember founder = network.members().getFirst();
-      network.start(founder, withholding());
+      Path withholding = withholding();
+      network.start(founder, withholding);
       ProposedUpgrade upgrade = ProposedUpgrade.submit(network, ChainTiming.ON_DEMAND);
       awaitNamed(founder, ConditionCode.PREFLIGHT_FAILED);
+      assertThatThrownBy(() -> upgrade.vote(founder, "yes"))
+          .hasMessageContaining("founders " + founder.address());
+
+      network.kill(founder);
+      network.start(founder);
+      ProposedUpgrade.await(
+          "the attestation", () -> attested(founder) == 1 && founder.height(ChainKind.ALPHA) > 0);
       upgrade.approve(network.members());
+      network.kill(founder);
+      network.start(founder, withholding);
       upgrade.activate();
       awaitNamed(founder, ConditionCode.UPGRADE_STALLED);
     }

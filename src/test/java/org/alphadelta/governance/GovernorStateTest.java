@@ -253,7 +253,8 @@ class GovernorStateTest {
 
   private GovernorDecision decideVote(Ballot ballot) {
     return state.decide(
-        new GovernorCommand.CastVote(polls.context(), polls.state, v(2), id, ballot, onDisk));
+        new GovernorCommand.CastVote(
+            polls.context(), polls.state, v(2), id, ballot, onDisk, Optional.empty()));
   }
 
   private GovernorDecision decideReadiness() {

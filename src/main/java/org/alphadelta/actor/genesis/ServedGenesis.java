@@ -1,7 +1,11 @@
 package org.alphadelta.actor.genesis;
 
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
 import org.alphadelta.genesis.UpgradeCertificate;
 
@@ -14,5 +18,17 @@ public record ServedGenesis(
   public ServedGenesis {
     attestations = List.copyOf(attestations);
     certificates = List.copyOf(certificates);
+  }
+
+  /** Returns how many more attestations the certificate of an upgrade of this pair needs, or 0. */
+  public long attestationsNeeded() {
+    return Math.max(0, Pins.of(pair).needed() - attestations.size());
+  }
+
+  /** Returns the founding governors whose attestations this node lacks, sorted by key. */
+  public List<PublicKey> unattested() {
+    SortedSet<PublicKey> missing = new TreeSet<>(Pins.of(pair).governors());
+    attestations.forEach(one -> missing.remove(one.attestation().governor()));
+    return List.copyOf(missing);
   }
 }

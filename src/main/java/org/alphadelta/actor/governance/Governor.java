@@ -24,6 +24,7 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.Submission;
 import org.alphadelta.actor.genesis.GenesisStore;
+import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -64,22 +65,24 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   /** A parameter file has been verified against its content id and stored. */
   public record ParametersStored(Cid cid, long size) implements Command {}
 
+  /** The genesis pairs that this node serves, with their attestations. Sent after each change. */
+  public record Served(Map<GenesisPairId, ServedGenesis> pairs) implements Command {}
+
   /** The genesis store has reported why the accounts of some open proposals are not stored. */
   private record Obstructed(Map<Hash, Rejection> byProposal) implements Command {}
 
   /**
-   * Retries an operator's Yes vote that was waiting for the proposal's parameter files. Sent when
-   * the proposed genesis has been built from these files, or after {@link #YES_TIMEOUT}.
+   * Retries an operator's Yes vote when nothing is missing any more, or after {@link #YES_TIMEOUT}.
    */
   private record YesDue() implements Command {}
 
   /**
-   * An operator's Yes vote that is delayed until the proposal's parameter files are stored.
+   * An operator's Yes vote that is delayed until missing files or attestations are stored.
    *
-   * @param unpinned the error "parameter files not stored", with which the delayed vote is refused
-   *     if the operator casts another vote in the meantime
+   * @param missing the error with which the delayed vote is refused if the operator casts another
+   *     vote in the meantime
    */
-  private record EarlyYes(Cast cast, Rejection unpinned) {}
+  private record EarlyYes(Cast cast, Rejection missing) {}
 
   /** Notifications from this actor to the node. */
   public sealed interface Notification extends LocalMessage {}
@@ -115,6 +118,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   private final ActorRef<Command> selfRef;
   private Optional<EarlyYes> early = Optional.empty();
   private Map<Hash, Rejection> obstructed = Map.of();
+  private StoredAttestations attestations = new StoredAttestations(Map.of());
   private List<String> warnings = List.of();
 
   /**
@@ -126,7 +130,8 @@ public final class Governor extends GovernorJournal<Governor.Command> {
   /**
    * How long an operator's Yes vote waits for the proposal's parameter files to be recorded in the
    * journal. Even files that are already on disk are recorded only shortly after the proposal
-   * appears on chain. This must be shorter than the admin port's request timeout.
+   * appears on chain. It waits as long for genesis attestations. This must be shorter than the
+   * admin port's request timeout.
    */
   static final Duration YES_TIMEOUT = Duration.ofSeconds(3);
 
@@ -181,7 +186,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
       case Observe observe -> observe(journal, observe);
       case Cast cast -> {
         // A Yes is final, so a waiting Yes must not take effect after a newer vote.
-        takeEarly().ifPresent(yes -> refuse(yes.cast(), yes.unpinned()));
+        takeEarly().ifPresent(yes -> refuse(yes.cast(), yes.missing()));
         yield cast(journal, cast, refused -> waitOrRefuse(cast, refused));
       }
       case YesDue due ->
@@ -190,6 +195,11 @@ public final class Governor extends GovernorJournal<Governor.Command> {
               .map(yes -> cast(journal, yes, refused -> refuse(yes, refused)))
               .orElseGet(() -> Effect().none());
       case ParametersStored stored -> stored(journal, stored);
+      case Served served -> {
+        attestations = new StoredAttestations(served.pairs());
+        retryIfPrepared(journal.state());
+        yield Effect().none();
+      }
       case Obstructed(Map<Hash, Rejection> now) -> {
         obstructed = now;
         warn();
@@ -240,7 +250,8 @@ public final class Governor extends GovernorJournal<Governor.Command> {
             environment.validatorIn(snapshot.source()).orElse(self.get()).publicKey(),
             cast.proposal(),
             cast.ballot(),
-            cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty()),
+            cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty(),
+            attestations.check(snapshot)),
         after -> duties.sendVote(chain.get(), cast),
         refused -> {
           if (self.get() instanceof RemoteSigner
@@ -295,12 +306,22 @@ public final class Governor extends GovernorJournal<Governor.Command> {
 
   private void waitOrRefuse(Cast cast, Rejection refused) {
     if (refused.code().equals(GovernanceRejections.PARAMETERS_NOT_PINNED)
-        || refused.code().equals(GovernanceRejections.ACCOUNTS_MISSING)) {
+        || refused.code().equals(GovernanceRejections.ACCOUNTS_MISSING)
+        || refused.code().equals(GovernanceRejections.ATTESTATIONS_MISSING)) {
       early = Optional.of(new EarlyYes(cast, refused));
       timers.startSingleTimer(new YesDue(), YES_TIMEOUT);
     } else {
       refuse(cast, refused);
     }
+  }
+
+  private void retryIfPrepared(GovernorState state) {
+    early
+        .map(yes -> yes.cast().proposal())
+        .filter(proposal -> state.rebuilt(proposal).isPresent())
+        .flatMap(this::chainOf)
+        .filter(chain -> attestations.check(chain.snapshot()).isEmpty())
+        .ifPresent(chain -> selfRef.tell(new YesDue()));
   }
 
   private Optional<EarlyYes> takeEarly() {
@@ -337,9 +358,7 @@ public final class Governor extends GovernorJournal<Governor.Command> {
         new GovernorCommand.PinParameters(asking.get().chain(), stored.cid(), stored.size()),
         after -> {
           chains.values().forEach(chain -> duties.proceed(after, chain));
-          if (early.flatMap(yes -> after.rebuilt(yes.cast().proposal())).isPresent()) {
-            selfRef.tell(new YesDue());
-          }
+          retryIfPrepared(after);
         },
         refused -> {});
   }

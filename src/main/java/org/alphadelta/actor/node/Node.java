@@ -244,7 +244,10 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       case FromRatifier from -> onRatifier(from.notification());
       case FromUpgrade from -> onUpgrade(from.notification());
       case FromFetcher from -> onFetcher(from.notification());
-      case Serving serving -> board.serving(serving.now());
+      case Serving serving -> {
+        board.serving(serving.now());
+        children.governor().tell(new Governor.Served(serving.now().pairs()));
+      }
       case FromGenesisStore from -> onGenesisStore(from.notification());
       case FromPair from -> onPair(from.notification());
       case FromInheritor(Inheritor.Progress progress) -> {

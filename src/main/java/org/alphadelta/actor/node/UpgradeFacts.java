@@ -1,13 +1,8 @@
 package org.alphadelta.actor.node;
 
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.actor.health.Facts;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Progression;
 
 /** Finds out what an upgrade of the current chains lacks, for the node's conditions. */
@@ -15,12 +10,9 @@ final class UpgradeFacts {
   private UpgradeFacts() {}
 
   static Optional<Facts.Unattested> unattested(ServedGenesis source) {
-    Pins founders = Pins.of(source.pair());
-    SortedSet<PublicKey> missing = new TreeSet<>(founders.governors());
-    source.attestations().forEach(one -> missing.remove(one.attestation().governor()));
-    long needed = founders.needed() - source.attestations().size();
+    long needed = source.attestationsNeeded();
     return needed > 0
-        ? Optional.of(new Facts.Unattested(needed, List.copyOf(missing)))
+        ? Optional.of(new Facts.Unattested(needed, source.unattested()))
         : Optional.empty();
   }
 

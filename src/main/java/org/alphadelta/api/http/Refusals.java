@@ -31,6 +31,7 @@ public final class Refusals {
           GovernanceRejections.ALREADY_ATTESTED,
           GovernanceRejections.PARAMETERS_NOT_PINNED,
           GovernanceRejections.ACCOUNTS_MISSING,
+          GovernanceRejections.ATTESTATIONS_MISSING,
           GovernanceRejections.OVER_BUDGET,
           GovernanceRejections.GENESIS_NOT_REBUILT,
           GovernanceRejections.ALREADY_DECIDED,

@@ -24,11 +24,13 @@ import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.actor.chain.Submission;
 import org.alphadelta.actor.genesis.GenesisStore;
+import org.alphadelta.actor.genesis.ServedGenesis;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisHeader;
@@ -88,6 +90,7 @@ class GovernorTest extends RestartedActorTest {
                     Optional.of(told.getRef().narrow()))),
             "governor");
     assertThat(next()).isEqualTo(new Governor.Recovered());
+    attestedBy(3);
     Map<Cid, Long> pinned = new TreeMap<>();
     for (Object event : life.journal(Streams.GOVERNOR)) {
       if (event instanceof GovernorEvent.ParametersPinned file) {
@@ -97,6 +100,12 @@ class GovernorTest extends RestartedActorTest {
     if (!pinned.isEmpty()) {
       assertThat(next()).isEqualTo(new GenesisStore.Keep(pinned));
     }
+  }
+
+  private void attestedBy(int founders) {
+    ServedGenesis served =
+        new ServedGenesis(SOURCE, Pairs.attestations(SOURCE, 1, founders), List.of());
+    governor.tell(new Governor.Served(Map.of(SOURCE.id(), served)));
   }
 
   private void observe() {
@@ -242,6 +251,40 @@ class GovernorTest extends RestartedActorTest {
                 TARGET.delta().hash(),
                 true),
             new GovernorEvent.VoteCast(SOURCE.alpha().hash(), proposal, Ballot.YES));
+  }
+
+  @Test
+  void refusesOnlyAYesWhileACertificateWouldLackAttestations() {
+    attestedBy(2);
+    prepare();
+    cast(proposal, Ballot.YES);
+    cast(proposal, Ballot.NO); // ends the wait of the Yes
+
+    assertThat(order())
+        .isInstanceOfSatisfying(
+            CommandResult.Refused.class,
+            refused -> assertThat(refused.code()).isEqualTo("attestations-missing"))
+        .asString()
+        .contains("1 more", address(3), address(4))
+        .doesNotContain(address(1));
+    assertThat(order())
+        .isEqualTo(
+            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+  }
+
+  private static String address(int validator) {
+    return new Address(SOURCE.id().network(), Actors.v(validator)).toString();
+  }
+
+  @Test
+  void aYesWaitsForAttestationsThatAreOnTheirWay() {
+    governor.tell(new Governor.Served(Map.of()));
+    prepare();
+    cast(proposal, Ballot.YES);
+    attestedBy(2);
+    attestedBy(3);
+
+    assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
   }
 
   @Test

@@ -25,6 +25,7 @@ class RefusalsTest {
         "readiness-frozen",
         "already-attested",
         "parameters-not-pinned",
+        "attestations-missing",
         "genesis-not-rebuilt",
         "already-decided",
         "wrong-sequence",
