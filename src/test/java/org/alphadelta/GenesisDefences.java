@@ -75,6 +75,18 @@ final class GenesisDefences {
                   ".ifPresentOrElse(",
                   ".filter(why -> false).ifPresentOrElse(")),
           row(
+              "GENESIS_DOWNLOADS_BOUNDED",
+              "actor.genesis.OldFounderSearchTest#untrustedPeersShareADiskBudgetThatDoesNotBindAConfiguredPeer",
+              edit("actor.genesis.GenesisDownloads", "bytes <= freeBytes", "true")),
+          row(
+              "GENESIS_CONFIGURED_PEER_HAS_ROOM",
+              "actor.genesis.OldFounderSearchTest#untrustedPeersShareADiskBudgetThatDoesNotBindAConfiguredPeer",
+              edit("actor.genesis.GenesisDownloads", "reserved.contains(one.getKey())", "false")),
+          row(
+              "YES_NEEDS_ATTESTATIONS",
+              "actor.governance.GovernorTest#refusesOnlyAYesWhileACertificateWouldLackAttestations",
+              edit("governance.GovernorState", ".or(c::uncertifiable)", "")),
+          row(
               "GENESIS_POOL_MANIFESTS",
               "actor.genesis.AttestationPoolTest",
               edit(

@@ -5,6 +5,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,17 +29,28 @@ import org.alphadelta.genesis.GenesisCommand;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.HeapShortage;
+import org.alphadelta.genesis.Manifest;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.genesis.ChunkFiles;
 import org.alphadelta.wire.GenesisMessage;
+import org.alphadelta.wire.PeerClass;
 
 /**
  * Downloads a genesis under each list of chunk hashes that enough governors attest. Old founders'
  * keys can attest the true pair with false lists, and only the complete content tells them apart.
  * The downloads run side by side, each with the peers that offered its list, so a false one cannot
- * hold up the true one. The quotas of {@link OfferedAttestations} limit their number.
+ * hold up the true one.
+ *
+ * <p>All untrusted peers share one disk budget. Each configured peer or committee member has a few
+ * downloads outside it, so that no other peer can keep it from serving.
  */
 final class GenesisDownloads {
+  /** The disk budget of untrusted peers' downloads, in bytes. It holds two of the largest pairs. */
+  private static final long SHARED_BYTES = 4L * Manifest.MAX_SIZE;
+
+  /** With its quota of attestations, one peer can bring at most this many lists to 67 %. */
+  private static final int PER_KNOWN_PEER = OfferedAttestations.PER_GOVERNOR * 3 / 2;
+
   /** A download, and the connections whose files do not match its chunk hashes. */
   private record Attempt(Download<PeerConnection> download, Set<PeerConnection> differing) {}
 
@@ -65,9 +77,10 @@ final class GenesisDownloads {
     }
     Map<Hash, Agreed> agreed = offered.tally().agreed();
     Set<Hash> before = Set.copyOf(running.keySet());
-    running.keySet().retainAll(agreed.keySet());
+    Map<Hash, Agreed> admitted = admit(agreed, peers);
+    running.keySet().retainAll(admitted.keySet());
     unusable.keySet().retainAll(agreed.keySet());
-    agreed.forEach(this::advance);
+    admitted.forEach(this::advance);
     if (!running.keySet().equals(before)) {
       deleteOtherChunks();
     }
@@ -75,8 +88,40 @@ final class GenesisDownloads {
     return whole;
   }
 
+  /** Returns the downloads that have room. The smallest go first, so huge lies displace nothing. */
+  private Map<Hash, Agreed> admit(Map<Hash, Agreed> agreed, Collection<PeerConnection> peers) {
+    Set<Hash> reserved =
+        peers.stream()
+            .filter(peer -> peer.peerClass() != PeerClass.STRANGER)
+            .flatMap(
+                peer ->
+                    offered.mostAttested(peer).filter(agreed::containsKey).limit(PER_KNOWN_PEER))
+            .collect(Collectors.toSet());
+    List<Map.Entry<Hash, Agreed>> usable =
+        agreed.entrySet().stream()
+            .filter(one -> !unusable.containsKey(one.getKey()))
+            .sorted(Comparator.comparingLong(one -> one.getValue().size()))
+            .toList();
+    Map<Hash, Agreed> admitted = new LinkedHashMap<>();
+    long freeBytes = SHARED_BYTES;
+    for (Map.Entry<Hash, Agreed> one : usable) {
+      long bytes = reserved.contains(one.getKey()) ? 0 : mostBytes(one.getValue());
+      if (bytes <= freeBytes) {
+        freeBytes -= bytes;
+        admitted.put(one.getKey(), one.getValue());
+      }
+    }
+    return admitted;
+  }
+
+  /** Counts whole chunks, because the attested size may be a lie too. */
+  private static long mostBytes(Agreed agreed) {
+    return (long) Manifest.CHUNK_BYTES
+        * (agreed.alpha().chunks().size() + agreed.delta().chunks().size());
+  }
+
   private void advance(Hash subject, Agreed agreed) {
-    if (whole.isPresent() || unusable.containsKey(subject)) {
+    if (whole.isPresent()) {
       return;
     }
     Optional<HeapShortage> shortage = HeapShortage.of(agreed.size(), heapBytes);

@@ -1,7 +1,9 @@
 package org.alphadelta.actor.genesis;
 
+import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multisets;
 import com.google.common.collect.SetMultimap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -121,5 +123,12 @@ final class OfferedAttestations {
   /** Returns the subjects of the attestations that a connection has offered. */
   Set<Hash> subjects(PeerConnection from) {
     return Set.copyOf(open.getOrDefault(from, ImmutableSetMultimap.of()).values());
+  }
+
+  /** Returns a connection's subjects, first those for which it has offered the most governors. */
+  Stream<Hash> mostAttested(PeerConnection from) {
+    ImmutableMultiset<Hash> subjects =
+        ImmutableMultiset.copyOf(open.getOrDefault(from, ImmutableSetMultimap.of()).values());
+    return Multisets.copyHighestCountFirst(subjects).elementSet().stream();
   }
 }

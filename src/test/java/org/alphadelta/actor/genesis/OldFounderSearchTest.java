@@ -46,8 +46,12 @@ class OldFounderSearchTest {
     final Bytes alpha;
 
     Server(String name, Bytes alpha) {
+      this(name, alpha, PeerClass.STRANGER);
+    }
+
+    Server(String name, Bytes alpha, PeerClass rank) {
       this.alpha = alpha;
-      this.connection = FakePeer.connection(inbox.getRef(), name, PeerClass.STRANGER);
+      this.connection = FakePeer.connection(inbox.getRef(), name, rank);
       search.opened(connection);
     }
 
@@ -147,6 +151,35 @@ class OldFounderSearchTest {
     assertThat(liar.serves()).isZero();
     assertThat(search.progress().sentence()).contains("-Xmx");
     finishesWith(honest());
+  }
+
+  @Test
+  void untrustedPeersShareADiskBudgetThatDoesNotBindAConfiguredPeer() {
+    search =
+        new GenesisSearch(
+            Pins.of(TRUE), new ChunkFiles(new FileDisk(), new HomeLayout(home)), Long.MAX_VALUE);
+    for (int shorter = 5; shorter > 2; shorter--) {
+      assertThat(isAskedForAHugeFile(PeerClass.STRANGER, shorter)).isTrue();
+    }
+
+    assertThat(isAskedForAHugeFile(PeerClass.STRANGER, 2)).isFalse();
+    assertThat(isAskedForAHugeFile(PeerClass.PINNED, 1)).isTrue();
+    finishesWith(honest());
+  }
+
+  /** Connects a peer that offers a file of almost the largest size. */
+  private boolean isAskedForAHugeFile(PeerClass rank, int bytesShorter) {
+    Manifest huge =
+        new Manifest(
+            Manifest.MAX_SIZE - bytesShorter,
+            Collections.nCopies(Manifest.MAX_CHUNKS, TRUE.id().alpha()));
+    Server peer = new Server("peer " + bytesShorter, GARBAGE, rank);
+    assertThat(peer.offers(Pairs.withManifest(TRUE, Actors.pair(1), huge))).isOne();
+    return peer.inbox.getAllReceived().stream()
+        .anyMatch(
+            command ->
+                command instanceof Peer.Send send
+                    && send.frame().message() instanceof GenesisMessage.GenesisChunkRequest);
   }
 
   @Test
