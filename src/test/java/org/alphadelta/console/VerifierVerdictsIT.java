@@ -41,6 +41,7 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.CertificateSamples;
 import org.alphadelta.genesis.ChangedUpgrade;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.genesis.UpgradeVerdict;
@@ -356,7 +357,9 @@ class VerifierVerdictsIT {
     Pins other = Pins.of(with(id, "delta", id.alpha()), ChangedUpgrade.SOURCE.committee());
     String certificate = ChangedUpgrade.CERTIFICATE.canonical().hex();
     assertThat(upgrades(right, certificate)).isEqualTo("1");
-    assertThat(upgrades(other, certificate)).isEqualTo("bad-certificate");
+    assertThat(upgrades(other, certificate)).as("followed upgrades").isEqualTo("0");
+    assertThat(Trust.of(other).judge(ChangedUpgrade.CERTIFICATE, TestChains.VERIFIER))
+        .isInstanceOf(Trust.Verdict.RuledOut.class);
     assertThat(UpgradeCertificates.verify(ChangedUpgrade.CERTIFICATE, other, TestChains.VERIFIER))
         .isInstanceOf(UpgradeVerdict.Refused.class);
   }
