@@ -101,8 +101,11 @@ final class ImportTrial {
     peers.add(
         adversary.peer(
             new Remote.Identity("former member", PeerClass.STRANGER, List.of()),
-            4,
-            () -> adversary.forger(index - 1).forgeUpgrade()));
+            3,
+            () ->
+                dice.chance(60)
+                    ? adversary.forger(index - 1).forgeClosing()
+                    : adversary.forger(index - 1).forgeUpgrade()));
     List<PublicKey> others = activated.get(index).pair().committee().without(Set.of(member)).keys();
     for (PublicKey key : others) {
       Remote.Identity identity = new Remote.Identity(key.brief(), PeerClass.PINNED, List.of(key));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
 import com.google.common.collect.Maps;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,6 +45,9 @@ import org.alphadelta.wire.PeerClass;
  * anything false.
  */
 final class NodeRun {
+  /** Every run begins long after the last true block. */
+  private static final Instant STARTED = Instant.EPOCH.plus(Duration.ofDays(1));
+
   private final Victim victim;
   private final List<Remote> remotes;
   private final Dice dice;
@@ -234,7 +238,7 @@ final class NodeRun {
         Pairs.settings(
             Keyring.BENEFICIARY,
             1,
-            () -> Instant.ofEpochMilli(actors.millis()),
+            () -> STARTED.plusMillis(actors.millis()),
             () -> actors.millis() * 1_000_000);
     AlphaView alpha = new StoredAlphaView(real.alpha().origin(), both.getFirst());
     for (ChainStore blocks : both) {

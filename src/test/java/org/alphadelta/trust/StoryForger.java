@@ -105,6 +105,19 @@ final class StoryForger {
             new Generation(base.pair(), base.attestations(), alpha, delta, base.certificate())));
   }
 
+  /** Returns the true upgrade with another closing block on Delta, which no certificate names. */
+  Story forgeClosing() {
+    Generation base = truth.get(index);
+    Chain delta =
+        forger.follow(forger.startIn(base.delta(), base.delta().changes().size()), base.alpha());
+    return truth.continued(
+        index,
+        List.of(
+            new Generation(
+                base.pair(), base.attestations(), base.alpha(), delta, base.certificate()),
+            truth.get(index + 1).upTo(0, 0)));
+  }
+
   /** Puts the attestations of another genesis into a true certificate. */
   private Story relabeled(Generation base) {
     Optional<UpgradeCertificate> certificate =
