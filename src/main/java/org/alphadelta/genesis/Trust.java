@@ -384,13 +384,14 @@ public final class Trust {
     return dispute(pair.chain(ChainKind.ALPHA)).or(() -> known.rivals(pair.chain(ChainKind.DELTA)));
   }
 
-  /** Returns any dispute, except over chains whose upgrade is part of the own history. */
+  /** Returns any dispute, except over chains that this node has left in an upgrade. */
   public Optional<Dispute> dispute() {
     return known.shown().stream()
         .map(History::chain)
         .filter(
             chain ->
                 inUse()
+                    .filter(upgrade -> isOwn(History.of(upgrade.target().chain(ChainKind.ALPHA))))
                     .noneMatch(upgrade -> upgrade.source().chain(chain.kind()).hasPlaceOf(chain)))
         .flatMap(chain -> dispute(chain).stream())
         .findFirst();

@@ -12,6 +12,22 @@ import org.alphadelta.ledger.History;
 import org.junit.jupiter.api.Test;
 
 class DisputedAnchorTest {
+  @Test
+  void rivalDeltaHistoriesAreNamedUntilTheNodeLeavesTheSourceChains() {
+    Trust trust = Trust.of(Pins.of(ChangedUpgrade.SOURCE)).confirmed(ChangedUpgrade.CERTIFICATE);
+    for (String block : List.of("true", "forged")) {
+      trust =
+          trust.shown(
+              new History(
+                  ChangedUpgrade.CHAINS.delta.chain(),
+                  List.of(new Anchor(1, Hashes.hash(block))),
+                  Optional.empty()));
+    }
+
+    assertThat(trust.dispute()).isPresent();
+    assertThat(trust.accepted(ChangedUpgrade.TARGET.id()).dispute()).isEmpty();
+  }
+
   /** Any other refusal would make a joiner drop the honest peer that sent the block. */
   @Test
   void aRivalAlphaHistoryDoesNotRefuteATrueDeltaBlock() {
