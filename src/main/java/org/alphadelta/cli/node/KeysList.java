@@ -144,9 +144,16 @@ final class KeysList extends ContextCommand {
   }
 
   private static KeyNeedJson filled(KeyNeedJson need, NodeConfig config, Optional<Path> file) {
+    if (config.hasRemoteSigner()) {
+      // With --home, the operator would have to bring the private key to the node's host.
+      return new KeyNeedJson(
+          need.code(),
+          need.sentence()
+              .replace("run: ", "run on the signer's host: ")
+              .replace(KeyNeedJson.KEY_OPTIONS, "--node URL --key FILE --passphrase-file FILE"));
+    }
     String options =
-        file.filter(local -> !config.hasRemoteSigner())
-            .map(local -> "--key " + local + " --passphrase-file " + config.passphraseFile())
+        file.map(local -> "--key " + local + " --passphrase-file " + config.passphraseFile())
             .orElse("--key FILE --passphrase-file FILE");
     return new KeyNeedJson(
         need.code(),
