@@ -40,6 +40,14 @@ final class TrustDefences {
               "actor.genesis.HeldCertificatesTest#retiredKeysCannotUpgradeAnOldChainOnWhichThisNodeIsBehind",
               edit("genesis.Trust", "hasRoom && !pins.retires(upgrade.source())", "hasRoom")),
           row(
+              "TRUST_REVOKED_UPGRADE",
+              "actor.genesis.SuccessionJoinTest#stopsIfANewPinRulesOutTheUpgradeThatItHasFollowed",
+              edit("actor.genesis.FollowedSuccession", "journal.hasAccepted(target)", "false")),
+          row(
+              "TRUST_RETIRED_SOURCE",
+              "actor.node.InheritorTest#takesNoAccountsFromChainsBeforeThePinnedGeneration",
+              edit("actor.node.Inheritor", "if (trustsSource())", "if (true)")),
+          row(
               "TRUST_EVIDENCE_LIMIT",
               "actor.genesis.HeldCertificatesTest#retiredKeysCanStoreOnlyAFewCertificatesAndNeverDisplaceTheOneInUse",
               edit("actor.genesis.HeldCertificates", "< MAX_EVIDENCE", "< 99")),

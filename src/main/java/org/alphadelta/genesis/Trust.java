@@ -131,6 +131,15 @@ public final class Trust {
     return pins.check(history).or(() -> checkOwn(history));
   }
 
+  /**
+   * Returns why the pin file excludes an upgrade, unless a trusted one leads to the same genesis.
+   */
+  public Optional<Rejection> revokes(UpgradeCertificate certificate) {
+    GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
+    return pins.check(certificate.history())
+        .filter(why -> inUse().noneMatch(upgrade -> upgrade.target().equals(target)));
+  }
+
   private Optional<Rejection> checkOwn(History history) {
     return known.own().stream()
         .filter(history::contradicts)

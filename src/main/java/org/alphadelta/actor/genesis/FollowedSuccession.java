@@ -10,7 +10,10 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.CachedGenesisCheck;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.Succession;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
 import org.alphadelta.store.genesis.CachedGenesis;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.signing.FileSignState;
@@ -57,6 +60,27 @@ final class FollowedSuccession {
                 .map(files::path)
                 .takeWhile(environment.disk()::exists)
                 .count());
+  }
+
+  /**
+   * Returns why the node must stop, if a new pin file excludes an upgrade that it has followed. A
+   * home accepts only one genesis of a generation, so it could never follow the true upgrade.
+   */
+  Optional<String> misled(GenesisState journal) {
+    for (UpgradeCertificate followed :
+        new CertificateStore(environment.disk(), environment.home()).all()) {
+      GenesisPairId target = UpgradeCertificates.successor(followed.terms());
+      Optional<Rejection> why = environment.trust().get().revokes(followed);
+      if (why.isPresent() && journal.hasAccepted(target)) {
+        return Optional.of(
+            "this node has joined "
+                + target
+                + " through an upgrade that the pin file rules out: "
+                + why.get().sentence()
+                + " Check the pin file. If it is right, join again with a new home; see docs/runbooks/joining.md");
+      }
+    }
+    return Optional.empty();
   }
 
   private boolean holds(PublicKey key) {

@@ -169,6 +169,10 @@ final class GenesisBootstrap {
   }
 
   Step begin(GenesisState journal) {
+    Optional<String> misled = succession.misled(journal);
+    if (misled.isPresent()) {
+      return Step.run(() -> links.node().tell(new Contradicted(misled.get())));
+    }
     begun = true;
     journal
         .accepted(environment.pins().network(), environment.pins().generation())

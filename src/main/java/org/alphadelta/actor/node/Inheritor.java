@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import org.alphadelta.genesis.Pins;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -103,7 +104,7 @@ final class Inheritor extends AbstractOnMessageBehavior<Inheritor.Command> {
     this.links = links;
     this.timers = timers;
     this.stores = new InheritedStores(node.disk(), node.home());
-    this.source = new SourceProgress(task.hasSource());
+    this.source = new SourceProgress(task.hasSource() && trustsSource());
     this.replies = context.messageAdapter(GenesisFetcher.InheritanceFound.class, Found::new);
     timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, TICK);
   }
@@ -111,7 +112,11 @@ final class Inheritor extends AbstractOnMessageBehavior<Inheritor.Command> {
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case SourceAdvanced(ChainLedger.View view) -> source.advanced(view);
+      case SourceAdvanced(ChainLedger.View view) -> {
+        if (trustsSource()) {
+          source.advanced(view);
+        }
+      }
       case Searched searched -> search = search == Search.RUNNING ? Search.ENDED : search;
       case Found(GenesisFetcher.InheritanceFound found) ->
           fetched.put(found.proof().kind(), found.proof());
@@ -125,6 +130,17 @@ final class Inheritor extends AbstractOnMessageBehavior<Inheritor.Command> {
     timers.cancelAll();
     report(Optional.empty());
     return this;
+  }
+
+  /**
+   * No checkpoint protects chains before the pinned generation, so keys that have left may have
+   * supplied their last blocks. Only a member relies on them, while block 1 may need its vote.
+   */
+  private boolean trustsSource() {
+    Pins pins = node.pins();
+    boolean isRetired = pins.areOf(pair.id()) || pins.retires(pair.id());
+    return !isRetired
+        || (pins.blocks().isEmpty() && node.validatorIn(pair.committee()).isPresent());
   }
 
   private void tick() {

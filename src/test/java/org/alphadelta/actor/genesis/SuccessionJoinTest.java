@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.actor.ActorSystemRun;
 import org.alphadelta.actor.FakePeer;
@@ -23,10 +24,14 @@ import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.RestartedActorTest;
 import org.alphadelta.actor.peer.Peers;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.ledger.BlockPin;
+import org.alphadelta.ledger.History;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -46,6 +51,7 @@ import org.junit.jupiter.api.Test;
 class SuccessionJoinTest extends RestartedActorTest {
 
   private boolean follows = true;
+  private Pins pins = Pairs.pins(FIRST);
   private NodeEnvironment environment;
   private TestProbe<GenesisFetcher.Notification> node;
   private TestProbe<GenesisStore.Notification> alarms;
@@ -54,7 +60,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
   @Override
   protected void live() {
-    environment = Pairs.observer(home, FIRST);
+    environment = Pairs.machine(home, pins, Optional.empty());
     life = new ActorSystemRun(home);
     node = life.probe();
     alarms = life.probe();
@@ -139,6 +145,24 @@ class SuccessionJoinTest extends RestartedActorTest {
     GenesisFetcher.Verified again = next(GenesisFetcher.Verified.class);
     assertThat(again.pair()).isEqualTo(THIRD);
     assertThat(again.source()).isEqualTo(GenesisSource.CACHE);
+  }
+
+  @Test
+  void stopsIfANewPinRulesOutTheUpgradeThatItHasFollowed() {
+    searches();
+    FakePeer oldKeys = peer("old-keys");
+    tells(oldKeys, FIRST, ONE);
+    tells(oldKeys, SECOND);
+    serve(oldKeys, SECOND);
+    assertThat(next(GenesisFetcher.Verified.class).pair()).isEqualTo(SECOND);
+
+    History neverSplit = History.of(FIRST.id().chain(ChainKind.ALPHA));
+    pins =
+        pins.withBlocks(
+            Map.of(ChainKind.ALPHA, BlockPin.of(neverSplit, 1_000_000, FIRST.id().delta())));
+    restart();
+    assertThat(node.expectMessageClass(GenesisFetcher.Contradicted.class).toString())
+        .contains(SECOND.id().toString(), "pin-contradicted", "a new home");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.alphadelta.actor.node;
 
+import org.alphadelta.genesis.Pins;
 import static org.alphadelta.core.chain.ChainKind.ALPHA;
 import static org.alphadelta.core.chain.ChainKind.DELTA;
 import static org.alphadelta.ledger.InheritingChains.ALPHA_ACCOUNTS;
@@ -59,6 +60,7 @@ class InheritorTest extends ActorSystemTest {
   private final Map<ChainKind, LevelBlockStore> stores = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, ChainHead> heads = new EnumMap<>(ChainKind.class);
   private final AtomicBoolean full = new AtomicBoolean();
+  private Pins pins = Pairs.pins(PAIR);
   private TestProbe<Inheritor.Progress> node;
   private TestProbe<GenesisFetcher.Command> fetcher;
   private ActorRef<Inheritor.Command> inheritor;
@@ -88,8 +90,7 @@ class InheritorTest extends ActorSystemTest {
             });
     ChainEnvironment environment =
         new ChainEnvironment(
-            new NodeEnvironment(
-                disk, layout(), TestChains.VERIFIER, Optional.empty(), Pairs.pins(PAIR)),
+            new NodeEnvironment(disk, layout(), TestChains.VERIFIER, Optional.empty(), pins),
             Records.with(
                 Pairs.settings(Actors.v(1)), "retention", Retention.of(10, keptBlocks, 0)));
     inheritor =
@@ -164,6 +165,19 @@ class InheritorTest extends ActorSystemTest {
     ActorSystemRun.awaitMessage(node, now -> now.awaited().isEmpty());
     assertThat(inherited(DELTA)).contains(DELTA_PROOF);
     fetcher.expectNoMessage(Duration.ZERO);
+  }
+
+  @Test
+  void takesNoAccountsFromChainsBeforeThePinnedGeneration() {
+    pins = Pins.of(TARGET);
+    start(0);
+    advance(ALPHA, ACTIVATION);
+    for (int i = 0; i < 3; i++) {
+      tick(1);
+      assertThat(fetcher.expectMessageClass(GenesisFetcher.FindInheritance.class).kind())
+          .isEqualTo(ALPHA);
+    }
+    assertThat(isReady(ALPHA)).isFalse();
   }
 
   @Test
