@@ -67,6 +67,11 @@ final class HistorySearch {
    * while it was away.
    */
   void catchUp(Poll next, Collection<PeerConnection> peers) {
+    if (environment.pins().retires(next.pair().id())) {
+      // No answer would count, and a false own history would make honest peers look like liars.
+      environment.trust().polled(next.pair().id());
+      return;
+    }
     catchUps.add(new PollClock(next, 0));
     update(peers);
     peers.forEach(this::opened);

@@ -1,6 +1,5 @@
 package org.alphadelta.actor.node;
 
-import org.alphadelta.genesis.Pins;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
@@ -21,6 +20,7 @@ import org.alphadelta.actor.health.AwaitedAccounts;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.chain.InheritedStores;

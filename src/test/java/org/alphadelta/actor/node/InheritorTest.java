@@ -1,6 +1,5 @@
 package org.alphadelta.actor.node;
 
-import org.alphadelta.genesis.Pins;
 import static org.alphadelta.core.chain.ChainKind.ALPHA;
 import static org.alphadelta.core.chain.ChainKind.DELTA;
 import static org.alphadelta.ledger.InheritingChains.ALPHA_ACCOUNTS;
@@ -33,6 +32,7 @@ import org.alphadelta.actor.health.AwaitedAccounts.Stage;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.Pins;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.ledger.CertifiedBlock;
