@@ -76,6 +76,10 @@ final class TrustDefences {
               "actor.chain.CheckpointSyncTest#asksForNoBlockUntilThePeersHaveShownTheirChanges",
               edit("actor.chain.BlockFetcher", "trust.awaitsPoll(head.chain())", "false")),
           row(
+              "TRUST_RETIRED_BLOCKS",
+              "actor.chain.CheckpointSyncTest#asksForNoBlockOfAChainBeforeThePinnedGeneration",
+              edit("actor.chain.BlockFetcher", "!trust.get().maySync(head.chain())", "false")),
+          row(
               "TRUST_POLL_BOUNDED",
               "actor.genesis.DishonestStatePeerTest#silentPeersThatKeepConnectingDoNotProlongThePoll",
               edit("actor.genesis.PollClock", "ticks < CONNECT_TICKS", "true")));

@@ -274,6 +274,14 @@ public final class Trust {
             : hasRoom && !pins.retires(upgrade.source()));
   }
 
+  /**
+   * Returns whether peers may supply a chain's blocks. Before the pinned generation, they may only
+   * once the own history has the split.
+   */
+  public boolean maySync(ChainId chain) {
+    return !pins.retires(chain) || history(chain).flatMap(History::split).isPresent();
+  }
+
   /** Adds a certificate that {@link #judge} has found new. */
   public Trust certified(UpgradeCertificate certificate) {
     return with(new Upgrade(certificate));

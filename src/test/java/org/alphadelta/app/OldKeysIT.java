@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,10 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.Passphrase;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
@@ -107,7 +111,7 @@ class OldKeysIT {
 
   /** The twin is a real node with a copy of the home, and never hears of the rotation. */
   @Test
-  void anObserverThatWasAwayDoesNotFollowTheOldKey() throws IOException {
+  void anObserverThatWasAwayDoesNotFollowTheOldKey() throws IOException, KeyFileException {
     try (SoleValidator sole = SoleValidator.found(directory);
         JoinerProcess observer =
             new JoinerProcess(directory, Pins.of(genesis(sole)), List.of(address(sole.start())))) {
@@ -116,8 +120,9 @@ class OldKeysIT {
           .atMost(SoleValidator.PATIENCE)
           .until(() -> observer.ask("/network/delta/block/1").isPresent());
       observer.kill();
+      long longAway = sole.get("/network/alpha/height/latest").body().path("height").asLong() + 60;
       sole.stop();
-      Directories.copy(sole.home(), directory.resolve("twin"));
+      copyWithAnotherNodeKey(sole.home(), directory.resolve("twin"));
       sole.start();
       SoleValidator.command(
           Typed.words("validator rotate-key --yes --wait --home %s", sole.home()));
@@ -127,6 +132,7 @@ class OldKeysIT {
             "/network/alpha/block/"
                 + sole.get("/network/alpha/height/latest").body().path("height").asLong();
         twin.until(block, answer -> answer.status() == 200);
+        sole.until("/network/alpha/block/" + longAway, answer -> answer.status() == 200);
         configure(
             observer.home(),
             "adn.p2p.peers = [\"" + address(twin.node()) + "\", \"" + address(sole.node()) + "\"]");
@@ -150,6 +156,17 @@ class OldKeysIT {
                                 + " .*sent invalid data: (not-ancestor|[a-z-]*(departed|signer))"));
       }
     }
+  }
+
+  /** A node keeps one connection for each node key, so an exact copy could hide the honest peer. */
+  private static void copyWithAnotherNodeKey(Path home, Path copy)
+      throws IOException, KeyFileException {
+    Directories.copy(home, copy);
+    Path key = copy.resolve("keys/node.key");
+    Files.delete(key);
+    SecureRandom random = new SecureRandom();
+    KeyFile.write(
+        key, KeyPair.generate(random), Passphrase.read(copy.resolve("keys/passphrase")), random);
   }
 
   private static ListenAddress address(Adn.RunningNode node) {

@@ -305,8 +305,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void ask() {
-    if (Math.abs(wallClock.millis() - head.timeMillis()) > AWAY_MILLIS
-        && trust.awaitsPoll(head.chain())) {
+    boolean wasAway = Math.abs(wallClock.millis() - head.timeMillis()) > AWAY_MILLIS;
+    if ((wasAway && trust.awaitsPoll(head.chain())) || !trust.get().maySync(head.chain())) {
       return;
     }
     sync.due(head, clock.millis())

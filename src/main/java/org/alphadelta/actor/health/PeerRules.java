@@ -48,12 +48,24 @@ final class PeerRules {
                 facts
                     .joining()
                     .missing()
+                    .filter(what -> !awaitsSigner(facts))
                     .map(
                         what ->
                             ofNode(
                                 facts,
                                 ConditionCode.JOIN_INCOMPLETE,
                                 "this node cannot join yet: it waits for " + what)));
+  }
+
+  /**
+   * A governor accepts a genesis only with its signer's attestation, which has its own conditions.
+   */
+  private static boolean awaitsSigner(Facts facts) {
+    return facts
+        .machine()
+        .signer()
+        .filter(signer -> !signer.connected() || !signer.awaitingApproval().isEmpty())
+        .isPresent();
   }
 
   private static Optional<Condition> contested(Facts facts) {

@@ -47,6 +47,8 @@ class CheckpointSyncTest extends ActorSystemTest {
 
   private static final TestChains REAL = history(false);
   private static final TestChains FORGED = history(true);
+  private static final PeerMessage CLAIM =
+      new PeerMessage.ChainStatus(ChainKind.ALPHA, SPLIT, FORGED.alpha.hash(), 0);
 
   private LevelBlockStore store;
   private NodeEnvironment node;
@@ -160,16 +162,27 @@ class CheckpointSyncTest extends ActorSystemTest {
   void asksForNoBlockUntilThePeersHaveShownTheirChanges() {
     start(Pairs.pins(PAIR), REAL, SHARED);
     node.trust().awaitPoll(PAIR.id());
-    FakePeer early =
-        new FakePeer(life, "early", event -> fetcher.tell(new BlockFetcher.Event(event)))
-            .connects();
-    early.hears(PeerMessage.ChainStatus.class);
-    var claim = new PeerMessage.ChainStatus(ChainKind.ALPHA, SPLIT, FORGED.alpha.hash(), 0);
-
-    early.says(claim).hearsNothing();
+    FakePeer early = claimsMoreBlocks();
+    early.hearsNothing();
 
     node.trust().polled(PAIR.id());
-    early.says(claim).hears(PeerMessage.BlocksRequest.class);
+    early.says(CLAIM).hears(PeerMessage.BlocksRequest.class);
+  }
+
+  /** The new chains would inherit their accounts from these blocks. */
+  @Test
+  void asksForNoBlockOfAChainBeforeThePinnedGeneration() {
+    start(Pins.of(Pairs.successor(PAIR, 1, 1)), REAL, SHARED);
+
+    claimsMoreBlocks().hearsNothing();
+  }
+
+  private FakePeer claimsMoreBlocks() {
+    FakePeer peer =
+        new FakePeer(life, "old key", event -> fetcher.tell(new BlockFetcher.Event(event)))
+            .connects();
+    peer.hears(PeerMessage.ChainStatus.class);
+    return peer.says(CLAIM);
   }
 
   @Test
