@@ -5,14 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.chaos.flood.FloodKind;
+import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.ChaosRun;
+import org.alphadelta.chaos.run.Outcome;
+import org.alphadelta.chaos.run.ResultText;
+import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Need;
@@ -21,10 +28,14 @@ import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the attacks inside real nodes. A verdict is valid only if every rule has fired. */
+/**
+ * Runs the attacks inside real nodes. Each must fire, and its victim must give the expected reason.
+ */
 @NotInMainnetBuild
 class AttacksIT {
   private static final int HEIGHTS_PER_FLOOD = 3;
@@ -32,10 +43,17 @@ class AttacksIT {
   /** Long enough for two turns as the proposer. */
   private static final int HEIGHTS_FOR_BLOCKS = 10;
 
+  /** The joiner's reason depends on whether the same governor's true attestation came first. */
+  private static final String FALSE_ATTESTATION =
+      "genesis.attested-twice|genesis.progress .*(not the trusted genesis|governors disagree)";
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
+
   @Tag("full")
   @Test
   void aLiarMisleadsNeitherAJoinerNorAnUpgrade() throws IOException {
-    Result result = ChaosRun.text(read("liar")).on(Mode.REAL).assertValid();
+    Result result = assertWithstood(read("liar"));
     assertThat(result.properties())
         .filteredOn(
             property -> Set.of("right-genesis", "governance-rules").contains(property.name()))
@@ -47,7 +65,48 @@ class AttacksIT {
   @ParameterizedTest(name = "{index}")
   @MethodSource("others")
   void everyOtherAttackFiresAndIsWithstood(String scenario) {
-    ChaosRun.text(scenario).on(Mode.REAL).assertValid();
+    assertWithstood(scenario);
+  }
+
+  private Result assertWithstood(String scenario) {
+    Outcome outcome = ChaosRun.text(scenario).on(Mode.REAL).run(directory);
+    assertThat(outcome.verdict())
+        .as("%s", String.join("\n", ResultText.lines(outcome.json())))
+        .isEqualTo(Verdict.VALID);
+    RunDirectory files = new RunDirectory(directory);
+    List<Event> events = AttackRecord.read(files);
+    for (Result.RuleCount rule : outcome.result().rules()) {
+      assertRefused(rule.does(), new AttackRecord(files, events, rule.id()));
+    }
+    return outcome.result();
+  }
+
+  private static void assertRefused(String attack, AttackRecord run) {
+    switch (attack) {
+      case "forged-genesis" -> run.assertGoodbye("genesis-wrong-chunk");
+      case "lying-governors" -> run.assertGoodbye("attestation has an invalid signature");
+      case "forged-snapshot" -> run.assertGoodbye("snapshot-wrong.*certificate-");
+      case "wrong-params" -> run.assertGoodbye("content id");
+      case "early-swap" -> run.assertGoodbye("bad-signature|upgrade certificate is invalid");
+      case "split-genesis", "rogue-delta", "huge-genesis" -> run.assertLogged(FALSE_ATTESTATION);
+      case "false-readiness" -> run.assertLogged("genesis-differs");
+      case "costly-proposal" -> run.assertLogged("proposal-over-budget");
+      case "double-attestation" -> run.assertDefence("evidence");
+      // The mempool counts its reason only in a metric. The property governance-rules shows that
+      // no block holds these votes.
+      case "vote-flip", "late-vote" -> run.assertArrived();
+      // An old anchor is valid, and a node waits for an Alpha block that it does not have yet.
+      case "extreme-anchor", "lying-alpha" -> run.assertArrived();
+      // Nobody stays on the old chains to read these signatures. DepartedKeyIT has such nodes.
+      case "late-stop" -> run.assertFired();
+      // Silence and slowness have no refusal: the joiner turns to other peers.
+      case "withheld-genesis", "slow-genesis", "delay" -> run.assertFired();
+      // A flood fires once its victims have handled it. Its connections are not in the history.
+      default ->
+          assertThat(Stream.of(FloodKind.values()).flatMap(kind -> FloodEntry.of(kind).stream()))
+              .as("%s needs an expected refusal, unless it is a flood", attack)
+              .anyMatch(flood -> flood.name().equals(attack));
+    }
   }
 
   @Test
@@ -55,7 +114,11 @@ class AttacksIT {
     Catalog catalog = new Catalog(Attacks.behaviors().entries());
     assertThat(
             Stream.concat(Stream.of(read("liar")), others().stream())
-                .flatMap(text -> ScenarioReader.read("test", text, catalog).rules().stream())
+                .flatMap(
+                    text ->
+                        ScenarioReader.read("test", text, ChaosCatalog.builtIn().names())
+                            .rules()
+                            .stream())
                 .map(Rule::does))
         .containsAll(names(catalog.entries(), true));
     // These cannot run on real processes. `adn chaos simulate --changes` draws them instead.
