@@ -137,6 +137,7 @@ class AttacksIT {
     return List.of(
         read("joining-1"),
         read("joining-2"),
+        read("attested-twice"),
         read("stayer"),
         floods("v4", true),
         floods("x", false));
