@@ -37,7 +37,7 @@ import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
@@ -356,7 +356,7 @@ final class ClusteredNode {
    */
   private String awaitHandoff(HeldSeat seat, MemberHeights heights) throws InterruptedException {
     SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
-    PublicKey validator = keys.validator().orElseThrow().identity();
+    ValidatorId validator = keys.validator().orElseThrow().identity();
     while (true) {
       machines.requireFit();
       if (machines.secondPrimary().isPresent()) {
@@ -365,7 +365,8 @@ final class ClusteredNode {
       boolean stop = stopping;
       boolean leaving = seat.check() || stop;
       Optional<String> successor =
-          handoff.successor(stop, leaving ? seat.standbys() : List.of(), heights.isLull(validator));
+          handoff.successor(
+              stop, leaving ? seat.standbys() : List.of(), heights.isLull(validator.firstKey()));
       if (successor.isPresent()) {
         return successor.get();
       }

@@ -42,8 +42,8 @@ import org.alphadelta.config.RestKeys;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -86,7 +86,7 @@ final class NodeProcess {
   private final KeyPair nodeKey;
   private final StartSettings settings;
   private final Optional<ValidatorKeys> validator;
-  private final Optional<PublicKey> self;
+  private final Optional<ValidatorId> self;
   private final NodeStorage storage;
   private final HomeLayout home;
   private final FreeSpaceCheck freeSpace;
@@ -111,10 +111,10 @@ final class NodeProcess {
   /**
    * The keys of a node. The node key identifies it to peers, and the validator key signs votes.
    *
-   * @param self the public key of the validator that this node belongs to; present even on a
-   *     clustered validator's standby machine, where {@code validator} is empty
+   * @param self the validator that this node belongs to; present even on a clustered validator's
+   *     standby machine, where {@code validator} is empty
    */
-  record Keys(KeyPair node, Optional<ValidatorKeys> validator, Optional<PublicKey> self) {
+  record Keys(KeyPair node, Optional<ValidatorKeys> validator, Optional<ValidatorId> self) {
     Keys(KeyPair node, Optional<ValidatorKeys> validator) {
       this(node, validator, validator.map(ValidatorKeys::identity));
     }
@@ -214,7 +214,7 @@ final class NodeProcess {
         config,
         network,
         nodeKey.publicKey(),
-        self.map(key -> new Address(network, key)));
+        self.map(key -> new Address(network, key.firstKey())));
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     chooseEngine().prepare(home.journal());
     CompletableFuture<Void> signatures =
@@ -396,13 +396,17 @@ final class NodeProcess {
             .with(budget)
             .with(metrics)
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
-    ValidatorNames names = config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(self);
+    ValidatorNames names =
+        config.settings().get(ConfigKeys.VALIDATOR_NAMES).withOwn(self.map(ValidatorId::firstKey));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
             .withListener(new JournalLog(context.codecs(), () -> network, names));
     return new NodeSetup(
         environment,
-        new FollowRule(config.follow() == NodeConfig.Follow.SUCCESSION, self, context::runs),
+        new FollowRule(
+            config.follow() == NodeConfig.Follow.SUCCESSION,
+            self.map(ValidatorId::firstKey),
+            context::runs),
         peers,
         new ChainSettings(
             settings.timeouts(),

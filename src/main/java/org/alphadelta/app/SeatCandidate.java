@@ -17,7 +17,7 @@ import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.log.LogCode;
@@ -59,7 +59,7 @@ final class SeatCandidate {
   private final Disk disk;
   private final Database database;
   private final MachinePoller machines;
-  private final PublicKey validator;
+  private final ValidatorId validator;
 
   private final MonotonicClock clock = MonotonicClock.system();
 
@@ -71,7 +71,8 @@ final class SeatCandidate {
    */
   record Taken(HeldSeat seat, SharedHome shared, String reason) {}
 
-  SeatCandidate(NodeStorage local, Database database, MachinePoller machines, PublicKey validator) {
+  SeatCandidate(
+      NodeStorage local, Database database, MachinePoller machines, ValidatorId validator) {
     this.home = local.home();
     this.disk = local.disk();
     this.database = database;
@@ -141,7 +142,8 @@ final class SeatCandidate {
             .flatMap(
                 pair ->
                     heights.lastSigned(
-                        validator, Stream.of(ChainKind.values()).map(pair::chain).toList()));
+                        validator.firstKey(),
+                        Stream.of(ChainKind.values()).map(pair::chain).toList()));
     if (last.isPresent()) {
       try (HeldSeat seat = database.take(validator, poll)) {
         share(seat).forbid(validator, last.get());

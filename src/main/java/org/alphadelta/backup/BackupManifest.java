@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -36,7 +36,7 @@ public record BackupManifest(int format, Origin origin, List<Chain> chains, List
   public record Origin(
       String created,
       NetworkId network,
-      Optional<PublicKey> validator,
+      Optional<ValidatorId> validator,
       boolean clustered,
       Optional<String> moveTo) {
     public Origin {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -74,7 +74,7 @@ public record Destination(HomeLayout home, Optional<NetworkId> network, boolean 
   void requireFits(BackupManifest manifest, HomeLayout saved) {
     BackupManifest.Origin origin = manifest.origin();
     new CertificateStore(new ReadOnlyDisk(), home).all(); // they stay, so they must be intact
-    Optional<PublicKey> key = SignStates.validator(home);
+    Optional<ValidatorId> key = SignStates.validator(home);
     if (key.isPresent() && !key.equals(origin.validator())) {
       throw misfit(
           lenientFormat(

@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.SigningFolder;
 
@@ -33,9 +32,9 @@ public final class SignStates {
   }
 
   /** Returns a home's validator key. If the key file does not name it, the signing states do. */
-  public static Optional<PublicKey> validator(HomeLayout home) {
-    return KeyFile.publicKey(home.validatorKey())
-        .or(() -> of(home).values().stream().map(SignRecord::key).findFirst());
+  public static Optional<ValidatorId> validator(HomeLayout home) {
+    return home.validatorId()
+        .or(() -> of(home).values().stream().map(SignRecord::validator).findFirst());
   }
 
   /**
@@ -49,7 +48,7 @@ public final class SignStates {
             ? saved
             : new SignRecord(
                 saved.chain(),
-                saved.key(),
+                saved.validator(),
                 existing.watermark(),
                 Optional.empty(),
                 0,

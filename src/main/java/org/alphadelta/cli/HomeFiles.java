@@ -27,6 +27,7 @@ import org.alphadelta.config.RemoteSignerKeys;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
@@ -227,9 +228,11 @@ public final class HomeFiles {
     return PublicKeyFile.read(config.validatorFile());
   }
 
-  /** Returns the validator's first key, wherever its private key is. Fails like the above. */
-  public static PublicKey validatorIdentity(NodeConfig config) throws KeyFileException {
-    return config.hasRemoteSigner() ? remoteKeys(config).getFirst() : readKeys(config).identity();
+  /** Returns the validator's identity, wherever its private key is. Fails like the above. */
+  public static ValidatorId validatorIdentity(NodeConfig config) throws KeyFileException {
+    return config.hasRemoteSigner()
+        ? new ValidatorId(remoteKeys(config).getFirst())
+        : readKeys(config).identity();
   }
 
   private static void requireMaySign(NodeConfig config) {

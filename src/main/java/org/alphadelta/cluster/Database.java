@@ -14,8 +14,8 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -45,7 +45,7 @@ public final class Database {
     Database database = new Database(ClusterSettings.of(config));
     try (Connection connection = database.watch()) {
       Seat seen = seat(connection);
-      Optional<PublicKey> own = KeyFile.publicKey(config.home().validatorKey());
+      Optional<ValidatorId> own = new ValidatorKeyFiles(config.home().validatorKey()).identity();
       if (own.isPresent()) {
         database.requireNoOther(seen, own.get().hex());
       }
@@ -128,7 +128,7 @@ public final class Database {
    * @throws SQLException if the database is unusable or another machine took the seat first
    * @throws OperatorError with exit code 10 if the validator has been moved out of the database
    */
-  public HeldSeat take(PublicKey validator, SeatPoll seen) throws SQLException {
+  public HeldSeat take(ValidatorId validator, SeatPoll seen) throws SQLException {
     long epoch = seen.seat().epoch();
     try (Connection connection = sessions.open(Optional.empty())) {
       if (!SeatPoll.at(connection, machine()).server().equals(seen.server())) {
@@ -262,7 +262,7 @@ public final class Database {
    *
    * @throws SQLException also if the database belongs to a different validator
    */
-  public boolean hasValidator(PublicKey validator) throws SQLException {
+  public boolean hasValidator(ValidatorId validator) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
       Seat seen = seat(connection);
       if (!seen.validator().isEmpty()) {
@@ -300,7 +300,7 @@ public final class Database {
    *
    * @throws OperatorError if the database already stores a validator's data
    */
-  void fill(PublicKey validator, Filling filling) throws SQLException {
+  void fill(ValidatorId validator, Filling filling) throws SQLException {
     try (Connection connection = sessions.open(Optional.empty())) {
       Seat seen = seat(connection);
       requireEmpty(seen);

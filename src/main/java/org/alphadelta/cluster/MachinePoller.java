@@ -19,6 +19,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -73,7 +74,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private static final int MAX_REASONS = 20;
 
   /** The public keys of this machine. */
-  public record Identity(PublicKey node, PublicKey validator, PublicKey cluster) {}
+  public record Identity(PublicKey node, ValidatorId validator, PublicKey cluster) {}
 
   private record Others(List<MachineView> views, long atMillis) {}
 
@@ -177,7 +178,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     Optional<String> why =
         leaving || !warm
             ? Optional.of(leaving ? "it is stopping" : "it is warming up")
-            : heights.whyNotReady(identity.validator(), olderHolderHeights);
+            : heights.whyNotReady(identity.validator().firstKey(), olderHolderHeights);
     return why.map(reason -> "not ready to take over: " + reason);
   }
 
@@ -224,7 +225,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   private MachineSession.Outlook outlook() {
     MemberHeights now = heights;
-    Optional<Integer> hears = now.hears(identity.validator());
+    Optional<Integer> hears = now.hears(identity.validator().firstKey());
     String obstacle = "";
     Optional<Loss> last = unresolvedLoss();
     if (last.isPresent()) {
@@ -409,7 +410,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   public MachineView view() {
     SeatStatus now = status;
     return new MachineView(
-        name, server, now.epoch(), now.held(), heights.hears(identity.validator()));
+        name, server, now.epoch(), now.held(), heights.hears(identity.validator().firstKey()));
   }
 
   @Override

@@ -9,7 +9,7 @@ import org.alphadelta.config.Home;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.home.JournalCopy;
 import org.alphadelta.home.StartCheck;
@@ -36,9 +36,9 @@ public final class Migration {
   private final Home stopped;
   private final HomeLayout home;
   private final Database database;
-  private final PublicKey validator;
+  private final ValidatorId validator;
 
-  public Migration(Home stopped, Database database, PublicKey validator) {
+  public Migration(Home stopped, Database database, ValidatorId validator) {
     this.stopped = stopped;
     this.home = new HomeLayout(stopped.root());
     this.database = database;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -200,7 +200,7 @@ public final class SharedHome {
    * height. On all its other chains it may never sign again, because it is unknown how far it had
    * signed there.
    */
-  public void forbid(PublicKey validator, Map<ChainId, Long> heights) throws IOException {
+  public void forbid(ValidatorId validator, Map<ChainId, Long> heights) throws IOException {
     uploadLost();
     Map<ChainId, Long> all = new LinkedHashMap<>(heights);
     copies.signStates().forEach(copy -> all.putIfAbsent(copies.record(copy).chain(), FOR_EVER));
@@ -222,7 +222,7 @@ public final class SharedHome {
       SignRecord record = copies.record(copy);
       raise(
           record.chain(),
-          record.key(),
+          record.validator(),
           PositionText.parse(seen.getOrDefault(copies.name(copy), PositionText.of(Position.NONE))));
       long stored =
           copies
@@ -230,7 +230,7 @@ public final class SharedHome {
               .map(log -> StoredBlocks.height(log.resolveSibling("blocks")))
               .orElse(0L);
       if (stored > 0) {
-        raise(record.chain(), record.key(), endOf(stored));
+        raise(record.chain(), record.validator(), endOf(stored));
       }
     }
   }
@@ -239,7 +239,7 @@ public final class SharedHome {
     return new Position(height, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
   }
 
-  private void raise(ChainId chain, PublicKey validator, Position end) throws IOException {
+  private void raise(ChainId chain, ValidatorId validator, Position end) throws IOException {
     FileSignState state = new FileSignState(disk, home, chain, validator);
     try {
       state.ensure();
@@ -311,7 +311,7 @@ public final class SharedHome {
    * the node would find blocks without a signing state, conclude that the signing state was lost,
    * and refuse to start. Call this only while no node is running on this machine.
    */
-  public void putFollowedAside(PublicKey validator) {
+  public void putFollowedAside(ValidatorId validator) {
     for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
       boolean signs =
           Stream.of(ChainKind.values())
@@ -330,10 +330,10 @@ public final class SharedHome {
    * genesis is missing, and that its signing state holds no signature, only a limit that rollback
    * recovery set.
    */
-  private boolean isOnlyForbidden(GenesisSummary known, PublicKey validator) {
+  private boolean isOnlyForbidden(GenesisSummary known, ValidatorId validator) {
     GenesisPairId pair = known.pair();
     return Stream.concat(
-                Stream.of(validator),
+                Stream.of(validator.firstKey()),
                 new ValidatorKeyFiles(home.validatorKey()).publicKeys().stream())
             .filter(known.committee().keys(Role.GOVERNOR)::contains)
             .anyMatch(
@@ -348,7 +348,7 @@ public final class SharedHome {
    * genesis of each chain pair that the validator has upgraded to and not left since. A genesis
    * that can be rebuilt from stored parameter files counts as present.
    */
-  public boolean hasGenesis(PublicKey validator) {
+  public boolean hasGenesis(ValidatorId validator) {
     for (UpgradeCertificate upgrade : new CertificateStore(local, home).all()) {
       GenesisPairId pair = UpgradeCertificates.successor(upgrade.terms());
       Path signState = home.signState(pair.chain(ChainKind.ALPHA), validator);

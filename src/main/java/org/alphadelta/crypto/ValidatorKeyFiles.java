@@ -21,6 +21,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.ValidatorId;
 
 /**
  * The key files of one validator (ADR 122). The first key is {@code keys/validator.key}, and is
@@ -40,13 +41,18 @@ public record ValidatorKeyFiles(Path first) {
   /** The directory of a home that takes new keys if {@code keys/} cannot. */
   public static final String SPARE_DIRECTORY = "rotated-keys";
 
+  /** Returns the validator's identity, or empty if no file tells it. It needs no passphrase. */
+  public Optional<ValidatorId> identity() {
+    return KeyFile.publicKey(first).map(ValidatorId::new);
+  }
+
   /** Returns the files of the later keys, oldest first. */
   public List<Path> rotated() {
-    return KeyFile.publicKey(first).map(this::rotated).orElse(List.of());
+    return identity().map(this::rotated).orElse(List.of());
   }
 
   /** Returns the files of the keys that followed this first key, oldest first. */
-  public List<Path> rotated(PublicKey identity) {
+  public List<Path> rotated(ValidatorId identity) {
     return List.copyOf(numbered(identity).values());
   }
 
@@ -116,12 +122,12 @@ public record ValidatorKeyFiles(Path first) {
                 first,
                 "a rotated key",
                 "the first key or no file; rename it back to "
-                    + prefix(listed().getFirst())
+                    + prefix(new ValidatorId(listed().getFirst()))
                     + listed().indexOf(key.publicKey())
                     + ".key"));
       }
       found.put(key.publicKey(), key);
-      later = rotated(key.publicKey());
+      later = rotated(new ValidatorId(key.publicKey()));
     }
     for (Path file : later) {
       KeyPair key = KeyFile.read(file, passphrase);
@@ -226,7 +232,7 @@ public record ValidatorKeyFiles(Path first) {
     return spare();
   }
 
-  private NavigableMap<Integer, Path> numbered(PublicKey identity) {
+  private NavigableMap<Integer, Path> numbered(ValidatorId identity) {
     Pattern name = Pattern.compile(prefix(identity) + "([1-9][0-9]{0,5})\\.key");
     NavigableMap<Integer, Path> found = new TreeMap<>();
     for (Path directory : List.of(spare(), directory())) {
@@ -246,7 +252,7 @@ public record ValidatorKeyFiles(Path first) {
     return found;
   }
 
-  private static String prefix(PublicKey identity) {
+  private static String prefix(ValidatorId identity) {
     return "validator-" + identity.hex().substring(0, 8) + "-";
   }
 

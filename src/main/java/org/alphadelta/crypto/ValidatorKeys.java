@@ -10,6 +10,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.CommitteeHistory;
 
@@ -38,9 +39,9 @@ public final class ValidatorKeys {
     return new ValidatorKeys(List.of(only));
   }
 
-  /** Returns the oldest key. It names the signing states, which all keys share. */
-  public PublicKey identity() {
-    return keys.getFirst().publicKey();
+  /** Returns the validator's identity. It names the signing states, which all keys share. */
+  public ValidatorId identity() {
+    return new ValidatorId(keys.getFirst().publicKey());
   }
 
   public List<Signer> all() {

@@ -61,7 +61,7 @@ final class NodeCodecs {
               (e, names) ->
                   lenientFormat(
                       "Key %s may sign on %s.",
-                      names.on(e.chain().network()).of(e.key()), e.chain())),
+                      names.on(e.chain().network()).of(e.key().firstKey()), e.chain())),
           new EventCodec<>(
               "node.sign-state-raised.1",
               SignStateRaised.class,
@@ -69,7 +69,7 @@ final class NodeCodecs {
               (e, names) ->
                   lenientFormat(
                       "The operator barred key %s from signing on %s up to height %s.",
-                      names.on(e.chain().network()).of(e.key()), e.chain(), e.height())),
+                      names.on(e.chain().network()).of(e.key().firstKey()), e.chain(), e.height())),
           new EventCodec<>(
               "node.sign-state-ended.1",
               SignStateEnded.class,
@@ -77,7 +77,9 @@ final class NodeCodecs {
               (e, names) ->
                   lenientFormat(
                       "Key %s will never sign above height %s of %s.",
-                      names.on(e.chain().network()).of(e.key()), e.lastHeight(), e.chain())),
+                      names.on(e.chain().network()).of(e.key().firstKey()),
+                      e.lastHeight(),
+                      e.chain())),
           new EventCodec<>(
               "node.accounts-inherited.1",
               NodeEvent.AccountsInherited.class,

@@ -6,6 +6,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -108,24 +109,24 @@ public sealed interface NodeEvent extends Canonical {
    * The signing state file of this key and chain was created. The file records the key's last
    * signed message to prevent double signing, and the key cannot sign on the chain without it.
    */
-  record SignStateCreated(ChainId chain, PublicKey key) implements NodeEvent {
+  record SignStateCreated(ChainId chain, ValidatorId key) implements NodeEvent {
     public static final Codec<SignStateCreated> CODEC =
         Codec.of(
             "sign state created",
             MAX_BYTES,
             Field.of(1, "chain", ChainId.CODEC, SignStateCreated::chain),
-            Field.of(2, "key", FieldType.PUBLIC_KEY, SignStateCreated::key),
+            Field.of(2, "key", FieldType.VALIDATOR_ID, SignStateCreated::key),
             SignStateCreated::new);
   }
 
   /** The operator barred the key from signing up to this height. */
-  record SignStateRaised(ChainId chain, PublicKey key, long height) implements NodeEvent {
+  record SignStateRaised(ChainId chain, ValidatorId key, long height) implements NodeEvent {
     public static final Codec<SignStateRaised> CODEC =
         Codec.of(
             "sign state raised",
             MAX_BYTES,
             Field.of(1, "chain", ChainId.CODEC, SignStateRaised::chain),
-            Field.of(2, "key", FieldType.PUBLIC_KEY, SignStateRaised::key),
+            Field.of(2, "key", FieldType.VALIDATOR_ID, SignStateRaised::key),
             Field.of(3, "height", FieldType.UINT64, SignStateRaised::height),
             SignStateRaised::new);
   }
@@ -174,13 +175,13 @@ public sealed interface NodeEvent extends Canonical {
    * This validator's key has left the chain in an upgrade, and will never sign on it above {@code
    * lastHeight}.
    */
-  record SignStateEnded(ChainId chain, PublicKey key, long lastHeight) implements NodeEvent {
+  record SignStateEnded(ChainId chain, ValidatorId key, long lastHeight) implements NodeEvent {
     public static final Codec<SignStateEnded> CODEC =
         Codec.of(
             "sign state ended",
             MAX_BYTES,
             Field.of(1, "chain", ChainId.CODEC, SignStateEnded::chain),
-            Field.of(2, "key", FieldType.PUBLIC_KEY, SignStateEnded::key),
+            Field.of(2, "key", FieldType.VALIDATOR_ID, SignStateEnded::key),
             Field.of(3, "last_height", FieldType.UINT64, SignStateEnded::lastHeight),
             SignStateEnded::new);
   }

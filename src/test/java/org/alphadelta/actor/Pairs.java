@@ -18,6 +18,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -236,7 +237,8 @@ public final class Pairs {
 
   /** Returns the signing state of validator 1 on a real disk. */
   public static FileSignState signState(Path home, ChainId chain) {
-    return new FileSignState(new FileDisk(), new HomeLayout(home), chain, Actors.v(1));
+    return new FileSignState(
+        new FileDisk(), new HomeLayout(home), chain, new ValidatorId(Actors.v(1)));
   }
 
   /** Returns an attestation of this governor with the signature of another attestation. */

@@ -98,7 +98,7 @@ class BackupTest extends BackupScene {
     SignRecord own = states(old).iterator().next();
     ChainId later = new ChainId(own.chain().network(), 1, ChainKind.DELTA, Sha256.plain());
     FileSignState.overwrite(
-        new FileDisk(), new HomeLayout(old), SignRecord.fresh(later, own.key()));
+        new FileDisk(), new HomeLayout(old), SignRecord.fresh(later, own.validator()));
     backUp();
     restore(zip, fresh).exitsWith(0);
     for (SignRecord state : states(old)) {
@@ -211,7 +211,7 @@ class BackupTest extends BackupScene {
     SignRecord own = states(old).iterator().next();
     ChainId other = new ChainId(own.chain().network(), 0, ChainKind.ALPHA, Sha256.plain());
     FileSignState.overwrite(
-        new FileDisk(), new HomeLayout(old), SignRecord.fresh(other, own.key()));
+        new FileDisk(), new HomeLayout(old), SignRecord.fresh(other, own.validator()));
     isRefused(zip, old, ExitCode.NO);
     isRefused(zip, directory, ExitCode.USAGE);
   }

@@ -17,6 +17,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -184,7 +185,8 @@ class GenesisCommandsTest {
     GenesisPair read = InputFile.read(pair, GenesisPair.CODEC);
     for (ChainKind kind : ChainKind.values()) {
       assertThat(
-              new FileSignState(new FileDisk(), layout, read.id().chain(kind), key(governor))
+              new FileSignState(
+                      new FileDisk(), layout, read.id().chain(kind), new ValidatorId(key(governor)))
                   .load())
           .isPresent();
     }

@@ -49,7 +49,8 @@ class ChangedServerIT extends OnPostgres {
         MachineSession session = new MachineSession(open, name, name);
         SeatWatch.Seen seen = watch.look(session, synchronousFailover);
         session.beat(
-            new MachineSession.Heartbeat(Machine.VALIDATOR, Optional.empty(), Map.of(), ""));
+            new MachineSession.Heartbeat(
+                Machine.VALIDATOR.firstKey(), Optional.empty(), Map.of(), ""));
         return seen;
       }
     }

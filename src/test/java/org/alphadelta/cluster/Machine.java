@@ -12,6 +12,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -23,7 +24,7 @@ import org.alphadelta.wire.ListenAddress;
 
 /** One machine of a clustered validator, with its own home but no running node. */
 final class Machine {
-  static final PublicKey VALIDATOR = PublicKey.ofHex("ab".repeat(32));
+  static final ValidatorId VALIDATOR = new ValidatorId(PublicKey.ofHex("ab".repeat(32)));
   static final ChainId CHAIN =
       new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Hash.of(new byte[Hash.LENGTH]));
 
@@ -115,7 +116,8 @@ final class Machine {
     return new MachinePoller(
         database,
         home,
-        new MachinePoller.Identity(PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR),
+        new MachinePoller.Identity(
+            PublicKey.ofHex(nodeKey.repeat(32)), VALIDATOR, VALIDATOR.firstKey()),
         (code, line) -> log.accept(line));
   }
 

@@ -1,5 +1,6 @@
 package org.alphadelta.cluster;
 
+import org.alphadelta.core.ValidatorId;
 import static org.alphadelta.cluster.Machine.position;
 import static org.alphadelta.cluster.Machine.sign;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -122,7 +123,7 @@ class RestoredDatabaseIT extends OnPostgres {
     OwnMessage prevote =
         new OwnMessage.OfVote(
             new SignedVote(
-                new Vote(VoteType.PREVOTE, 2, 0, Optional.empty(), Machine.VALIDATOR),
+                new Vote(VoteType.PREVOTE, 2, 0, Optional.empty(), Machine.VALIDATOR.firstKey()),
                 Signature.of(new byte[Signature.LENGTH])));
     one.signs(one.take()).create();
     one.database().register("m1");
@@ -198,13 +199,13 @@ class RestoredDatabaseIT extends OnPostgres {
     new ChainDirectory(new FileDisk(), one.home(), followed.id()).ensure(followed);
     one.beside(one.take())
         .forbid(
-            governor,
+            new ValidatorId(governor),
             Map.of(
                 followed.id().chain(ChainKind.ALPHA),
                 7L,
                 followed.id().chain(ChainKind.DELTA),
                 3L));
-    one.shares(one.take()).putFollowedAside(governor);
+    one.shares(one.take()).putFollowedAside(new ValidatorId(governor));
     assertThat(one.home().pair(followed.id())).doesNotExist();
   }
 

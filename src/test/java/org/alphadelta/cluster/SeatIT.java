@@ -433,7 +433,8 @@ class SeatIT extends OnPostgres {
   private static void stores(Connection open, String machine, Map<ChainId, Long> heights)
       throws SQLException {
     MachineSession session = new MachineSession(open, machine, machine);
-    session.beat(new MachineSession.Heartbeat(Machine.VALIDATOR, Optional.empty(), heights, ""));
+    session.beat(
+        new MachineSession.Heartbeat(Machine.VALIDATOR.firstKey(), Optional.empty(), heights, ""));
     session.forgetStoredBlocks();
   }
 

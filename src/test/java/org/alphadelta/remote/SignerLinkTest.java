@@ -20,6 +20,7 @@ import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.NodeTls;
 import org.alphadelta.crypto.PublicKeyFile;
@@ -142,7 +143,8 @@ class SignerLinkTest {
     FileSignState.overwrite(
         new FileDisk(),
         home,
-        SignRecord.fresh(EngineStage.CHAIN, validator.publicKey()).stoppedAfter(9));
+        SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(validator.publicKey()))
+            .stoppedAfter(9));
     try (SignerConnection signer = hello(validator.publicKey())) {
       assertThat(next(signer, SignerMessage.Mark.class).message())
           .isEqualTo(new SignerMessage.Mark(EngineStage.CHAIN, 9));

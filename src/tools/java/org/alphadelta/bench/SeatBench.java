@@ -21,6 +21,7 @@ import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Option;
             + "PostgreSQL server. With --moves or --restarts, counts instead the heights that such a validator misses during maintenance, among four validators with 2 s blocks.",
     footer = {"  adn bench seat --writes 1000", "  adn bench seat --moves 20 --restarts 5"})
 final class SeatBench extends Benchmark {
-  private static final PublicKey VALIDATOR = PublicKey.ofHex("ab".repeat(32));
+  private static final ValidatorId VALIDATOR = new ValidatorId(PublicKey.ofHex("ab".repeat(32)));
   private static final ChainId CHAIN =
       new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Hash.of(new byte[Hash.LENGTH]));
 

@@ -19,6 +19,7 @@ import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -212,7 +213,10 @@ public final class HomeAudit {
   private Optional<Position> signState(LiveMember member, ChainKind kind) {
     FileSignState state =
         new FileSignState(
-            new FileDisk(), new HomeLayout(member.home()), pair.chain(kind), member.key());
+            new FileDisk(),
+            new HomeLayout(member.home()),
+            pair.chain(kind),
+            new ValidatorId(member.key()));
     try {
       signStates++;
       return state.load().map(SignRecord::watermark);

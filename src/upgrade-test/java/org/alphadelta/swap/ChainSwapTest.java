@@ -51,6 +51,7 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.PinFile;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.Ed25519;
@@ -378,7 +379,9 @@ class ChainSwapTest {
     Files.delete(
         environment
             .home()
-            .signState(WORLD.targetId().chain(ChainKind.ALPHA), WORLD.key(1).publicKey()));
+            .signState(
+                WORLD.targetId().chain(ChainKind.ALPHA),
+                new ValidatorId(WORLD.key(1).publicKey())));
 
     life = new Life();
 

@@ -16,6 +16,7 @@ import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.chaos.sim.FaultyDisk.Fault;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -170,7 +171,7 @@ class KillAnywhereTest {
     }
     if (directory && upgrade.world().target.committee().contains(key)) {
       for (ChainKind kind : ChainKind.values()) {
-        assertThat(disk.exists(home.signState(target.chain(kind), key)))
+        assertThat(disk.exists(home.signState(target.chain(kind), new ValidatorId(key))))
             .as(what + ": a directory without its sign-state")
             .isTrue();
       }
@@ -188,7 +189,8 @@ class KillAnywhereTest {
         new HomeLayout(HOME)
             .signState(
                 expected.upgrade().world().sourceId().chain(ChainKind.ALPHA),
-                expected.upgrade().world().key(expected.upgrade().validator()).publicKey());
+                new ValidatorId(
+                    expected.upgrade().world().key(expected.upgrade().validator()).publicKey()));
     expected
         .before()
         .forEach(

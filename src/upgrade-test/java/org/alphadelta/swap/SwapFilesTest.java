@@ -29,6 +29,7 @@ import org.alphadelta.actor.UpgradeStep;
 import org.alphadelta.chaos.sim.FaultyDisk;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -98,8 +99,9 @@ class SwapFilesTest {
 
     ChainId alpha = WORLD.targetId().chain(ChainKind.ALPHA);
     assertThat(saga.upgrade().step()).isEqualTo(UpgradeStep.COMPLETED);
-    assertThat(disk.exists(LAYOUT.signState(alpha, first.publicKey()))).isTrue();
-    assertThat(disk.exists(LAYOUT.signState(alpha, WORLD.key(1).publicKey()))).isFalse();
+    assertThat(disk.exists(LAYOUT.signState(alpha, new ValidatorId(first.publicKey())))).isTrue();
+    assertThat(disk.exists(LAYOUT.signState(alpha, new ValidatorId(WORLD.key(1).publicKey()))))
+        .isFalse();
     assertThat(new SwapFiles(environment).attestation(saga.upgrade()))
         .map(signed -> signed.attestation().governor())
         .contains(WORLD.key(1).publicKey());
@@ -162,7 +164,8 @@ class SwapFilesTest {
     assertThat(disk.exists(LAYOUT.pair(WORLD.targetId()))).isFalse();
     assertThat(new ChainPointer(disk, LAYOUT).read()).contains(WORLD.sourceId());
     Path marked =
-        LAYOUT.signState(WORLD.sourceId().chain(ChainKind.ALPHA), WORLD.key(1).publicKey());
+        LAYOUT.signState(
+            WORLD.sourceId().chain(ChainKind.ALPHA), new ValidatorId(WORLD.key(1).publicKey()));
     before.forEach(
         (path, content) -> {
           if (!path.equals(params) && !path.equals(marked)) {
@@ -384,7 +387,10 @@ class SwapFilesTest {
   private SignRecord oldAlpha() throws IOException {
     FileSignState state =
         new FileSignState(
-            disk, LAYOUT, WORLD.sourceId().chain(ChainKind.ALPHA), WORLD.key(1).publicKey());
+            disk,
+            LAYOUT,
+            WORLD.sourceId().chain(ChainKind.ALPHA),
+            new ValidatorId(WORLD.key(1).publicKey()));
     try {
       return state.load().orElseThrow();
     } finally {
@@ -397,7 +403,8 @@ class SwapFilesTest {
     NodeEnvironment environment = settled(WORLD, 1);
     new Saga(WORLD, environment, journal).run();
     Path state =
-        LAYOUT.signState(WORLD.targetId().chain(ChainKind.DELTA), WORLD.key(1).publicKey());
+        LAYOUT.signState(
+            WORLD.targetId().chain(ChainKind.DELTA), new ValidatorId(WORLD.key(1).publicKey()));
     disk.delete(state);
 
     assertThatThrownBy(() -> new Saga(WORLD, environment, journal).run())
@@ -414,7 +421,8 @@ class SwapFilesTest {
         journal.indexOf(new ChainSwapEvent.AlphaStarted(WORLD.proposal.id(), WORLD.targetId()));
     List<ChainSwapEvent> beforeTheStart = new ArrayList<>(journal.subList(0, started));
     disk.delete(
-        LAYOUT.signState(WORLD.targetId().chain(ChainKind.ALPHA), WORLD.key(1).publicKey()));
+        LAYOUT.signState(
+            WORLD.targetId().chain(ChainKind.ALPHA), new ValidatorId(WORLD.key(1).publicKey())));
 
     assertThatThrownBy(() -> new Saga(WORLD, environment, beforeTheStart).run())
         .isInstanceOf(StoreDamage.class);

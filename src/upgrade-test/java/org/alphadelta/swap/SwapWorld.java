@@ -19,6 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
@@ -157,7 +158,7 @@ final class SwapWorld {
                         environment.disk(),
                         environment.home(),
                         sourceId().chain(kind),
-                        key.publicKey());
+                        new ValidatorId(key.publicKey()));
                 try {
                   state.create();
                 } catch (java.io.IOException e) {

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -58,25 +58,25 @@ record SigningFiles(NodeEnvironment environment) {
     };
   }
 
-  /** Returns the key that names this validator's signing states, on every chain. */
-  Optional<PublicKey> identity() {
+  /** Returns the identity that names this validator's signing states, on every chain. */
+  Optional<ValidatorId> identity() {
     return environment.keys().map(ValidatorKeys::identity);
   }
 
-  void makeSignStates(Upgrade upgrade, PublicKey key) {
+  void makeSignStates(Upgrade upgrade, ValidatorId validator) {
     if (new ChainDirectory(environment.disk(), environment.home(), upgrade.target()).exists()) {
-      requireSignStates(upgrade, key);
+      requireSignStates(upgrade, validator);
     }
     for (ChainKind kind : ChainKind.values()) {
-      signState(upgrade.target().chain(kind), key, FileSignState::ensure);
+      signState(upgrade.target().chain(kind), validator, FileSignState::ensure);
     }
     // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());
   }
 
-  void requireSignStates(Upgrade upgrade, PublicKey key) {
+  void requireSignStates(Upgrade upgrade, ValidatorId validator) {
     for (ChainKind kind : ChainKind.values()) {
-      Path path = environment.home().signState(upgrade.target().chain(kind), key);
+      Path path = environment.home().signState(upgrade.target().chain(kind), validator);
       if (!environment.disk().exists(path)) {
         throw new StoreDamage(
             path,
@@ -91,8 +91,8 @@ record SigningFiles(NodeEnvironment environment) {
     void run(FileSignState state) throws IOException;
   }
 
-  void signState(ChainId chain, PublicKey key, OnSignState action) {
-    var state = new FileSignState(environment.disk(), environment.home(), chain, key);
+  void signState(ChainId chain, ValidatorId validator, OnSignState action) {
+    var state = new FileSignState(environment.disk(), environment.home(), chain, validator);
     try {
       action.run(state);
     } catch (IOException e) {

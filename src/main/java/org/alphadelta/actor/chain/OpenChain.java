@@ -18,7 +18,7 @@ import org.alphadelta.actor.peer.Recipient;
 import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.round.Proposers;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
@@ -266,7 +266,9 @@ record OpenChain(
     private Engine engine(ChainKind kind, Genesis genesis) {
       ChainId chain = pair.id().chain(kind);
       Optional<ValidatorKeys> keys = environment.node().keys();
-      PublicKey key = keys.map(ValidatorKeys::identity).orElse(environment.settings().nodeKey());
+      ValidatorId validator =
+          keys.map(ValidatorKeys::identity)
+              .orElse(new ValidatorId(environment.settings().nodeKey()));
       return new Engine(
           new EngineConfig(
               chain,
@@ -274,7 +276,8 @@ record OpenChain(
               Proposers.ROTATING),
           new Engine.Storage(
               log(kind),
-              new FileSignState(environment.node().disk(), environment.node().home(), chain, key)),
+              new FileSignState(
+                  environment.node().disk(), environment.node().home(), chain, validator)),
           environment.node().verifier(),
           Block::isNamed,
           keys);

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.store.disk.HomeLayout;
@@ -16,13 +16,13 @@ import org.alphadelta.store.signing.SigningFolder;
  * read once, because an operator can only raise a watermark while the node is stopped.
  */
 public record RaisedWatermarks(List<SignRecord> records) {
-  public static RaisedWatermarks read(HomeLayout home, Optional<PublicKey> self) {
+  public static RaisedWatermarks read(HomeLayout home, Optional<ValidatorId> self) {
     return new RaisedWatermarks(
         new SigningFolder(home)
             .entries().stream()
                 .filter(SigningFolder.State.class::isInstance)
                 .map(entry -> ((SigningFolder.State) entry).record())
-                .filter(record -> record.isRaised() && self.equals(Optional.of(record.key())))
+                .filter(record -> record.isRaised() && self.equals(Optional.of(record.validator())))
                 .toList());
   }
 

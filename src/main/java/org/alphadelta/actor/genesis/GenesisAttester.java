@@ -3,10 +3,10 @@ package org.alphadelta.actor.genesis;
 import java.io.IOException;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
@@ -73,12 +73,12 @@ final class GenesisAttester {
    * error, because it suggests that the disk was restored from a backup.
    */
   private Optional<String> ensureSignStates(
-      GenesisPairId id, PublicKey key, boolean acceptedBefore) {
+      GenesisPairId id, ValidatorId validator, boolean acceptedBefore) {
     boolean worked =
         acceptedBefore || new ChainDirectory(environment.disk(), environment.home(), id).exists();
     for (ChainKind kind : ChainKind.values()) {
       FileSignState sign =
-          new FileSignState(environment.disk(), environment.home(), id.chain(kind), key);
+          new FileSignState(environment.disk(), environment.home(), id.chain(kind), validator);
       if (worked && !sign.exists()) {
         return Optional.of(
             "the signing state "

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.actor.NodeEnvironment;
 import org.alphadelta.actor.chain.RaisedWatermarks;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.governance.Ballot;
@@ -20,7 +20,7 @@ import org.alphadelta.governance.GovernorState;
  */
 record ForgottenVotes(Optional<ValidatorKeys> keys, RaisedWatermarks watermarks) {
   static ForgottenVotes of(NodeEnvironment environment) {
-    Optional<PublicKey> self = environment.keys().map(ValidatorKeys::identity);
+    Optional<ValidatorId> self = environment.keys().map(ValidatorKeys::identity);
     return new ForgottenVotes(environment.keys(), RaisedWatermarks.read(environment.home(), self));
   }
 

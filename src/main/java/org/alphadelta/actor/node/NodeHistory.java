@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.store.signing.SigningFolder;
@@ -104,9 +104,9 @@ record NodeHistory(
     for (SigningFolder.Entry entry : entries) {
       if (entry instanceof SigningFolder.State(var path, SignRecord record)) {
         Optional<Known> known =
-            Optional.ofNullable(signStates.get(name(record.chain(), record.key())));
+            Optional.ofNullable(signStates.get(name(record.chain(), record.validator())));
         if (known.isEmpty()) {
-          changes.add(new NodeEvent.SignStateCreated(record.chain(), record.key()));
+          changes.add(new NodeEvent.SignStateCreated(record.chain(), record.validator()));
         }
         changes.addAll(changes(record, known.orElse(Known.NEW)));
       }
@@ -118,17 +118,19 @@ record NodeHistory(
     List<NodeEvent> changes = new ArrayList<>();
     long height = record.watermark().height();
     if (record.isRaised() && height > known.raised()) {
-      changes.add(new NodeEvent.SignStateRaised(record.chain(), record.key(), height));
+      changes.add(new NodeEvent.SignStateRaised(record.chain(), record.validator(), height));
     }
     record
         .lastHeight()
         .filter(mark -> !known.lastHeight().equals(Optional.of(mark)))
         .ifPresent(
-            mark -> changes.add(new NodeEvent.SignStateEnded(record.chain(), record.key(), mark)));
+            mark ->
+                changes.add(
+                    new NodeEvent.SignStateEnded(record.chain(), record.validator(), mark)));
     return changes;
   }
 
-  private static String name(ChainId chain, PublicKey key) {
+  private static String name(ChainId chain, ValidatorId key) {
     return chain.genesis() + " " + key;
   }
 }

@@ -40,6 +40,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -225,6 +226,8 @@ public final class Json {
     SimpleModule values = new SimpleModule();
     asText(values, Hash.class, Hash::hex, Hash::ofHex);
     asText(values, PublicKey.class, PublicKey::hex, PublicKey::ofHex);
+    asText(
+        values, ValidatorId.class, ValidatorId::hex, hex -> new ValidatorId(PublicKey.ofHex(hex)));
     asText(values, Bytes.class, Bytes::hex, Bytes::ofHex);
     asText(values, Address.class, Address::toString, Json::address);
     // Jackson would also accept these request fields with white space around them.

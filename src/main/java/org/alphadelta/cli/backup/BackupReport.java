@@ -37,7 +37,7 @@ record BackupReport(
         "validator  "
             + origin
                 .validator()
-                .map(key -> new Address(origin.network(), key).toString())
+                .map(key -> new Address(origin.network(), key.firstKey()).toString())
                 .orElse("none"));
     origin.moveTo().ifPresent(ticket -> lines.add("move to    " + ticket));
     chains.forEach(one -> lines.add("chain      " + one.name() + " at height " + one.height()));

@@ -22,8 +22,8 @@ import org.alphadelta.config.PinFile;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -111,7 +111,7 @@ final class GenesisImport extends ContextCommand {
               file, pair.id().network(), config.network()));
     }
     WrongPins.requireMatch(file, pair, pins, givenPins.orElse(existing.pinFile()));
-    Optional<PublicKey> validator =
+    Optional<ValidatorId> validator =
         config.role() == NodeConfig.NodeRole.OBSERVER
             ? Optional.empty()
             : Optional.of(HomeFiles.validatorIdentity(config));
@@ -126,7 +126,7 @@ final class GenesisImport extends ContextCommand {
         HomeFiles.write(existing.pinFile(), PinFile.text(pins.withGenesis(pair.id())), false);
       }
       // Only the database knows what a clustered validator has signed.
-      Optional<PublicKey> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
+      Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isMachine(layout));
       if (signer.isPresent()) {
         signStates(layout, pair, signer.get());
       }
@@ -245,7 +245,7 @@ final class GenesisImport extends ContextCommand {
         && new CertificateStore(disk, layout).all().isEmpty();
   }
 
-  private void signStates(HomeLayout layout, GenesisPair pair, PublicKey validator)
+  private void signStates(HomeLayout layout, GenesisPair pair, ValidatorId validator)
       throws IOException {
     for (ChainKind kind : ChainKind.values()) {
       var state = new FileSignState(disk, layout, pair.id().chain(kind), validator);
@@ -284,9 +284,12 @@ final class GenesisImport extends ContextCommand {
   }
 
   private void printResult(
-      GenesisPair pair, Optional<PublicKey> validator, Optional<SignedAttestation> attestation) {
+      GenesisPair pair, Optional<ValidatorId> validator, Optional<SignedAttestation> attestation) {
     String role =
-        validator.flatMap(v -> pair.committee().role(v)).map(Role::label).orElse("observer");
+        validator
+            .flatMap(v -> pair.committee().role(v.firstKey()))
+            .map(Role::label)
+            .orElse("observer");
     record Report(
         NetworkId network,
         int generation,

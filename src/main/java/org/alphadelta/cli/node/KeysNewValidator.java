@@ -13,6 +13,7 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyFile;
@@ -85,7 +86,9 @@ final class KeysNewValidator extends ContextCommand {
   private static void createSignStates(HomeLayout layout, PublicKey key) throws IOException {
     for (GenesisSummary known : GenesisFiles.read(new FileDisk(), layout).pairs()) {
       for (ChainKind kind : ChainKind.values()) {
-        var state = new FileSignState(new FileDisk(), layout, known.pair().chain(kind), key);
+        var state =
+            new FileSignState(
+                new FileDisk(), layout, known.pair().chain(kind), new ValidatorId(key));
         try {
           state.create();
         } finally {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -41,9 +41,10 @@ record RestoredHome(HomeLayout home) {
   }
 
   /** Returns whether the backup is of this key. Fails with exit code 3 if it is of another key. */
-  boolean isOf(PublicKey key) {
+  boolean isOf(ValidatorId validator) {
     Collection<SignRecord> states = isHeld() ? SignStates.of(home).values() : List.of();
-    if (!states.isEmpty() && states.stream().noneMatch(state -> state.key().equals(key))) {
+    if (!states.isEmpty()
+        && states.stream().noneMatch(state -> state.validator().equals(validator))) {
       throw OperatorError.no(
           home.validatorKey() + " is not the key of the restored validator. Copy the right keys.");
     }
@@ -66,7 +67,7 @@ record RestoredHome(HomeLayout home) {
                 Collectors.partitioningBy(
                     state ->
                         lines.contains(state.chain().genesis().hex())
-                            && state.key().equals(raised.getFirst().key())
+                            && state.validator().equals(raised.getFirst().validator())
                             && state.chain().network() == latest.network()
                             && state.chain().generation() == latest.generation()));
     if (known.getOrDefault(true, List.of()).size() < ChainKind.values().length) {

@@ -50,7 +50,7 @@ final class SigningReport {
     String mark = record.lastHeight().map(h -> "signs nothing above height " + h).orElse("none");
     return List.of(
         "chain       " + record.chain(),
-        "  key       " + new Address(record.chain().network(), record.key()),
+        "  key       " + new Address(record.chain().network(), record.validator().firstKey()),
         "  signed    " + signed(record),
         "  mark      " + mark);
   }
@@ -119,7 +119,7 @@ final class SigningReport {
     Position at = record.watermark();
     return new State(
         ChainIdJson.of(record.chain()),
-        KeyJson.of(record.chain().network(), record.key()),
+        KeyJson.of(record.chain().network(), record.validator().firstKey()),
         new Watermark(at.height(), at.round(), at.step().label()),
         record.last().flatMap(SigningReport::value),
         record.last().map(last -> last.signature().bytes()),

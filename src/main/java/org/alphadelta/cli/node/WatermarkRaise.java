@@ -27,6 +27,7 @@ import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.KeyFile;
@@ -244,8 +245,9 @@ final class WatermarkRaise extends ContextCommand {
   private List<Change> derive(Home existing, Optional<Position> given)
       throws IOException, ConfigException, InterruptedException {
     HomeLayout layout = HomeFiles.layout(existing);
-    PublicKey key =
-        KeyFile.publicKey(existing.validatorKey())
+    ValidatorId key =
+        new ValidatorKeyFiles(existing.validatorKey())
+            .identity()
             .orElseThrow(
                 () ->
                     OperatorError.usage(
@@ -287,7 +289,7 @@ final class WatermarkRaise extends ContextCommand {
     return changes;
   }
 
-  private static void requireOwn(RestoredHome restored, CertifiedHeights heights, PublicKey key) {
+  private static void requireOwn(RestoredHome restored, CertifiedHeights heights, ValidatorId key) {
     HomeLayout layout = restored.home();
     GenesisPair pair = heights.pair();
     boolean isRestoredKey = restored.isOf(key);
@@ -315,7 +317,7 @@ final class WatermarkRaise extends ContextCommand {
           .say(
               lenientFormat(
                   "The key %s will refuse to sign on %s up to %s.%s",
-                  change.before().key().brief(),
+                  change.before().validator().brief(),
                   change.before().chain(),
                   SigningReport.position(change.watermark()),
                   risk));
@@ -328,7 +330,7 @@ final class WatermarkRaise extends ContextCommand {
   private static SignRecord store(HomeLayout layout, Change change) throws IOException {
     SignRecord before = change.before();
     SignRecord after = before.raisedTo(change.watermark());
-    var state = new FileSignState(new FileDisk(), layout, before.chain(), before.key());
+    var state = new FileSignState(new FileDisk(), layout, before.chain(), before.validator());
     try {
       if (state.exists()) {
         state.store(after);

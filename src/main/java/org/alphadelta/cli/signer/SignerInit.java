@@ -20,6 +20,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
@@ -189,7 +190,7 @@ public final class SignerInit extends ContextCommand {
   private void report(SignerHome home) throws KeyFileException {
     record Report(String home, NetworkId network, PublicKey linkKey, PublicKey validatorKey) {}
     PublicKey link = home.linkKey().publicKey();
-    PublicKey validator = home.settings().identity();
+    ValidatorId validator = home.settings().identity();
     print(
         List.of(
             "created a signer for " + network.id() + " in " + home.root(),
@@ -198,6 +199,6 @@ public final class SignerInit extends ContextCommand {
             from.isPresent()
                 ? "Next, set adn.signer.link-key to the link key in the node's config/adn.conf, and run 'adn signer serve'."
                 : "Next, create the node with 'adn init --signer LINK_KEY --validator-key VALIDATOR_KEY'."),
-        new Report(home.root().toString(), network.id(), link, validator));
+        new Report(home.root().toString(), network.id(), link, validator.firstKey()));
   }
 }

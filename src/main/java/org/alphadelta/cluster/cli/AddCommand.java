@@ -29,7 +29,7 @@ import org.alphadelta.config.Setting;
 import org.alphadelta.config.Settings;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
@@ -91,7 +91,7 @@ final class AddCommand extends ContextCommand {
     Home own = config.home();
     Home created = new Home(out.orElseGet(() -> Path.of(machine)));
     HomeFiles.requireFree(created.root());
-    PublicKey validator = HomeFiles.validatorIdentity(config);
+    ValidatorId validator = HomeFiles.validatorIdentity(config);
     Database database = Database.ofValidator(config);
     requireRoom(database, validator);
 
@@ -147,7 +147,7 @@ final class AddCommand extends ContextCommand {
   }
 
   /** Fails unless the cluster exists and no running machine has the new name. */
-  private void requireRoom(Database database, PublicKey validator) {
+  private void requireRoom(Database database, ValidatorId validator) {
     try {
       if (!database.hasValidator(validator)) {
         throw OperatorError.usage("The database holds no validator. Run 'adn cluster init' first.");

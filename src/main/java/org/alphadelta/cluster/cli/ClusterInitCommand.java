@@ -25,7 +25,7 @@ import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.FileDisk;
@@ -133,7 +133,7 @@ final class ClusterInitCommand extends ContextCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     Home existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, chosen(), context);
-    PublicKey validator = HomeFiles.validatorIdentity(config);
+    ValidatorId validator = HomeFiles.validatorIdentity(config);
     boolean first;
     Migration migration;
     try (HomeLock lock = HomeFiles.lock(existing)) {
@@ -159,7 +159,7 @@ final class ClusterInitCommand extends ContextCommand {
     } else {
       migration.join(machine);
     }
-    record Report(String machine, PublicKey validator, boolean first) {}
+    record Report(String machine, ValidatorId validator, boolean first) {}
     print(
         List.of(
             machine + " is now a machine of validator " + validator.hex(),
@@ -170,7 +170,7 @@ final class ClusterInitCommand extends ContextCommand {
     return ExitCode.DONE;
   }
 
-  private static boolean isFirst(Database database, PublicKey validator) {
+  private static boolean isFirst(Database database, ValidatorId validator) {
     try {
       return !database.hasValidator(validator);
     } catch (SQLException e) {

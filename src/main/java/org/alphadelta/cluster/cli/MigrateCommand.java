@@ -14,7 +14,7 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.Home;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.crypto.KeyFileException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,7 +53,7 @@ final class MigrateCommand extends ContextCommand {
     Home existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context);
     Database database = new Database(ClusterSettings.of(config));
-    PublicKey validator = HomeFiles.validatorIdentity(config);
+    ValidatorId validator = HomeFiles.validatorIdentity(config);
     Migration migration = new Migration(existing, database, validator);
     if (back) {
       confirmation.require(
@@ -67,7 +67,7 @@ final class MigrateCommand extends ContextCommand {
       ClusterKey.ensure(config, database, context.shell().random());
       migration.there();
     }
-    record Report(PublicKey validator, boolean back) {}
+    record Report(ValidatorId validator, boolean back) {}
     String location = back ? existing.toString() : "the database";
     print(
         "validator " + validator.hex() + " is now stored in " + location,

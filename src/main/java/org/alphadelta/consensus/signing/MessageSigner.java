@@ -87,12 +87,12 @@ public final class MessageSigner {
                         + chain
                         + " is missing. Was the disk restored from a backup? Refusing to sign; see "
                         + "docs/damage.md"));
-    if (!found.chain().equals(chain) || !found.key().equals(keys.identity())) {
+    if (!found.chain().equals(chain) || !found.validator().equals(keys.identity())) {
       throw new SafetyViolation(
           "the signing state belongs to "
               + found.chain()
               + " and key "
-              + found.key()
+              + found.validator()
               + ", expected "
               + chain
               + " and key "

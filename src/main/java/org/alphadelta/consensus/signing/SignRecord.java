@@ -6,7 +6,7 @@ import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -30,7 +30,6 @@ import org.alphadelta.core.codec.FieldType;
  *   <li>{@link #stoppedAfter} sets or lowers the terminal mark.
  * </ul>
  *
- * @param key the validator's identity, which is its oldest key
  * @param last the last signed message; absent before the first signature and after the operator
  *     raised the watermark. Its signature is all zeros if the key is at a remote signer.
  * @param ordinal the number of messages signed at the watermark's height, used to detect that the
@@ -39,7 +38,7 @@ import org.alphadelta.core.codec.FieldType;
  */
 public record SignRecord(
     ChainId chain,
-    PublicKey key,
+    ValidatorId validator,
     Position watermark,
     Optional<OwnMessage> last,
     long ordinal,
@@ -55,7 +54,7 @@ public record SignRecord(
           "sign record",
           4 * Codec.SMALL_BYTES,
           Field.of(1, "chain", FieldType.message(ChainId.CODEC), SignRecord::chain),
-          Field.of(2, "key", FieldType.PUBLIC_KEY, SignRecord::key),
+          Field.of(2, "validator", FieldType.VALIDATOR_ID, SignRecord::validator),
           Field.of(3, "watermark", FieldType.message(Position.CODEC), SignRecord::watermark),
           Field.optional(4, "last", FieldType.message(OwnMessage.CODEC), SignRecord::last),
           Field.of(5, "ordinal", FieldType.UINT64, SignRecord::ordinal),
@@ -80,8 +79,8 @@ public record SignRecord(
    * once, when it accepts the genesis, and syncs the result to disk before any other data of that
    * chain.
    */
-  public static SignRecord fresh(ChainId chain, PublicKey key) {
-    return new SignRecord(chain, key, Position.NONE, Optional.empty(), 0, Optional.empty());
+  public static SignRecord fresh(ChainId chain, ValidatorId validator) {
+    return new SignRecord(chain, validator, Position.NONE, Optional.empty(), 0, Optional.empty());
   }
 
   /**
@@ -130,13 +129,13 @@ public record SignRecord(
    * if the record holds no signed message.
    */
   SignRecord counting(long messages) {
-    return new SignRecord(chain, key, watermark, last, messages, lastHeight);
+    return new SignRecord(chain, validator, watermark, last, messages, lastHeight);
   }
 
   /** Returns this record without its last message, which no longer counts. The watermark stays. */
   SignRecord withoutLast() {
     long counted = last.isPresent() ? ordinal - 1 : ordinal;
-    return new SignRecord(chain, key, watermark, Optional.empty(), counted, lastHeight);
+    return new SignRecord(chain, validator, watermark, Optional.empty(), counted, lastHeight);
   }
 
   /** Returns whether the height is above the last height at which this key may ever sign. */
@@ -151,7 +150,8 @@ public record SignRecord(
           "the signing state does not allow signing " + message + "; the state is " + this);
     }
     long next = message.position().height() == watermark.height() ? ordinal + 1 : 1;
-    return new SignRecord(chain, key, message.position(), Optional.of(message), next, lastHeight);
+    return new SignRecord(
+        chain, validator, message.position(), Optional.of(message), next, lastHeight);
   }
 
   /**
@@ -171,7 +171,7 @@ public record SignRecord(
    */
   public SignRecord stoppedAfter(long height) {
     long mark = Math.min(height, lastHeight.orElse(height));
-    return new SignRecord(chain, key, watermark, last, ordinal, Optional.of(mark));
+    return new SignRecord(chain, validator, watermark, last, ordinal, Optional.of(mark));
   }
 
   /** Returns a record that also refuses to sign at every height up to {@code height}. */
@@ -195,7 +195,7 @@ public record SignRecord(
           "the watermark can only be raised: found " + raised + ", expected above " + watermark);
     }
     long counted = raised.height() == watermark.height() ? ordinal : 0;
-    return new SignRecord(chain, key, raised, Optional.empty(), counted, lastHeight);
+    return new SignRecord(chain, validator, raised, Optional.empty(), counted, lastHeight);
   }
 
   @Override

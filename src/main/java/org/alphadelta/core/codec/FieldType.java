@@ -9,6 +9,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.ValidatorId;
 
 /**
  * Defines how a field's value is encoded: its protobuf type, its bytes, and its default when
@@ -40,6 +41,8 @@ public abstract class FieldType<V> {
 
   public static final FieldType<Hash> HASH = BYTES.as(Hash::new, Hash::bytes);
   public static final FieldType<PublicKey> PUBLIC_KEY = BYTES.as(PublicKey::new, PublicKey::bytes);
+  public static final FieldType<ValidatorId> VALIDATOR_ID =
+      PUBLIC_KEY.as(ValidatorId::new, ValidatorId::firstKey);
   public static final FieldType<Signature> SIGNATURE = BYTES.as(Signature::new, Signature::bytes);
   public static final FieldType<Cid> CID = HASH.as(Cid::new, Cid::digest);
 

@@ -16,6 +16,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.governance.CastBallot;
 
 /**
@@ -38,6 +39,7 @@ public final class EventJson {
     return switch (value) {
       case Bytes bytes -> JSON.textNode(bytes.hex());
       case Hash hash -> JSON.textNode(hash.hex());
+      case ValidatorId validator -> JSON.textNode(validator.hex());
       case PublicKey key -> JSON.textNode(key.hex());
       case Signature signature -> JSON.textNode(signature.bytes().hex());
       case Cid cid -> JSON.textNode(cid.toString());

@@ -147,7 +147,7 @@ public final class DecidedFacts {
   /** Notes this validator's votes, also those that were signed elsewhere and only seen on chain. */
   private void noteOwn(JournalRecord record, Object event) {
     if (event instanceof NodeEvent.SignStateCreated e) {
-      ownKeys.add(e.key());
+      ownKeys.add(e.key().firstKey());
     } else if (event instanceof GovernorEvent.VoteCast e) {
       ownVotes.put(e.proposal(), new OwnVote(e.ballot(), record.id()));
     } else if (event instanceof GovernorEvent.VoteRecorded e && ownKeys.contains(e.voter())) {

@@ -19,6 +19,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.CommitteeHistory;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -265,7 +266,7 @@ final class HomeComparison implements SemanticCheck {
                 facts.compareOwn(
                     state,
                     key,
-                    signing.raised(pair.pair().chain(ChainKind.ALPHA), key),
+                    signing.raised(pair.pair().chain(ChainKind.ALPHA), new ValidatorId(key)),
                     objections));
   }
 

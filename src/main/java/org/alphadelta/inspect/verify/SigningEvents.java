@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.consensus.signing.SignRecord;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.genesis.GenesisEvent.GenesisAttested;
@@ -78,9 +78,9 @@ final class SigningEvents {
   }
 
   private void state(
-      EventId at, ChainId chain, PublicKey key, long raised, Optional<Long> lastHeight) {
+      EventId at, ChainId chain, ValidatorId validator, long raised, Optional<Long> lastHeight) {
     states.merge(
-        home.signState(chain, key),
+        home.signState(chain, validator),
         new Known(at, raised, lastHeight),
         (before, now) ->
             new Known(
@@ -98,8 +98,8 @@ final class SigningEvents {
   }
 
   /** Returns the height up to which an operator has raised a watermark, or 0. */
-  long raised(ChainId chain, PublicKey key) {
-    return Optional.ofNullable(states.get(home.signState(chain, key)))
+  long raised(ChainId chain, ValidatorId validator) {
+    return Optional.ofNullable(states.get(home.signState(chain, validator)))
         .map(Known::raised)
         .orElse(0L);
   }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.TokenKey;
 import org.alphadelta.signer.SignerMessage;
@@ -28,9 +29,9 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
     }
   }
 
-  /** Returns the validator's first key, which names its signing states. */
-  public PublicKey identity() {
-    return keys.getFirst().publicKey();
+  /** Returns the validator's identity, which names its signing states. */
+  public ValidatorId identity() {
+    return new ValidatorId(keys.getFirst().publicKey());
   }
 
   public List<PublicKey> publicKeys() {

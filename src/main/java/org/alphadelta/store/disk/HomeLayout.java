@@ -2,11 +2,14 @@ package org.alphadelta.store.disk;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.ValidatorKeyFiles;
 
 /**
  * The paths of a node's files in its home directory.
@@ -69,6 +72,11 @@ public record HomeLayout(Path home, Path records) {
 
   public Path validatorKey() {
     return records.resolve("keys").resolve("validator.key");
+  }
+
+  /** Reads the identity of this home's validator from its key files. Empty if there are none. */
+  public Optional<ValidatorId> validatorId() {
+    return new ValidatorKeyFiles(validatorKey()).identity();
   }
 
   public Path chains() {
@@ -175,8 +183,8 @@ public record HomeLayout(Path home, Path records) {
     return records.resolve("signing");
   }
 
-  public Path signState(ChainId chain, PublicKey key) {
-    return signing().resolve(chain.genesis().hex() + "-" + key.hex() + ".state");
+  public Path signState(ChainId chain, ValidatorId validator) {
+    return signing().resolve(chain.genesis().hex() + "-" + validator.hex() + ".state");
   }
 
   /**

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
@@ -20,10 +20,10 @@ import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * Stores the last consensus message that a validator signed on one chain, to prevent double
- * signing. All its keys share one file, which is named after the oldest key. The {@link SlotFile}
- * {@code signing/<genesis>-<key>.state} is created once and never deleted. A record is durable
- * before {@link #store} returns, and is never replaced by one for an earlier height, round or step.
- * {@link SignRecord#judge} decides what may be signed.
+ * signing. All its keys share one file, which is named after its identity. The {@link SlotFile}
+ * {@code signing/<genesis>-<validator>.state} is created once and never deleted. A record is
+ * durable before {@link #store} returns, and is never replaced by one for an earlier height, round
+ * or step. {@link SignRecord#judge} decides what may be signed.
  */
 public final class FileSignState implements SignState {
   static final int SLOT_BYTES = 4096;
@@ -31,15 +31,15 @@ public final class FileSignState implements SignState {
   private final Disk disk;
   private final Path path;
   private final ChainId chain;
-  private final PublicKey key;
+  private final ValidatorId validator;
   private final FailureLatch use;
   private Optional<SlotFile> slots = Optional.empty();
 
-  public FileSignState(Disk disk, HomeLayout home, ChainId chain, PublicKey key) {
+  public FileSignState(Disk disk, HomeLayout home, ChainId chain, ValidatorId validator) {
     this.disk = disk;
-    this.path = home.signState(chain, key);
+    this.path = home.signState(chain, validator);
     this.chain = chain;
-    this.key = key;
+    this.validator = validator;
     this.use = new FailureLatch(path);
   }
 
@@ -48,7 +48,7 @@ public final class FileSignState implements SignState {
    * this may drop the last signature at an unchanged watermark. The caller must not lower it.
    */
   public static void overwrite(Disk disk, HomeLayout home, SignRecord record) {
-    Path file = home.signState(record.chain(), record.key());
+    Path file = home.signState(record.chain(), record.validator());
     SlotFile.overwrite(disk, file, SLOT_BYTES, record.canonical());
   }
 
@@ -66,7 +66,7 @@ public final class FileSignState implements SignState {
    * yet. Loading and storing never create the file.
    */
   public void create() throws IOException {
-    create(SignRecord.fresh(chain, key));
+    create(SignRecord.fresh(chain, validator));
   }
 
   /** Creates the file with its first record, so that no crash can leave a lower watermark. */
@@ -159,13 +159,13 @@ public final class FileSignState implements SignState {
         SignRecord.CODEC
             .decode(open.current())
             .orThrow(why -> new StoreDamage(path, 0, why.sentence()));
-    if (!record.chain().equals(chain) || !record.key().equals(key)) {
+    if (!record.chain().equals(chain) || !record.validator().equals(validator)) {
       throw new StoreDamage(
           path,
           0,
           lenientFormat(
-              "found the signing state of %s and key %s, expected %s and key %s",
-              record.chain(), record.key().brief(), chain, key.brief()));
+              "found the signing state of %s and validator %s, expected %s and validator %s",
+              record.chain(), record.validator().brief(), chain, validator.brief()));
     }
     return record;
   }

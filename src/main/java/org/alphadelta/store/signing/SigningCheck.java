@@ -101,14 +101,21 @@ public final class SigningCheck {
    * Returns whether a signing state is of a lost key, whose place in the home a new key has taken.
    */
   private boolean isGivenUp(SignRecord record, List<SignRecord> all) {
-    return !held.contains(record.key())
+    return !held.contains(record.validator().firstKey())
         && all.stream()
-            .anyMatch(other -> other.chain().equals(record.chain()) && held.contains(other.key()));
+            .anyMatch(
+                other ->
+                    other.chain().equals(record.chain())
+                        && held.contains(other.validator().firstKey()));
   }
 
   /** Returns the keys that share a signing state, as far as they are known. */
   private Set<PublicKey> keysOf(SignRecord record) {
-    Set<PublicKey> keys = new TreeSet<>(held.contains(record.key()) ? held : List.of(record.key()));
+    Set<PublicKey> keys =
+        new TreeSet<>(
+            held.contains(record.validator().firstKey())
+                ? held
+                : List.of(record.validator().firstKey()));
     record.last().map(OwnMessage::author).ifPresent(keys::add);
     return keys;
   }
@@ -190,7 +197,7 @@ public final class SigningCheck {
                 .ifPresent(
                     vote -> {
                       throw new StoreDamage(
-                          home.signState(record.chain(), record.key()),
+                          home.signState(record.chain(), record.validator()),
                           0,
                           lenientFormat(
                               "the signing state ends at %s, but block %s holds a later or"
@@ -287,7 +294,7 @@ public final class SigningCheck {
             0,
             lenientFormat(
                 "the consensus log holds messages that key %s did not sign for %s",
-                record.key().brief(), record.chain()));
+                record.validator().brief(), record.chain()));
       }
     }
   }
@@ -304,7 +311,7 @@ public final class SigningCheck {
         .ifPresent(
             position -> {
               throw new StoreDamage(
-                  home.signState(record.chain(), record.key()),
+                  home.signState(record.chain(), record.validator()),
                   0,
                   lenientFormat(
                       "the signing state ends at %s, but the consensus log holds a signature at"

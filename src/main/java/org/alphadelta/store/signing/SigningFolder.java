@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.PublicKeyFile;
 import org.alphadelta.genesis.Attestation;
 import org.alphadelta.genesis.SignedAttestation;
@@ -106,7 +106,7 @@ public final class SigningFolder {
    * missing. The list is empty if the home has no validator key.
    */
   List<Damaged> lacking(GenesisPairId pair) {
-    Optional<PublicKey> own = KeyFile.publicKey(home.validatorKey());
+    Optional<ValidatorId> own = home.validatorId();
     if (own.isEmpty()
         && !disk.exists(home.validatorKey())
         && !disk.exists(PublicKeyFile.of(home.validatorKey()))) {
@@ -158,7 +158,7 @@ public final class SigningFolder {
             .orElseThrow(() -> new StoreDamage(path, 0, "the file was deleted during the check"));
     SignRecord record = decoded(path, () -> SignRecord.CODEC.decode(file.current()).orThrow());
     file.close();
-    Path expected = home.signState(record.chain(), record.key());
+    Path expected = home.signState(record.chain(), record.validator());
     return expected.equals(path) ? new State(path, record) : misplaced(path, expected);
   }
 

@@ -23,6 +23,7 @@ import org.alphadelta.actor.peer.Peers;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Attestation;
@@ -534,7 +535,10 @@ class GenesisFetcherTest extends RestartedActorTest {
     validator = Optional.of(Actors.pair(2));
     join();
     life.close();
-    Files.delete(environment.home().signState(RIGHT.id().chain(ChainKind.DELTA), Actors.v(2)));
+    Files.delete(
+        environment
+            .home()
+            .signState(RIGHT.id().chain(ChainKind.DELTA), new ValidatorId(Actors.v(2))));
     live();
     assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("restored");
   }

@@ -30,6 +30,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainKind;
@@ -298,7 +299,8 @@ class GovernorTest extends RestartedActorTest {
     FileSignState.overwrite(
         environment.disk(),
         environment.home(),
-        SignRecord.fresh(SOURCE.id().chain(ChainKind.ALPHA), Actors.v(SELF)).covering(raised));
+        SignRecord.fresh(SOURCE.id().chain(ChainKind.ALPHA), new ValidatorId(Actors.v(SELF)))
+            .covering(raised));
     restart();
     Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.ABSTAIN));
     observe();
@@ -318,7 +320,8 @@ class GovernorTest extends RestartedActorTest {
     FileSignState.overwrite(
         environment.disk(),
         environment.home(),
-        SignRecord.fresh(SOURCE.id().chain(ChainKind.ALPHA), Actors.v(SELF)).covering(raised));
+        SignRecord.fresh(SOURCE.id().chain(ChainKind.ALPHA), new ValidatorId(Actors.v(SELF)))
+            .covering(raised));
     restart();
     observe();
     assertThat(orders()).noneMatch(Submission.class::isInstance);

@@ -17,6 +17,7 @@ import org.alphadelta.actor.Pairs;
 import org.alphadelta.actor.UpgradeProtocol;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.harness.InterceptedDisk;
@@ -122,7 +123,9 @@ class LeavingOrderTest {
 
   /** Returns a disk that, while slowed, does not sync the old Alpha's signing state. */
   private Disk slowDisk(HomeLayout home) {
-    Path held = home.signState(OLD.id().chain(ChainKind.ALPHA), SteeredNode.SELF.publicKey());
+    Path held =
+        home.signState(
+            OLD.id().chain(ChainKind.ALPHA), new ValidatorId(SteeredNode.SELF.publicKey()));
     return InterceptedDisk.of(
         new FileDisk(),
         (operation, file) -> {

@@ -23,6 +23,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -77,7 +78,8 @@ class SignerCommandTest {
   }
 
   private FileSignState state(ChainId chain) {
-    return new FileSignState(new FileDisk(), new HomeLayout(home), chain, KEY.publicKey());
+    return new FileSignState(
+        new FileDisk(), new HomeLayout(home), chain, new ValidatorId(KEY.publicKey()));
   }
 
   private static OwnMessage vote(ChainId chain, long height, int round, VoteType type) {

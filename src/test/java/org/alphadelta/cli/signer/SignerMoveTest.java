@@ -14,6 +14,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -51,7 +52,7 @@ class SignerMoveTest {
             .prepare();
     List<PublicKey> keys = files.publicKeys();
     List<Path> rotated = files.rotated();
-    SignRecord record = SignRecord.fresh(CHAIN, keys.getFirst()).covering(40);
+    SignRecord record = SignRecord.fresh(CHAIN, new ValidatorId(keys.getFirst())).covering(40);
     FileSignState.overwrite(new FileDisk(), node, record);
 
     String move = "signer init --home %s --network devnet --from %s";
@@ -68,7 +69,8 @@ class SignerMoveTest {
     assertThat(rotated).isNotEmpty().noneMatch(Files::exists);
     assertThat(new SigningFolder(signer.layout()).entries())
         .containsExactly(
-            new SigningFolder.State(signer.layout().signState(CHAIN, keys.getFirst()), record));
+            new SigningFolder.State(
+                signer.layout().signState(CHAIN, new ValidatorId(keys.getFirst())), record));
     assertThat(cli.type("signer status --home %s -o json", signer.root()).json().get("sign_states"))
         .hasSize(1);
   }

@@ -26,6 +26,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -85,7 +86,7 @@ public final class EngineStage {
     this.keys = new ArrayList<>(committee.keys());
     keys.add(KeeperTraces.key("stranger"));
 
-    this.record = Optional.of(SignRecord.fresh(CHAIN, keys.get(self)));
+    this.record = Optional.of(SignRecord.fresh(CHAIN, new ValidatorId(keys.get(self))));
     this.held = ValidatorKeys.of(signer(keys.get(self)));
     this.engine = engine();
   }

@@ -21,6 +21,7 @@ import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.ValidatorId;
 import org.junit.jupiter.api.Test;
 
 /** Stories about a signer that is away, slow or refusing (consensus rule 31). */
@@ -145,7 +146,8 @@ class RemoteSigningTest {
   @Test
   void repeatsTheRequestAfterAPowerLossThatKeptOnlyTheSignersRecord() {
     proposedWhile(Mood.SLOW)
-        .withRecord(Optional.of(SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(3))));
+        .withRecord(
+            Optional.of(SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))));
     mood = Mood.PROMPT;
     assertThat(stage.powerLoss().ready().votesSaid()).contains(own(PREVOTE));
     assertThat(asked).containsOnly(asked.getFirst());

@@ -19,6 +19,7 @@ import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.TimeoutKind;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.ValidatorId;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -138,7 +139,8 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2);
     OwnMessage prevote = new OwnMessage.OfVote(stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 3));
-    SignRecord prevoted = SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(3)).signed(prevote);
+    SignRecord prevoted =
+        SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3))).signed(prevote);
     stage.withRecord(Optional.of(prevoted)).powerLoss().start(1);
     assertThat(stage.votesSaid()).isEmpty();
     stage.answers(1, 0, List.of()).answers(1, 1, List.of());
@@ -192,7 +194,7 @@ public class CrashStories {
   void rule24_aSignStateAheadOfTheLedgerStops() {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     SignRecord ahead =
-        SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(3))
+        SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))
             .signed(new OwnMessage.OfVote(stage.vote(VoteType.PREVOTE, 7, 0, NIL, 3)));
     new EngineStage(4, 3).withRecord(Optional.of(ahead)).start(1).stops("ahead of the block store");
   }
@@ -214,7 +216,7 @@ public class CrashStories {
   /** Returns one of two validators whose disk was lost, and whose operator resumes at height 1. */
   private static EngineStage resumed(int self) {
     EngineStage stage = new EngineStage(2, self);
-    SignRecord fresh = SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(self));
+    SignRecord fresh = SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(self)));
     return stage
         .withRecord(Optional.of(fresh.raisedTo(new Position(1, 0, SigningStep.NONE))))
         .start(1);
@@ -273,7 +275,8 @@ public class CrashStories {
   void rule24_aLogAheadOfTheSignStateStops() {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     stage
-        .withRecord(Optional.of(SignRecord.fresh(EngineStage.CHAIN, stage.keys.get(3))))
+        .withRecord(
+            Optional.of(SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))))
         .restart()
         .start(1)
         .stops("disagree");

@@ -26,6 +26,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.ValidatorId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -40,7 +41,7 @@ class SignRecordTest {
   private static final PublicKey OTHER = KeeperTraces.key("another");
   private static final Signature SIGNATURE = EngineStage.sign(KEY, Bytes.utf8("any"));
 
-  private static final SignRecord FRESH = SignRecord.fresh(EngineStage.CHAIN, KEY);
+  private static final SignRecord FRESH = SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(KEY));
 
   /** A signing state after a prevote for A in round 2 of height 5. */
   private static final SignRecord PREVOTED = FRESH.signed(vote(PREVOTE, 5, 2, VALUE_A));

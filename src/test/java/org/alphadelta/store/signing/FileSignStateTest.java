@@ -21,6 +21,7 @@ import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileSignStateTest {
   private static final ChainId CHAIN =
       new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, hash("genesis"));
-  private static final PublicKey KEY = new PublicKey(hash("key").bytes());
+  private static final ValidatorId KEY = new ValidatorId(new PublicKey(hash("key").bytes()));
 
   private final FaultyDisk disk = new FaultyDisk();
 
@@ -212,12 +213,14 @@ class FileSignStateTest {
         new Signature(Bytes.ofHex(hash("s" + height + phase).hex() + hash("t" + height).hex()));
     if (phase == 0) {
       return new OwnMessage.OfProposal(
-          new BlockProposal(height, 0, hash("value " + height), Optional.empty(), KEY), signature);
+          new BlockProposal(height, 0, hash("value " + height), Optional.empty(), KEY.firstKey()),
+          signature);
     }
     VoteType type = phase == 1 ? VoteType.PREVOTE : VoteType.PRECOMMIT;
     return new OwnMessage.OfVote(
         new SignedVote(
-            new Vote(type, height, 0, Optional.of(hash("value " + height)), KEY), signature));
+            new Vote(type, height, 0, Optional.of(hash("value " + height)), KEY.firstKey()),
+            signature));
   }
 
   private static FileSignState state(FaultyDisk disk) {

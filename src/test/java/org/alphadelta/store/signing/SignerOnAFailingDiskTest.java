@@ -31,6 +31,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -100,7 +101,8 @@ class SignerOnAFailingDiskTest {
       engine =
           new Engine(
               new EngineConfig(CHAIN, Timeouts.STANDARD, Proposers.ROTATING),
-              new Engine.Storage(log, new FileSignState(disk, HOME, CHAIN, KEY.publicKey())),
+              new Engine.Storage(
+                  log, new FileSignState(disk, HOME, CHAIN, new ValidatorId(KEY.publicKey()))),
               Ed25519.verifier(),
               (value, body) -> Sha256.plain(body).equals(value),
               Optional.of(ValidatorKeys.of(signer)));
@@ -181,7 +183,7 @@ class SignerOnAFailingDiskTest {
   private static FaultyDisk prepared() throws IOException {
     FaultyDisk disk = new FaultyDisk();
     disk.mkdirs(HOME.signing());
-    new FileSignState(disk, HOME, CHAIN, KEY.publicKey()).create();
+    new FileSignState(disk, HOME, CHAIN, new ValidatorId(KEY.publicKey())).create();
     return disk;
   }
 

@@ -17,6 +17,7 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -79,7 +80,7 @@ class SigningCheckTest {
   }
 
   private FileSignState signState(ChainKind kind) {
-    return new FileSignState(disk, home, PAIR.id().chain(kind), KEY);
+    return new FileSignState(disk, home, PAIR.id().chain(kind), new ValidatorId(KEY));
   }
 
   private static OwnMessage vote(VoteType type, long height, Optional<Hash> value) {
@@ -93,7 +94,7 @@ class SigningCheckTest {
 
   /** Writes the signing state that results from these messages. */
   private void hasSigned(OwnMessage... messages) throws IOException {
-    SignRecord record = SignRecord.fresh(ALPHA, KEY);
+    SignRecord record = SignRecord.fresh(ALPHA, new ValidatorId(KEY));
     for (OwnMessage message : messages) {
       record = record.signed(message);
     }
@@ -224,9 +225,11 @@ class SigningCheckTest {
     KeyPair next = Actors.pair(2);
     QuickKeys.write(home.validatorKey(), next, Passphrase.of("a passphrase"));
     OwnMessage vote = prevoteOf(next, 5);
-    new FileSignState(disk, home, ALPHA, next.publicKey())
-        .create(SignRecord.fresh(ALPHA, next.publicKey()).signed(vote));
-    new FileSignState(disk, home, PAIR.id().chain(ChainKind.DELTA), next.publicKey()).create();
+    new FileSignState(disk, home, ALPHA, new ValidatorId(next.publicKey()))
+        .create(SignRecord.fresh(ALPHA, new ValidatorId(next.publicKey())).signed(vote));
+    new FileSignState(
+            disk, home, PAIR.id().chain(ChainKind.DELTA), new ValidatorId(next.publicKey()))
+        .create();
     logs(5, vote);
     assertThat(damages()).isEmpty();
   }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.store.disk.FileDisk;
@@ -98,7 +99,8 @@ record DiskDamage(Homes homes, NodeHome node) {
 
   private void removeIfDamaged(ChainName chain) {
     FileSignState state =
-        new FileSignState(new FileDisk(), node.layout(), homes.id(chain), node.node().key());
+        new FileSignState(
+            new FileDisk(), node.layout(), homes.id(chain), new ValidatorId(node.node().key()));
     try {
       Optional<SignRecord> unused = state.load();
     } catch (IOException | StoreDamage damaged) {
@@ -109,6 +111,6 @@ record DiskDamage(Homes homes, NodeHome node) {
   }
 
   private Path signState(ChainName chain) {
-    return node.layout().signState(homes.id(chain), node.node().key());
+    return node.layout().signState(homes.id(chain), new ValidatorId(node.node().key()));
   }
 }

@@ -10,6 +10,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.store.chain.LevelBlockStore;
@@ -72,7 +73,8 @@ record StoredChain(ChainName chain, long height, Optional<OwnMessage> lastSigned
     HomeLayout copy = new HomeLayout(homes.scratch(node.name() + ".signing"));
     Directories.copy(node.layout().signing(), copy.signing());
     FileSignState state =
-        new FileSignState(new FileDisk(), copy, homes.id(chain), node.node().key());
+        new FileSignState(
+            new FileDisk(), copy, homes.id(chain), new ValidatorId(node.node().key()));
     try {
       return state.load().flatMap(SignRecord::last);
     } catch (IOException | StoreDamage e) {

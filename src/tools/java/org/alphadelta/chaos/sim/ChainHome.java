@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Anchor;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -70,7 +71,7 @@ final class ChainHome {
   }
 
   FileSignState signState() {
-    return new FileSignState(records(), NodeHome.LAYOUT, chain, node.key());
+    return new FileSignState(records(), NodeHome.LAYOUT, chain, new ValidatorId(node.key()));
   }
 
   /**

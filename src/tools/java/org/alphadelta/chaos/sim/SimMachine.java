@@ -14,6 +14,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.cluster.SeatLost;
 import org.alphadelta.cluster.SeatWatch;
 import org.alphadelta.cluster.SharedHome;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
@@ -157,7 +158,7 @@ final class SimMachine {
           signs = shared.hasBlocks(this::storedBeside, true);
         }
         case SeatWatch.Remind remind -> shared.remind();
-        case SeatWatch.Doubted doubted -> shared.forbid(node.key(), last.get());
+        case SeatWatch.Doubted doubted -> shared.forbid(new ValidatorId(node.key()), last.get());
       }
     } catch (SeatLost | DiskFailure | IOException e) {
       if (session.holds()) {

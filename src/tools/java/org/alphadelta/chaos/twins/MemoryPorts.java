@@ -9,6 +9,7 @@ import org.alphadelta.consensus.engine.LogEntry;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SignState;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 
 /**
@@ -21,7 +22,7 @@ final class MemoryPorts implements ConsensusLog, SignState {
   private SignRecord record;
 
   MemoryPorts(ChainId chain, PublicKey key) {
-    record = SignRecord.fresh(chain, key);
+    record = SignRecord.fresh(chain, new ValidatorId(key));
   }
 
   @Override

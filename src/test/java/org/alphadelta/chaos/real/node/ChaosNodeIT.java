@@ -29,6 +29,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Launch;
@@ -111,7 +112,8 @@ class ChaosNodeIT {
     processes.get(v2).destroyForcibly().onExit().join();
     HomeLayout home = new HomeLayout(v2.home());
     for (ChainKind kind : ChainKind.values()) {
-      SignRecord forgetful = SignRecord.fresh(network.pair().chain(kind), v2.key());
+      SignRecord forgetful =
+          SignRecord.fresh(network.pair().chain(kind), new ValidatorId(v2.key()));
       FileSignState.overwrite(new FileDisk(), home, forgetful);
       Files.deleteIfExists(home.consensusLog(network.pair(), kind));
     }

@@ -11,6 +11,7 @@ import org.alphadelta.consensus.message.VoteType;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.consensus.signing.SigningVerdict;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
@@ -43,7 +44,9 @@ class RecordingSignerTest {
     home = new HomeLayout(directory);
     new FileDisk().mkdirs(home.signing());
     SignedVote own = new Forger(CHAIN, KEY).vote(VoteType.PREVOTE, 10, 0, Optional.empty()).vote();
-    SignRecord record = SignRecord.fresh(CHAIN, KEY.publicKey()).signed(new OwnMessage.OfVote(own));
+    SignRecord record =
+        SignRecord.fresh(CHAIN, new ValidatorId(KEY.publicKey()))
+            .signed(new OwnMessage.OfVote(own));
     FileSignState.overwrite(new FileDisk(), home, record);
     watermarks = new Watermarks(home);
     RecordingSigner signer = new RecordingSigner(KEY, watermarks);
@@ -63,7 +66,7 @@ class RecordingSignerTest {
     assertThat(raised.contradicts(forged)).isFalse();
     assertThat(raised.judge(forged)).isInstanceOf(SigningVerdict.Refused.class);
     assertThat(raised.watermark().height()).isEqualTo(height);
-    try (var file = new FileDisk().open(home.signState(CHAIN, KEY.publicKey()))) {
+    try (var file = new FileDisk().open(home.signState(CHAIN, new ValidatorId(KEY.publicKey())))) {
       assertThat(FileSignState.read(home.signing(), file)).isEqualTo(raised);
     }
   }

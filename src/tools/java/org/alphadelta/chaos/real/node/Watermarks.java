@@ -11,6 +11,7 @@ import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -44,7 +45,7 @@ public record Watermarks(HomeLayout home) {
   private void coverNewest(SignRecord record, Path blocks) {
     long newest = StoredBlocks.height(blocks);
     for (CertifiedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
-      if (new OwnSignatures(record.key()::equals)
+      if (new OwnSignatures(record.validator().firstKey()::equals)
           .in(block.certificate()).stream()
               .anyMatch(vote -> record.contradicts(new OwnMessage.OfVote(vote)))) {
         FileSignState.overwrite(new FileDisk(), home, record.covering(newest));
@@ -60,7 +61,12 @@ public record Watermarks(HomeLayout home) {
     List<String> lines = new ArrayList<>();
     newest.forEach(
         (chain, position) ->
-            lines.add(FORGED + SignRecord.fresh(chain, key).raisedTo(position).canonical().hex()));
+            lines.add(
+                FORGED
+                    + SignRecord.fresh(chain, new ValidatorId(key))
+                        .raisedTo(position)
+                        .canonical()
+                        .hex()));
     marker().set(lines);
   }
 
@@ -72,7 +78,9 @@ public record Watermarks(HomeLayout home) {
     List<SignRecord> missing = new ArrayList<>();
     for (SignRecord forged : held()) {
       records().stream()
-          .filter(own -> own.chain().equals(forged.chain()) && own.key().equals(forged.key()))
+          .filter(
+              own ->
+                  own.chain().equals(forged.chain()) && own.validator().equals(forged.validator()))
           .filter(own -> own.watermark().compareTo(forged.watermark()) <= 0)
           .forEach(own -> missing.add(raised(own, forged.watermark())));
     }
@@ -83,7 +91,7 @@ public record Watermarks(HomeLayout home) {
   private static SignRecord raised(SignRecord own, Position forged) {
     return own.watermark().equals(forged)
         ? new SignRecord(
-            own.chain(), own.key(), forged, Optional.empty(), own.ordinal(), own.lastHeight())
+            own.chain(), own.validator(), forged, Optional.empty(), own.ordinal(), own.lastHeight())
         : own.raisedTo(forged);
   }
 

@@ -1,0 +1,28 @@
+package org.alphadelta.core;
+
+/**
+ * The identity of a validator, which stays the same when the validator rotates its key (ADR 129).
+ * It is written like the validator's first key. That key may have left the committee long ago, so
+ * never look for it in a committee, and never verify a signature with it.
+ *
+ * @param firstKey the key with which the validator first joined a committee
+ */
+public record ValidatorId(PublicKey firstKey) implements Comparable<ValidatorId> {
+  public String hex() {
+    return firstKey.hex();
+  }
+
+  public String brief() {
+    return firstKey.brief();
+  }
+
+  @Override
+  public int compareTo(ValidatorId other) {
+    return firstKey.compareTo(other.firstKey);
+  }
+
+  @Override
+  public String toString() {
+    return hex();
+  }
+}
