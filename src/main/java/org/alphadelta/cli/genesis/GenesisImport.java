@@ -137,7 +137,10 @@ final class GenesisImport extends ContextCommand {
       }
       boolean attests =
           !isOfUpgrade(pair)
-              && signer.filter(pair.committee().keys(Role.GOVERNOR)::contains).isPresent();
+              && signer
+                  .map(ValidatorId::firstKey)
+                  .filter(pair.committee().keys(Role.GOVERNOR)::contains)
+                  .isPresent();
       Optional<SignedAttestation> attestation =
           attests && !config.hasRemoteSigner()
               ? attest(layout, pair, HomeFiles.readKeys(config).current())
