@@ -23,6 +23,7 @@ record RemovedDefence(String name, String test, List<SourceEdit> edits) {
             StateDefences.ROWS,
             ProofDefences.ROWS,
             WalletDefences.ROWS,
+            TokenDefences.ROWS,
             InheritanceRuleDefences.ROWS,
             InheritanceFetchDefences.ROWS,
             CheckpointDefences.ROWS,

@@ -46,7 +46,10 @@ final class UsageErrors {
               .matcher(what)
               .replaceFirst(found -> "$2 is not one of " + found.group(1).toLowerCase(Locale.ROOT));
     }
-    return what + " (see " + command.qualifiedName() + " --help)";
+    return what.replaceAll("pin-value=[^&;']*", "pin-value=...")
+        + " (see "
+        + command.qualifiedName()
+        + " --help)";
   }
 
   private static String unknownOption(CommandSpec command, String typed) {

@@ -8,6 +8,9 @@ public final class SignerRefused extends RuntimeException {
   /** The code of a request for a key that the signer does not hold, or no longer holds. */
   public static final String UNKNOWN_KEY = "signer-unknown-key";
 
+  /** The code of a request that succeeds once the key's PKCS#11 token is back. */
+  public static final String TOKEN_AWAY = "signer-token-away";
+
   private static final long serialVersionUID = 1L;
 
   private final transient Rejection rejection;
@@ -25,6 +28,11 @@ public final class SignerRefused extends RuntimeException {
   /** Returns whether the private key is absent, as after its operator has destroyed it. */
   public boolean lacksKey() {
     return rejection.code().equals(UNKNOWN_KEY);
+  }
+
+  /** Returns whether the key's token is away, which says nothing against the request. */
+  public boolean awaitsToken() {
+    return rejection.code().equals(TOKEN_AWAY);
   }
 
   public Rejection rejection() {

@@ -4,7 +4,7 @@ import org.xipki.pkcs11.wrapper.Logger;
 
 /**
  * Drops the messages of the PKCS#11 wrapper, which would otherwise go to standard output and break
- * a command's JSON. {@link TokenKey} reports the failures, which also arrive as exceptions.
+ * a command's JSON. {@link TokenModule} reports the failures, which also arrive as exceptions.
  */
 final class SilentTokenLogger implements Logger {
   @Override

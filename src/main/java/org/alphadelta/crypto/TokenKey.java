@@ -1,229 +1,120 @@
 package org.alphadelta.crypto;
 
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_EC_POINT;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_ID;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_KEY_TYPE;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKA_LABEL;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKK_EC_EDWARDS;
 import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKM_EDDSA;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_CRYPTOKI_ALREADY_INITIALIZED;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_INCORRECT;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_LEN_RANGE;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_PIN_LOCKED;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_USER_ALREADY_LOGGED_IN;
-import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKU_USER;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_KEY_FUNCTION_NOT_PERMITTED;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_KEY_TYPE_INCONSISTENT;
+import static org.xipki.pkcs11.wrapper.PKCS11Constants.CKR_MECHANISM_INVALID;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
-import org.alphadelta.core.Signer;
 import org.xipki.pkcs11.wrapper.AttributeVector;
 import org.xipki.pkcs11.wrapper.Mechanism;
 import org.xipki.pkcs11.wrapper.PKCS11Exception;
-import org.xipki.pkcs11.wrapper.PKCS11Module;
 import org.xipki.pkcs11.wrapper.Session;
-import org.xipki.pkcs11.wrapper.Slot;
-import org.xipki.pkcs11.wrapper.StaticLogger;
-import org.xipki.pkcs11.wrapper.Token;
 
-/**
- * An Ed25519 key in a PKCS#11 token, such as a hardware security module. A token knows nothing of
- * heights and signs any message, so the caller must guard against double signing. The session stays
- * open for the life of the process. Thread-safe.
- */
-public final class TokenKey implements Signer {
+/** An Ed25519 key pair in one session with a PKCS#11 token. Not thread-safe. */
+final class TokenKey {
   /** Is not the signing bytes of any purpose, so its signature is worthless. */
   private static final Bytes PROBE = Bytes.utf8("adn/probe");
 
-  /**
-   * The place of a key.
-   *
-   * @param module the vendor's PKCS#11 library
-   * @param token the token's label
-   * @param label the label of both halves of the key pair
-   */
-  public record Location(Path module, String token, String label) {
-    @Override
-    public String toString() {
-      return "key '" + label + "' in token '" + token + "'";
-    }
-  }
+  /** The most public keys with one id that are tried. */
+  private static final int MAX_CANDIDATES = 64;
 
-  private final Location location;
+  private static final Set<Long> UNFIT =
+      Set.of(CKR_MECHANISM_INVALID, CKR_KEY_TYPE_INCONSISTENT, CKR_KEY_FUNCTION_NOT_PERMITTED);
+
+  private final TokenUri uri;
   private final Session session;
   private final long handle;
   private final PublicKey publicKey;
 
-  private TokenKey(Location location, Session session) throws PKCS11Exception {
-    this.location = location;
+  /** Finds both halves. Fails with exit code 2 unless the URI names exactly one Ed25519 pair. */
+  TokenKey(TokenUri uri, Session session) throws PKCS11Exception {
+    this.uri = uri;
     this.session = session;
-    this.handle = find(AttributeVector.newPrivateKey(), "private");
-    byte[] point =
-        session
-            .getAttrValues(find(AttributeVector.newPublicKey(), "public"), CKA_EC_POINT)
-            .ecPoint();
-    // Tokens return the point either bare or as a DER octet string, which has two more bytes.
-    if (point == null
-        || (point.length != PublicKey.LENGTH && point.length != PublicKey.LENGTH + 2)) {
-      throw OperatorError.usage(
-          "The " + location + " is not an Ed25519 key. Choose or create one that is.");
-    }
-    this.publicKey =
-        new PublicKey(Bytes.between(point, point.length - PublicKey.LENGTH, point.length));
+    this.handle = privateHalf(uri, session);
+    this.publicKey = publicHalf();
   }
 
-  /**
-   * Logs in, finds the key, and checks that its signatures are valid.
-   *
-   * @throws OperatorError with exit code 2 if the module, PIN or key is wrong, so that a service
-   *     manager does not retry until the token locks; with 13 if the token is not present
-   */
-  public static TokenKey open(Location location, Passphrase pin) {
-    try {
-      Session session = token(location).openSession(false);
-      logIn(session, location, pin);
-      TokenKey key = new TokenKey(location, session);
-      if (!Ed25519.verifier().verify(key.publicKey, PROBE, key.signInToken(PROBE))) {
-        throw OperatorError.usage(
-            "The two halves of the "
-                + location
-                + " do not belong together. Give each key pair its own label.");
-      }
-      return key;
-    } catch (PKCS11Exception failure) {
-      throw OperatorError.usage(
-          "Cannot use the "
-              + location
-              + " for Ed25519: the module reports "
-              + failure.getErrorName()
-              + ".");
-    }
-  }
-
-  private static Token token(Location location) throws PKCS11Exception {
-    List<String> labels = new ArrayList<>();
-    for (Slot slot : module(location.module()).getSlotList(true)) {
-      Token token = slot.getToken();
-      String label = token.getTokenInfo().getLabel().strip();
-      if (label.equals(location.token())) {
-        return token;
-      }
-      if (!label.isEmpty()) {
-        labels.add("'" + label + "'");
-      }
-    }
-    throw new OperatorError(
-        ExitCode.NOT_READY,
-        "There is no token '"
-            + location.token()
-            + "'. The module has "
-            + (labels.isEmpty() ? "none" : String.join(", ", labels))
-            + ". Check the label, and that the token is present.");
-  }
-
-  private static PKCS11Module module(Path library) throws PKCS11Exception {
-    StaticLogger.setLogger(new SilentTokenLogger());
-    PKCS11Module module;
-    try {
-      module = PKCS11Module.getInstance(library.toString());
-    } catch (IOException | LinkageError | IllegalStateException failure) {
-      throw OperatorError.usage(
-          "Cannot load "
-              + library
-              + " as a PKCS#11 module ("
-              + reason(failure)
-              + "). Give the path of the token's library.");
-    }
-    try {
-      module.initialize();
-    } catch (PKCS11Exception failure) {
-      if (failure.getErrorCode() != CKR_CRYPTOKI_ALREADY_INITIALIZED) {
-        throw OperatorError.usage(
-            library
-                + " does not start: it reports "
-                + failure.getErrorName()
-                + ". Check the module's own configuration.");
-      }
-    }
-    return module;
-  }
-
-  /** For a library of another kind, the wrapper's message is random bytes and not the loader's. */
-  private static String reason(Throwable failure) {
-    String text = String.valueOf(failure.getMessage()).strip();
-    return failure instanceof IOException && !text.contains(": ")
-        ? "it is a library of another kind"
-        : text;
-  }
-
-  private static void logIn(Session session, Location location, Passphrase pin)
-      throws PKCS11Exception {
-    try {
-      session.login(CKU_USER, pin.characters());
-    } catch (PKCS11Exception failure) {
-      long code = failure.getErrorCode();
-      if (code == CKR_PIN_INCORRECT || code == CKR_PIN_LEN_RANGE) {
-        throw OperatorError.usage(
-            "The PIN of token '"
-                + location.token()
-                + "' is wrong. Correct it before you try again, because a token locks after a few attempts.");
-      }
-      if (code == CKR_PIN_LOCKED) {
-        throw OperatorError.usage(
-            "The PIN of token '"
-                + location.token()
-                + "' is locked. Unlock it with the vendor's tool.");
-      }
-      if (code != CKR_USER_ALREADY_LOGGED_IN) {
-        throw failure;
-      }
-    }
-  }
-
-  private long find(AttributeVector kind, String half) throws PKCS11Exception {
-    long[] found = session.findObjectsSingle(kind.label(location.label()), 2);
+  private static long privateHalf(TokenUri uri, Session session) throws PKCS11Exception {
+    AttributeVector wanted = AttributeVector.newPrivateKey();
+    uri.get("object").ifPresent(label -> wanted.label(label.utf8()));
+    uri.get("id").ifPresent(id -> wanted.id(id.toArray()));
+    long[] found = session.findObjectsSingle(wanted, 2);
     if (found.length != 1) {
       throw OperatorError.usage(
-          "Token '"
-              + location.token()
-              + "' has "
-              + (found.length == 0 ? "no " : "more than one ")
-              + half
-              + " key with the label '"
-              + location.label()
-              + "'. Check the label.");
+          "The token has "
+              + (found.length == 0 ? "no" : "more than one")
+              + " private key for "
+              + uri
+              + ". Check the object and the id.");
     }
     return found[0];
   }
 
-  @Override
-  public PublicKey publicKey() {
+  /** The halves share their CKA_ID. Their labels may differ, and count only if there is no id. */
+  private PublicKey publicHalf() throws PKCS11Exception {
+    AttributeVector own = session.getAttrValues(handle, CKA_ID, CKA_LABEL, CKA_KEY_TYPE);
+    if (!Objects.equals(own.keyType(), CKK_EC_EDWARDS)) {
+      throw unfit("it is a key of another type");
+    }
+    AttributeVector wanted =
+        own.id() != null && own.id().length > 0
+            ? AttributeVector.newPublicKey().id(own.id())
+            : AttributeVector.newPublicKey().label(own.label());
+    Signature probe = sign(PROBE);
+    for (long candidate : session.findObjectsSingle(wanted, MAX_CANDIDATES)) {
+      Optional<PublicKey> key = point(candidate);
+      if (key.isPresent() && Ed25519.verifier().verify(key.get(), PROBE, probe)) {
+        return key.get();
+      }
+    }
+    throw OperatorError.usage(
+        "The token has no public key that belongs to "
+            + uri
+            + ". Store it with the same CKA_ID as the private key.");
+  }
+
+  /** Tokens return the point either bare or as a DER octet string, which has two more bytes. */
+  private Optional<PublicKey> point(long object) throws PKCS11Exception {
+    return Optional.ofNullable(session.getAttrValues(object, CKA_EC_POINT).ecPoint())
+        .filter(point -> point.length == PublicKey.LENGTH || point.length == PublicKey.LENGTH + 2)
+        .map(
+            point ->
+                new PublicKey(Bytes.between(point, point.length - PublicKey.LENGTH, point.length)));
+  }
+
+  PublicKey publicKey() {
     return publicKey;
   }
 
-  /**
-   * Signs in the token.
-   *
-   * @throws OperatorError with exit code 13 if the token fails; a new process opens a new session
-   */
-  @Override
-  public Signature sign(Bytes message) {
+  Signature sign(Bytes message) throws PKCS11Exception {
     try {
-      return signInToken(message);
+      byte[] signature = session.signSingle(new Mechanism(CKM_EDDSA), handle, message.toArray());
+      if (signature.length != Signature.LENGTH) {
+        throw unfit("its signatures have " + signature.length + " bytes");
+      }
+      return Signature.of(signature);
     } catch (PKCS11Exception failure) {
-      throw new OperatorError(
-          ExitCode.NOT_READY,
-          "Cannot sign with the "
-              + location
-              + ": the module reports "
-              + failure.getErrorName()
-              + ". Check the token, and start again.");
+      if (UNFIT.contains(failure.getErrorCode())) {
+        throw unfit("the module reports " + failure.getErrorName());
+      }
+      throw failure;
     }
   }
 
-  private synchronized Signature signInToken(Bytes message) throws PKCS11Exception {
-    return Signature.of(session.signSingle(new Mechanism(CKM_EDDSA), handle, message.toArray()));
+  private OperatorError unfit(String reason) {
+    return OperatorError.usage(
+        "Cannot use " + uri + " for Ed25519: " + reason + ". Choose another key.");
   }
 }

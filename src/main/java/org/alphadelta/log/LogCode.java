@@ -183,8 +183,7 @@ public enum LogCode {
   SIGNER_KEY_NOT_SAVED(WARN, FEW, "The remote signer has a new key, which the home cannot record."),
   SIGNER_AWAITED(WARN, FEW, "The node cannot go on until its remote signer signs an attestation."),
   SIGNER_SERVING(INFO, ALL, "In the signer's log: it has loaded a key, and signs with it."),
-  SIGNER_KEY_UNUSABLE(
-      WARN, MANY, "In the signer's log: it cannot load an older or a newly added key."),
+  SIGNER_KEY_UNUSABLE(WARN, MANY, "In the signer's log: it cannot load a key, or a token is away."),
   SIGNER_NODE_CONNECTED(INFO, MANY, "In the signer's log: a node has accepted its connection."),
   SIGNER_NODE_AWAY(
       WARN, MANY, "In the signer's log: it has no connection to a node. Gives the reason."),

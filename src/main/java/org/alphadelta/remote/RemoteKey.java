@@ -40,10 +40,14 @@ record RemoteKey(PublicKey publicKey, SignerLink link) implements RemoteSigner {
 
   @Override
   public Signature sign(Bytes message) {
-    return send(message, Optional.empty(), MAX_BLOCKING, SIGN_WAIT)
-        .poll()
-        .orElseThrow(
-            () -> new SignerUnavailable("The remote signer is too slow. Try again later."));
+    try {
+      return send(message, Optional.empty(), MAX_BLOCKING, SIGN_WAIT)
+          .poll()
+          .orElseThrow(
+              () -> new SignerUnavailable("The remote signer is too slow. Try again later."));
+    } catch (SignerRefused refused) {
+      throw refused.awaitsToken() ? new SignerUnavailable(refused.rejection().message()) : refused;
+    }
   }
 
   @Override

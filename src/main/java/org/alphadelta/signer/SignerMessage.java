@@ -193,7 +193,7 @@ public sealed interface SignerMessage {
     /** The code of a request that succeeds once the signer's operator has approved it. */
     public static final String NEEDS_APPROVAL = SignerRefused.NEEDS_APPROVAL;
 
-    /** The code of a request that may succeed later: a queue is full, or the token is away. */
+    /** The code of a request that may succeed later: a queue is full. */
     public static final String BUSY = "signer-busy";
 
     public static final Codec<Refused> CODEC =

@@ -5,15 +5,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.config.Home;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.TokenUri;
 import org.alphadelta.harness.Generation;
 import org.alphadelta.harness.Participant;
 import org.alphadelta.harness.SignerSetup;
@@ -99,14 +102,12 @@ final class RemoteSignerStep {
             "init",
             "--network",
             validator.network().label(),
-            "--pkcs11-module",
-            SignerSetup.softHsm().orElseThrow().toString(),
-            "--hsm-label",
-            "adn",
-            "--key-label",
-            "validator",
-            "--pin-file",
-            pin.toString());
+            "--key",
+            new TokenUri(
+                    Map.of("token", Bytes.utf8("adn"), "object", Bytes.utf8("validator")),
+                    SignerSetup.softHsm().orElseThrow(),
+                    Optional.of(pin))
+                .text());
     run.command(STEP + "-setup", withToken(run.launch().adn(init, false)));
   }
 

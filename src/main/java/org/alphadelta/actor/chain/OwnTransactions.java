@@ -86,7 +86,10 @@ final class OwnTransactions {
     } catch (SignerUnavailable away) {
       return Optional.of(CommandResult.notReady(String.valueOf(away.getMessage())));
     } catch (SignerRefused refused) {
-      return Optional.of(new CommandResult.Refused(refused.rejection()));
+      return Optional.of(
+          refused.awaitsToken()
+              ? CommandResult.notReady(refused.rejection().message())
+              : new CommandResult.Refused(refused.rejection()));
     }
   }
 

@@ -2,21 +2,28 @@ package org.alphadelta.cli.signer;
 
 import java.io.Console;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Signer;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.crypto.Passphrase;
-import org.alphadelta.crypto.TokenKey;
+import org.alphadelta.crypto.TokenModule;
+import org.alphadelta.crypto.TokenUri;
 import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.leveldb.NativeLibrary;
 
-/** Loads and stores the private keys of a signer. */
+/** Loads and stores the private keys of a signer. Thread-safe. */
 final class KeyLoader {
   static final String PIN_VARIABLE = "ADN_SIGNER_PIN";
 
@@ -24,15 +31,38 @@ final class KeyLoader {
   private final Shell shell;
 
   /** The PINs that were typed, by token. */
-  private final Map<String, Passphrase> typed = new HashMap<>();
+  private final Map<String, Passphrase> typed = new ConcurrentHashMap<>();
+
+  private final Map<Path, TokenModule> modules = new ConcurrentHashMap<>();
 
   KeyLoader(SignerHome home, Shell shell) {
     this.home = home;
     this.shell = shell;
   }
 
-  /** Loads a key. Fails with exit code 2 if its file or token now holds another key. */
+  /**
+   * Loads a key. Fails with exit code 2 if the PIN is wrong, or its file or token now holds another
+   * key. A key whose token is away refuses to sign until the token is back.
+   */
   Signer load(HeldKey key) throws KeyFileException {
+    return key.source() instanceof HeldKey.InToken
+        ? new ReopeningKey(key.publicKey(), () -> checked(key), MonotonicClock.system())
+        : checked(key);
+  }
+
+  Signer load(HeldKey.Source source) throws KeyFileException {
+    return switch (source) {
+      case HeldKey.InFile(Path file, Optional<Path> passphraseFile) ->
+          KeyFile.readPlainOrEncrypted(
+              home.root().resolve(file), passphraseFile.map(home.root()::resolve));
+      case HeldKey.InToken(TokenUri uri) -> {
+        Passphrase pin = pin(uri); // first, so that a prompt appears at the start
+        yield module(home.root().resolve(uri.module())).open(uri, pin);
+      }
+    };
+  }
+
+  private Signer checked(HeldKey key) throws KeyFileException {
     Signer signer = load(key.source());
     if (!signer.publicKey().equals(key.publicKey())) {
       throw OperatorError.usage(
@@ -43,13 +73,25 @@ final class KeyLoader {
     return signer;
   }
 
-  Signer load(HeldKey.Source source) throws KeyFileException {
-    return switch (source) {
-      case HeldKey.InFile(Path file, Optional<Path> passphraseFile) ->
-          KeyFile.readPlainOrEncrypted(
-              home.root().resolve(file), passphraseFile.map(home.root()::resolve));
-      case HeldKey.InToken inToken -> TokenKey.open(inToken.location(), pin(inToken));
-    };
+  private TokenModule module(Path library) {
+    if (!modules.containsKey(library)) {
+      Path spare = Volumes.nearestExisting(home.root()); // 'init' creates the directory later
+      Predicate<Path> loader =
+          folder -> {
+            modules.put(library, TokenModule.load(library, folder));
+            return true;
+          };
+      if (!NativeLibrary.unpack(loader, spare)) {
+        throw new OperatorError(
+            ExitCode.NOT_READY,
+            "Cannot unpack adn's own PKCS#11 wrapper: "
+                + System.getProperty("java.io.tmpdir")
+                + " and "
+                + spare
+                + " are mounted noexec, or are not writable. Name another directory with ADN_JAVA_OPTS=-Djava.io.tmpdir=DIR.");
+      }
+    }
+    return Objects.requireNonNull(modules.get(library));
   }
 
   /**
@@ -72,17 +114,17 @@ final class KeyLoader {
   static String describe(HeldKey.Source source) {
     return switch (source) {
       case HeldKey.InFile inFile -> inFile.file().toString();
-      case HeldKey.InToken inToken -> inToken.location().toString();
+      case HeldKey.InToken inToken -> inToken.uri().toString();
     };
   }
 
-  private Passphrase pin(HeldKey.InToken key) throws KeyFileException {
+  private Passphrase pin(TokenUri key) throws KeyFileException {
     if (key.pinFile().isPresent()) {
       return Passphrase.read(home.root().resolve(key.pinFile().get()));
     }
     String given = shell.environment().getOrDefault(PIN_VARIABLE, "");
     return given.isEmpty()
-        ? typed.computeIfAbsent(key.location().token(), this::prompt)
+        ? typed.computeIfAbsent(key.token() + key.module(), unused -> prompt(key.token()))
         : pin(given);
   }
 
@@ -95,7 +137,7 @@ final class KeyLoader {
               + token
               + "' needs a PIN, and there is no terminal to ask for it. Set "
               + PIN_VARIABLE
-              + ", or name a PIN file.");
+              + ", or add pin-source=FILE to the URI.");
     }
     char[] answer = console.readPassword("PIN of token '%s': ", token);
     return pin(answer == null ? "" : new String(answer));

@@ -2,10 +2,9 @@ package org.alphadelta.cli.signer;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.TokenKey;
+import org.alphadelta.crypto.TokenUri;
 import org.alphadelta.signer.serve.HeldKey;
 import picocli.CommandLine.Option;
 
@@ -13,40 +12,18 @@ import picocli.CommandLine.Option;
 final class KeyOptions {
   @Option(
       names = "--key",
-      paramLabel = "FILE",
-      description = "Use the Ed25519 key in this PKCS#8 file, which stays where it is.")
-  private Optional<Path> file = Optional.empty();
+      paramLabel = "FILE|URI",
+      description =
+          "Use this Ed25519 key, which stays where it is: a PKCS#8 file, or a key in a token, as in 'pkcs11:token=LABEL;object=LABEL?module-path=FILE&pin-source=FILE' (RFC 7512). Without pin-source, the PIN comes from "
+              + KeyLoader.PIN_VARIABLE
+              + " or a prompt.")
+  private Optional<String> key = Optional.empty();
 
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
       description = "File with the passphrase of an encrypted --key.")
   private Optional<Path> passphraseFile = Optional.empty();
-
-  @Option(
-      names = "--pkcs11-module",
-      paramLabel = "FILE",
-      description =
-          "Use a key in a token, through this PKCS#11 library. Needs --hsm-label and --key-label.")
-  private Optional<Path> module = Optional.empty();
-
-  @Option(names = "--hsm-label", paramLabel = "LABEL", description = "Label of the token.")
-  private Optional<String> token = Optional.empty();
-
-  @Option(
-      names = "--key-label",
-      paramLabel = "LABEL",
-      description = "Label of the Ed25519 key pair in the token.")
-  private Optional<String> label = Optional.empty();
-
-  @Option(
-      names = "--pin-file",
-      paramLabel = "FILE",
-      description =
-          "File with the token's PIN. Without it, the PIN comes from "
-              + KeyLoader.PIN_VARIABLE
-              + " or a prompt.")
-  private Optional<Path> pinFile = Optional.empty();
 
   /** Returns the key that the options name, after loading it once. Empty if they name none. */
   Optional<HeldKey> existing(KeyLoader loader) throws KeyFileException {
@@ -63,21 +40,18 @@ final class KeyOptions {
   }
 
   private Optional<HeldKey.Source> source() {
-    if (passphraseFile.isPresent() && file.isEmpty()) {
-      throw OperatorError.usage("--passphrase-file belongs to --key. Give both, or neither.");
+    if (passphraseFile.isPresent() && key.map(TokenUri::hasScheme).orElse(true)) {
+      throw OperatorError.usage("--passphrase-file belongs to --key FILE. Give both, or neither.");
     }
-    if (Stream.of(module, token, label, pinFile).allMatch(Optional::isEmpty)) {
-      return file.map(
-          path ->
-              new HeldKey.InFile(path.toAbsolutePath(), passphraseFile.map(Path::toAbsolutePath)));
+    Path here = Path.of("").toAbsolutePath();
+    try {
+      return key.map(
+          text ->
+              TokenUri.hasScheme(text) || text.contains("pin-value=")
+                  ? new HeldKey.InToken(TokenUri.parse(text, here))
+                  : new HeldKey.InFile(here.resolve(text), passphraseFile.map(here::resolve)));
+    } catch (IllegalArgumentException malformed) {
+      throw OperatorError.usage("--key: " + malformed.getMessage());
     }
-    if (file.isPresent() || module.isEmpty() || token.isEmpty() || label.isEmpty()) {
-      throw OperatorError.usage(
-          "For a key in a token, give --pkcs11-module, --hsm-label and --key-label, and no --key.");
-    }
-    return Optional.of(
-        new HeldKey.InToken(
-            new TokenKey.Location(module.get().toAbsolutePath(), token.get(), label.get()),
-            pinFile.map(Path::toAbsolutePath)));
   }
 }

@@ -24,9 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * {@code adn signer serve}: runs a remote signer until it is stopped, or its disk or token fails.
- */
+/** {@code adn signer serve}: runs a remote signer until it is stopped, or its disk fails. */
 @Command(
     name = "serve",
     description = "Run a remote signer until it is stopped. It dials its validator's node.",
@@ -63,7 +61,7 @@ public final class SignerServe extends ContextCommand {
     hold(service, tried.getLast(), loader);
     tried.subList(0, tried.size() - 1).forEach(key -> tryToHold(service, key, loader));
     targets.forEach(node -> new NodeDialer(node, linkKey, service, failures::offer).start());
-    if (!NativeLibrary.unpack(Ed25519::loadNative)) {
+    if (!NativeLibrary.unpack(Ed25519::loadNative, home.root().toAbsolutePath())) {
       LogCode.NODE_JAVA_SIGNATURES.log("using the Java implementation of Ed25519, which is slower");
     }
     while (true) {
@@ -75,7 +73,7 @@ public final class SignerServe extends ContextCommand {
     }
   }
 
-  /** Tries each added key once, because repeating a wrong PIN would lock the token. */
+  /** Loads each added or edited entry once. */
   private static List<HeldKey> holdAdded(
       SigningService service, SignerHome home, KeyLoader loader, List<HeldKey> tried) {
     try {

@@ -3,7 +3,7 @@ package org.alphadelta.signer.serve;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.crypto.TokenKey;
+import org.alphadelta.crypto.TokenUri;
 
 /**
  * One of the validator's keys, and the place of its private key.
@@ -17,6 +17,8 @@ public record HeldKey(PublicKey publicKey, HeldKey.Source source, boolean isImpo
   /** A PKCS#8 file, which needs a passphrase if it is encrypted. */
   public record InFile(Path file, Optional<Path> passphraseFile) implements Source {}
 
-  /** A key in a PKCS#11 token. Without a file, the PIN comes from the environment or a prompt. */
-  public record InToken(TokenKey.Location location, Optional<Path> pinFile) implements Source {}
+  /**
+   * A key in a PKCS#11 token. Without a PIN file, the PIN comes from the environment or a prompt.
+   */
+  public record InToken(TokenUri uri) implements Source {}
 }

@@ -47,7 +47,7 @@ public final class NodeDialer implements AutoCloseable {
   /**
    * Prepares a dialer.
    *
-   * @param onFailure receives a failure of the disk or the token, after which the signer must stop
+   * @param onFailure receives a failure of the disk, after which the signer must stop
    */
   public NodeDialer(
       Node node, KeyPair linkKey, SigningService service, Consumer<Exception> onFailure) {

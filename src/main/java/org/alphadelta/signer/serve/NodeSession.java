@@ -11,6 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.alphadelta.core.SignerRefused;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
@@ -38,7 +39,7 @@ final class NodeSession {
 
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** Computes an answer. An exception means that the disk or the token has failed. */
+  /** Computes an answer. An exception means that the disk has failed. */
   private interface Work {
     SignerMessage answer() throws IOException;
   }
@@ -152,12 +153,20 @@ final class NodeSession {
 
   private void sign(long id, SignerMessage.Sign request) throws IOException {
     Ruling ruling = service.judge(request);
-    Work work = () -> logged(service.sign(request, ruling));
+    Work work = () -> logged(signed(request, ruling));
     if (ruling instanceof Ruling.Consensus consensus
         && service.guard(consensus.chain()).isPresent()) {
       send(id, work.answer());
     } else {
       enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
+    }
+  }
+
+  private SignerMessage signed(SignerMessage.Sign request, Ruling ruling) throws IOException {
+    try {
+      return service.sign(request, ruling);
+    } catch (SignerRefused byToken) {
+      return SignerMessage.Refused.of(byToken.rejection());
     }
   }
 

@@ -13,7 +13,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.crypto.TokenKey;
+import org.alphadelta.crypto.TokenUri;
 import org.alphadelta.signer.SignerMessage;
 
 /**
@@ -61,12 +61,7 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
     HeldKey.Source source =
         key.hasPath("file")
             ? new HeldKey.InFile(Path.of(key.getString("file")), path(key, "passphrase-file"))
-            : new HeldKey.InToken(
-                new TokenKey.Location(
-                    Path.of(key.getString("module")),
-                    key.getString("token"),
-                    key.getString("label")),
-                path(key, "pin-file"));
+            : new HeldKey.InToken(TokenUri.parse(key.getString("uri"), Path.of("")));
     return new HeldKey(
         PublicKey.ofHex(key.getString("public-key")), source, key.getBoolean("imported"));
   }
@@ -88,11 +83,7 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
           case HeldKey.InFile(Path file, Optional<Path> passphraseFile) ->
               line("file", file)
                   + passphraseFile.map(path -> line("passphrase-file", path)).orElse("");
-          case HeldKey.InToken(TokenKey.Location at, Optional<Path> pinFile) ->
-              line("module", at.module())
-                  + line("token", at.token())
-                  + line("label", at.label())
-                  + pinFile.map(path -> line("pin-file", path)).orElse("");
+          case HeldKey.InToken(TokenUri uri) -> line("uri", uri.text());
         };
     return line("public-key", key.publicKey().hex())
         + source

@@ -27,7 +27,8 @@ import org.alphadelta.store.signing.SigningFolder;
  * Answers the requests of all of a validator's nodes. It locks the signer's directory until it is
  * closed. Thread-safe.
  *
- * <p>An exception means that the disk or the token has failed. The process must then stop.
+ * <p>A key may refuse to sign. Any other exception means that the disk has failed. The process must
+ * then stop.
  */
 public final class SigningService implements AutoCloseable {
   private final SignerHome home;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -57,9 +58,11 @@ public final class NativeLibrary {
   /**
    * Runs {@code loader} with a new directory into which it can unpack a library, and then deletes
    * the directory. Returns false if there is no such directory, and else the loader's result.
+   *
+   * @param spares existing directories to try last
    */
-  public static synchronized boolean unpack(Predicate<Path> loader) {
-    for (Path place : PLACES) {
+  public static synchronized boolean unpack(Predicate<Path> loader, Path... spares) {
+    for (Path place : Stream.concat(PLACES.stream(), Stream.of(spares)).toList()) {
       Optional<Path> folder = executableFolderIn(place);
       if (folder.isPresent()) {
         try {
