@@ -100,6 +100,7 @@ final class RemoteSignerStep {
     List<String> init =
         signer.command(
             "init",
+            "--new-key",
             "--network",
             validator.network().label(),
             "--key",

@@ -39,6 +39,7 @@ import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.signing.SigningFolder;
+import org.alphadelta.store.signing.SigningOrigin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -65,6 +66,12 @@ public final class SignerInit extends ContextCommand {
       description = "Home of a stopped validator. Its keys and signing state move to the signer.")
   private Optional<Path> from = Optional.empty();
 
+  @Option(
+      names = "--new-key",
+      description =
+          "State that the named key has never signed. Otherwise it signs nothing before 'adn signer recover'.")
+  private boolean isNewKey;
+
   public SignerInit(CliContext context) {
     super(context);
   }
@@ -86,6 +93,10 @@ public final class SignerInit extends ContextCommand {
       create(home);
       HeldKey key =
           given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()), false);
+      if (given.isEmpty() || isNewKey) {
+        new SigningOrigin(home.disk(), home.layout(), new ValidatorId(key.publicKey()))
+            .declareNew();
+      }
       home.write(new SignerSettings(network.id(), List.of(key)));
     }
     report(home);

@@ -12,6 +12,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.signing.SigningOrigin;
 
 /**
  * The directory of a remote signer. Its {@code lock} and {@code signing/} are like those of a
@@ -50,6 +51,11 @@ public record SignerHome(Disk disk, Path root) {
                         root
                             + " is not a signer's directory: it has no signer.conf. Check the path, or create one with 'adn signer init'."));
     return SignerSettings.parse(settingsFile(), text.utf8());
+  }
+
+  /** Returns the only creator of this signer's empty signing states. */
+  public SigningOrigin origin() {
+    return new SigningOrigin(disk, layout(), settings().identity());
   }
 
   public void write(SignerSettings settings) {

@@ -183,6 +183,13 @@ public record HomeLayout(Path home, Path records) {
     return records.resolve("signing");
   }
 
+  /**
+   * Returns the file that says whether {@link #signing} knows all of the validator's signatures.
+   */
+  public Path signingOrigin() {
+    return signing().resolve("origin");
+  }
+
   public Path signState(ChainId chain, ValidatorId validator) {
     return signing().resolve(chain.genesis().hex() + "-" + validator.hex() + ".state");
   }

@@ -1,0 +1,68 @@
+package org.alphadelta.store.signing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Strings;
+import java.io.IOException;
+import org.alphadelta.chaos.sim.FaultyDisk;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.Faults;
+import org.junit.jupiter.api.Test;
+
+class SigningOriginTest {
+  private static final ValidatorId OWN = new ValidatorId(Actors.pair(1).publicKey());
+  private static final ChainId FIRST = alpha(NetworkId.TESTNET, 0, "first");
+
+  private final Disk disk = new FaultyDisk();
+  private final SigningOrigin origin = new SigningOrigin(disk, Faults.HOME, OWN);
+
+  private static ChainId alpha(NetworkId network, int generation, String name) {
+    return new ChainId(
+        network,
+        generation,
+        ChainKind.ALPHA,
+        Hash.ofHex(Strings.padEnd(Bytes.utf8(name).hex(), 64, '0')));
+  }
+
+  @Test
+  void aKeyFromElsewhereStartsNoChain() {
+    assertThat(origin.start(FIRST)).isFalse();
+    new SigningOrigin(disk, Faults.HOME, new ValidatorId(Actors.pair(2).publicKey())).declareNew();
+    assertThat(origin.start(FIRST)).isFalse();
+    assertThat(disk.exists(Faults.HOME.signState(FIRST, OWN))).isFalse();
+  }
+
+  @Test
+  void aNewKeyStartsEachChainOnce() throws IOException {
+    origin.declareNew();
+    assertThat(origin.start(FIRST)).isTrue();
+    SignRecord used = SignRecord.fresh(FIRST, OWN).covering(7);
+    FileSignState.overwrite(disk, Faults.HOME, used);
+    assertThat(origin.start(FIRST)).isTrue();
+    assertThat(new FileSignState(disk, Faults.HOME, FIRST, OWN).load()).contains(used);
+
+    disk.delete(Faults.HOME.signState(FIRST, OWN));
+    assertThat(origin.start(FIRST)).isFalse();
+  }
+
+  @Test
+  void aRecoveredKeyStartsOnlyLaterGenerations() {
+    Hash own = alpha(NetworkId.TESTNET, 1, "own").genesis();
+    origin.declareRecovered(new GenesisPairId(NetworkId.TESTNET, 1, own, own));
+
+    assertThat(origin.start(FIRST)).isFalse();
+    assertThat(origin.start(alpha(NetworkId.TESTNET, 1, "rival"))).isFalse();
+    assertThat(origin.start(alpha(NetworkId.DEVNET, 5, "earlier"))).isFalse();
+    assertThat(origin.start(alpha(NetworkId.TESTNET, 2, "next"))).isTrue();
+    assertThat(origin.start(alpha(NetworkId.MAINNET, 0, "last"))).isTrue();
+  }
+}
